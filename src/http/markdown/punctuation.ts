@@ -7,18 +7,19 @@
 
 import type { SiteSettings } from '../../store/blog/blog.ts'
 
-/** Opening and closing mark, then the same within a quotation. Hebrew and others have other uses for these signs. */
+/** Opening and closing mark, then the same within a quotation. Hebrew has other uses for these signs. */
 const marksOfLanguages: Readonly<Record<string, string>> = {
-  '“”‘’': 'en hi id ko nl pt tr vi',
+  '“”‘’': 'en hi id ko nl pt tr vi zh',
   '„“‚‘': 'cs de sk',
   '»«›‹': 'da',
   '””’’': 'fi sv',
-  '«»“”': 'ca el es fr it pt-PT',
+  '«»“”': 'ar ca el es fa fr it pt-PT',
   '«»„“': 'ru uk',
   '«»‘’': 'nb no',
   '«»‹›': 'de-CH',
   '„”«»': 'pl ro',
   '„”»«': 'hu',
+  '「」『』': 'ja zh-Hant zh-HK zh-TW',
 }
 const marksOf = new Map(
   Object.entries(marksOfLanguages).flatMap(([marks, tags]) =>
@@ -43,6 +44,8 @@ const signs =
 /** An apostrophe at the beginning of a word: ’90s, ’tis, rock ’n’ roll, the Dutch ’s. */
 const elided = /^(?:\d\d|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
 const isLetter = (sign: string): boolean => /[\p{L}\p{M}]/u.test(sign)
+/** Chinese and Japanese have no blanks around a quotation, and no apostrophes. */
+const withoutBlanks = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
 const isDigit = (sign: string): boolean => /\d/.test(sign)
 
 /** @param after - the text that follows; empty where an element does. @returns undefined: it stays. */
@@ -57,8 +60,10 @@ function quoteOf(
   const { last } = paragraph
   const next = after[0] ?? ''
   const isSingle = kind === 'isInSingle'
-  const mayOpen = /[\s([{—–/“‘„‚«»‹›”]/.test(last) && !/\s/.test(next)
-  if (isSingle && (mayOpen ? elided.test(after) : isLetter(next) && /[\p{L}\d]/u.test(last))) {
+  const isGap = /[\s([{—–/“‘„‚«»‹›”]/.test(last) || withoutBlanks.test(last)
+  const mayOpen = isGap && !/\s/.test(next)
+  const goesOn = isLetter(next) && !withoutBlanks.test(next)
+  if (isSingle && (mayOpen ? elided.test(after) : goesOn && /[\p{L}\d]/u.test(last))) {
     return '’'
   }
   const [open = '', close = ''] = isSingle ? marks.slice(2) : marks

@@ -25,6 +25,9 @@ test.each([
   ['de-CH', '"Grüezi"', '«Grüezi»'],
   ['fr', `L'été, "c'est fini"`, 'L’été, «\u202fc’est fini\u202f»'],
   ['ru', 'Он сказал "да" -- и ушёл', 'Он сказал «да» — и ушёл'],
+  ['pl', 'Powiedział "tak"', 'Powiedział „tak”'],
+  ['ja', `彼は"これは'海'だ"と言った`, '彼は「これは『海』だ」と言った'],
+  ['zh-Hans', '他说："你好。"', '他说：“你好。”'],
   ['sv', 'Han sa "hej" och "då"', 'Han sa ”hej” och ”då”'],
 ])('%s: %s', (language, typed, printed) => {
   expect(set(renderPostMarkdown(typed), language)).toBe(inPost(`<p>${printed}</p>\n`))
