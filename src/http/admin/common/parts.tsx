@@ -5,12 +5,20 @@ import type { Child } from 'hono/jsx'
 import { isoSeconds, useDates } from '../../common/dates.ts'
 import { useSpeech, useAdminWords } from '../../words/speech.ts'
 
-/** A line above a page or a form. @param children - undefined: nothing is shown. @param isBad - something went wrong. */
-export function Notice(props: { readonly children?: Child; readonly isBad?: boolean }): Child {
-  const { children, isBad = false } = props
+/** A line above a page or a form, green for what has succeeded. */
+export function Notice(props: {
+  /** undefined: nothing is shown. */
+  readonly children?: Child
+  /** Something went wrong. */
+  readonly isBad?: boolean
+  /** It says how things are: neither a success nor a failure. */
+  readonly isNeutral?: boolean
+}): Child {
+  const { children, isBad = false, isNeutral = false } = props
   if (children === undefined) return null
+  const usual = isNeutral ? 'notice ask' : 'notice'
   return (
-    <div class={isBad ? 'notice bad' : 'notice'} role={isBad ? 'alert' : 'status'}>
+    <div class={isBad ? 'notice bad' : usual} role={isBad ? 'alert' : 'status'}>
       <p>{children}</p>
     </div>
   )

@@ -105,7 +105,7 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
   const { more } = useAdminWords().differences
   const rest =
     last === undefined ? null : (
-      <p class="notice">{counted(speech, more, changed.length - placesMax)}</p>
+      <p class="notice ask">{counted(speech, more, changed.length - placesMax)}</p>
     )
   if (view === 'one') {
     return (
@@ -163,14 +163,14 @@ export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpread
   const { spreading, pending } = useAdminWords().differences
   if (post.isSpreading === true) {
     return (
-      <p class="notice" role="status">
+      <p class="notice ask" role="status">
         {spreading}
       </p>
     )
   }
   if (!post.isPending) return null
   return (
-    <p class="notice" role="status">
+    <p class="notice ask" role="status">
       {pending}
     </p>
   )

@@ -324,7 +324,7 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
       <input type="hidden" name="zone" value={typed.zone} />
       <WritingBar {...bar} previewPath={ownPreviewPath(postId)} />
       <noscript>
-        <p class="notice">
+        <p class="notice ask">
           {fillWith(words.withoutScript, {
             media: (said) => (
               <a href="/admin/media" target="_blank">

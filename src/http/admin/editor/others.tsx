@@ -69,7 +69,7 @@ export function Others({ writers: { now, before } }: { writers: Writers }): Chil
       <p>{counted(speech, forms, names.length, { names: speech.list(names) })}</p>
     )
   return (
-    <div class="notice" role="status">
+    <div class="notice ask" role="status">
       {say(othersNow, now)}
       {say(othersBefore, before)}
     </div>

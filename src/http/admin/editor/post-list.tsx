@@ -233,7 +233,7 @@ function Notes({ page, isSettled }: PostListProps): Child {
   const words = useAdminWords().posts
   return (
     <>
-      {isSettled ? null : <Notice>{words.storeAway}</Notice>}
+      {isSettled ? null : <Notice isNeutral>{words.storeAway}</Notice>}
       {unread.length === 0 ? null : (
         <Notice isBad>
           {fillWith(speech.form(words.unread, unread.length), {

@@ -62,7 +62,7 @@ export function UnfinishedTexts({ texts }: { texts: readonly Unfinished[] }): Ch
   if (texts.length === 0) return <></>
   const posts = (said: string): Child => <a href={postsPath}>{said}</a>
   return (
-    <div class="notice">
+    <div class="notice ask">
       <p>{fillWith(useAdminWords().unsaved.unfinished, { posts })}</p>
       <ul>
         {texts.map(({ postId, title, at }) => (

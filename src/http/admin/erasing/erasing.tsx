@@ -121,7 +121,7 @@ function Running({ erasure }: { erasure: RunningErasure }): Child {
   const what = countsOf(counts, speech)
   if (hasFailed) return <Notice isBad>{fill(words.endedEarly, { what })}</Notice>
   return (
-    <Notice>
+    <Notice isNeutral>
       {fill(words.running, { what })}{' '}
       {counts.comments === 0 ? null : (
         <progress value={commentsErased} max={counts.comments} aria-label={words.comments} />

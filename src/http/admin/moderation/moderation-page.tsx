@@ -212,7 +212,7 @@ function Refused({ why }: { why: string }): Child {
 }
 
 function Unsettled(): Child {
-  return <Notice>{useAdminWords().moderation.unsettled}</Notice>
+  return <Notice isNeutral>{useAdminWords().moderation.unsettled}</Notice>
 }
 
 /** Notes about the search, about comments that could not be read, and about an empty list. */

@@ -58,7 +58,11 @@ async function show(visit: AdminVisit, imported?: SubscriberImport): Promise<Res
     children: (
       <>
         {imported === undefined ? null : <Imported {...imported} />}
-        {web.config.sendsMail === true ? <Switch isOn={isOn} /> : <Notice>{words.noMail}</Notice>}
+        {web.config.sendsMail === true ? (
+          <Switch isOn={isOn} />
+        ) : (
+          <Notice isNeutral>{words.noMail}</Notice>
+        )}
         {!isOn || announced.length === 0 ? null : (
           <ul class="sessions">
             {announced.map(({ title, isMailed }) => (
