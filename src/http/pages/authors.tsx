@@ -64,7 +64,7 @@ export function AuthorLinks({ post }: { post: Signed }): Child {
           {path === undefined ? (
             name
           ) : (
-            <a href={path} rel="author">
+            <a class="p-author h-card" href={path} rel="author">
               {name}
             </a>
           )}

@@ -14,18 +14,23 @@ import { fill } from '../words/words.ts'
 import { excerpt } from '../markdown/html-cuts.ts'
 
 /** At the beginning of a line. */
-export function DateLine({ at }: { at: string }): Child {
-  return <time datetime={isoSeconds(at)}>{upperFirst(useDates().longDate(at))}</time>
+export function DateLine({ at, property }: { at: string; property?: string }): Child {
+  return (
+    <time class={property} datetime={isoSeconds(at)}>
+      {upperFirst(useDates().longDate(at))}
+    </time>
+  )
 }
 
 /** A first paragraph that is higher than an initial of three lines: themes may begin it with one. */
 const startsLong = /^\s*<p>[^<]{160}/
 
-/** @param html - safe; `""`: nothing is shown. */
-export function Prose({ html }: { html: string }): Child {
+/** @param html - safe; `""`: nothing is shown. @param property - its class in the microformat around it. */
+export function Prose({ html, property }: { html: string; property?: string }): Child {
   const speech = useSpeech()
+  const classes = ['prose', startsLong.test(html) && 'long-start', property]
   return html === '' ? null : (
-    <div class={startsLong.test(html) ? 'prose long-start' : 'prose'} dir="auto">
+    <div class={classes.filter(Boolean).join(' ')} dir="auto">
       {raw(inWordsOf(speech, html))}
     </div>
   )

@@ -115,7 +115,7 @@ describe('the page of an author', () => {
     }
     expect(await htmlFaults(await show('/authors/ana-lund'))).toEqual([])
     const html = await show('/posts/together')
-    expect(html).toContain('<a href="/authors/%C3%89mile-roy" rel="author">Émile Roy</a>, Jr., ')
+    expect(html).toContain('href="/authors/%C3%89mile-roy" rel="author">Émile Roy</a>, Jr., ')
     expect(html).toContain('"name":"Ana Lund","url":"https://blog.example/authors/ana-lund"')
     expect((await app.get('/authors/%C3%89mile-roy')).status).toBe(200)
     for (const path of ['/authors/Ana%20Lund', '/author/ana-lund/']) {

@@ -11,17 +11,10 @@
 import { htmlToMarkdown } from '../../../import/html/pasted.ts'
 import { isJsonObject } from '../../../kernel/json.ts'
 import { oneLine, ownAddress, parseUrl } from '../../../kernel/text.ts'
+import { linkSigns as signs } from '../../common/app-addresses.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
 
-/** Signs, not words: a text keeps them when the blog's language changes. */
-const signs = {
-  'in-reply-to': '↩',
-  'like-of': '★',
-  'repost-of': '↻',
-  'bookmark-of': '🔖',
-  checkin: '📍',
-} as const
 export const mediaProperties: readonly string[] = ['photo', 'video', 'audio']
 export const textProperties: readonly string[] = [
   ...Object.keys(signs),

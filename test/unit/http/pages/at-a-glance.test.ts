@@ -9,7 +9,7 @@ async function publish(app: TestApp, input: PostInput): Promise<void> {
 
 async function articleAt(app: TestApp, slug: string): Promise<string> {
   const html = await (await app.get(`/posts/${slug}`)).text()
-  return /<article class="post".*?<\/article>/s.exec(html)?.[0] ?? ''
+  return /<article class="post .*?<\/article>/s.exec(html)?.[0] ?? ''
 }
 
 async function articleOf(input: PostInput): Promise<string> {
@@ -22,7 +22,7 @@ describe('above and below a post', () => {
   test('the summary stands below the title, unless the text begins with it', async () => {
     const body = 'The sea *comes* twice a day, and goes as often.'
     expect(await articleOf({ body, summary: 'On <b>water</b>' })).toContain(
-      '<p class="standfirst" dir="auto">On &lt;b&gt;water&lt;/b&gt;</p>',
+      '<p class="standfirst p-summary" dir="auto">On &lt;b&gt;water&lt;/b&gt;</p>',
     )
     for (const summary of ['', 'The sea comes twice a day …', 'Tides']) {
       expect(await articleOf({ body, summary })).not.toContain('standfirst')
@@ -39,6 +39,16 @@ describe('above and below a post', () => {
     expect(await articleOf({ title: 'Ebb & flow+' })).toContain(
       'href="mailto:?subject=Ebb%20%26%20flow%2B&amp;body=https%3A%2F%2Fblog.example%2Fposts%2Ftides"',
     )
+  })
+
+  test('other sites can read who wrote it and when, and what it answers', async () => {
+    const body = '↩ [a](<https://a.example/>)\n\nSo it is.\n\n★ [b](https://b.example/)'
+    const article = await articleOf({ body, author: 'Ann' })
+    const properties = article.match(/(?<=class="[^"]*)\b(?:h|p|u|e|dt)-[a-z-]+/g) ?? []
+    expect(properties.join(' ')).toBe(
+      'h-entry p-name dt-published p-author h-card u-url e-content u-in-reply-to',
+    )
+    expect(article).toContain('<a class="u-in-reply-to" href="https://a.example/">')
   })
 
   test('the picture of “About me” stands beside the name only where one author writes', async () => {

@@ -37,7 +37,7 @@ test('readers see who mentions a post, the parts of its series and its translati
     expect(two).toContain(link)
     expect(await read('/posts/zwei')).toContain(link)
   }
-  expect(await read('/posts/zwei')).toContain('<article class="post" lang="de">')
+  expect(await read('/posts/zwei')).toContain('<article class="post h-entry" lang="de">')
   expect(words(await read('/posts/series'))).toContain('In this series One Two Three')
   expect(words(await read('/posts/one'))).toContain('Mentioned in')
   expect(await read('/posts/three')).not.toContain('Mentioned in')

@@ -191,7 +191,7 @@ describe('ids', () => {
       const idsOf = (html: string): readonly string[] =>
         [...html.matchAll(/ id="([^"]+)"/g)].map((match) => match[1] ?? '')
       const around = idsOf(
-        (await read(path)).replace(/<div class="prose" dir="auto">[\s\S]*?<\/article>/, ''),
+        (await read(path)).replace(/<div class="prose[^"]*" dir="auto">[\s\S]*?<\/article>/, ''),
       )
       const slug = path.slice('/posts/'.length)
       const answer = await app.blog.posts.bySlug(slug)

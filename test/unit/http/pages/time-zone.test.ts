@@ -34,9 +34,7 @@ describe('a blog in Tokyo', () => {
     choose('Asia/Tokyo')
     for (const path of ['/', '/posts/breakfast']) {
       const page = await read(path)
-      expect(page).toContain(
-        '<time datetime="2024-12-09T23:00:00Z">Tuesday, December 10th, 2024</time>',
-      )
+      expect(page).toContain('datetime="2024-12-09T23:00:00Z">Tuesday, December 10th, 2024</time>')
     }
     expect(await read('/tags/t')).toContain('>Dec 10, 2024</time>')
     expect(await read('/feed.atom')).toContain('2024-12-09T23:00:00Z')

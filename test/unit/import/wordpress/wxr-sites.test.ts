@@ -219,7 +219,9 @@ describe.each(['markdown', 'keep'] as const)('texts with --html %s', (html) => {
     })
     const { text } = await pages()('/posts/text')
     return (
-      /<div class="prose" dir="auto">([\s\S]*?)<\/div>\s*<footer/.exec(text)?.[1]?.trim() ?? text
+      /<div class="prose e-content" dir="auto">([\s\S]*?)<\/div>\s*<footer/
+        .exec(text)?.[1]
+        ?.trim() ?? text
     )
   }
 

@@ -27,7 +27,7 @@ describe('the preview of what is in the form', () => {
       { ifMatch: '*', mode: 'change', by: 'ed' },
     )
     const page = await (await app.get('/posts/draft')).text()
-    const prose = /<div class="prose" dir="auto">.*?<\/div>/s.exec(page)![0]
+    const prose = /<div class="prose e-content" dir="auto">.*?<\/div>/s.exec(page)![0]
     app.blog.calls.clear()
     const answer = await app.form(
       `/admin/preview/${post.id}`,
@@ -44,7 +44,7 @@ describe('the preview of what is in the form', () => {
     const answer = await app.form(`/admin/preview/${post.id}`, { title: 'New', body }, headers)
     const html = await answer.text()
     expect(html).toContain('it was not saved by this')
-    expect(html).toContain('<h1 class="title" dir="auto">New</h1>')
+    expect(html).toContain('<h1 class="title p-name" dir="auto">New</h1>')
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
     expect(await htmlFaults(html)).toEqual([])
   })
