@@ -127,6 +127,24 @@ describe.skipIf(!hasBrowser)('a theme', () => {
     })
   })
 
+  test('folds a long menu on a phone, and opens it without a script', async () => {
+    const menu = ['Projects', 'Photographs', 'Contact'].map((name) => ({ name, url: `/${name}` }))
+    await asVisitor(browser, { width: 320, javaScriptEnabled: false }, async (page) => {
+      const entries = page.locator('.masthead nav').getByRole('link')
+      for (const preset of presetNames) {
+        await sample.blog.changeSettings({ menu, look: { preset } }, 'ann')
+        await page.setViewportSize({ width: 1280, height: 600 })
+        await page.goto(`${sample.url}/archive`)
+        expect(await entries.count(), preset).toBe(8)
+        await page.setViewportSize({ width: 320, height: 600 })
+        expect(await entries.count(), preset).toBe(0)
+        await page.getByText('Menu', { exact: true }).press('Enter')
+        expect(await entries.count(), preset).toBe(8)
+      }
+    })
+    await sample.blog.changeSettings({ menu: [] }, 'ann')
+  })
+
   test('keeps the place of a cover that does not come', async () => {
     const post = { title: 'Lost', body: '![A boat](/lost.png)', status: 'published' } as const
     await sample.blog.posts.create(post, { by: 'ann' })

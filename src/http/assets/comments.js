@@ -106,7 +106,7 @@ if (form) {
   everybody.className = 'meta everybody'
   const back = document.createElement('button')
   back.type = 'button'
-  back.className = 'link'
+  back.className = 'quiet'
   back.textContent = words.cancelReply
   everybody.append(back)
   back.addEventListener('click', () => {

@@ -124,28 +124,25 @@ export const fontPairs: Readonly<Record<FontsName, FontPair>> = {
   },
 }
 
-/** Letters of most languages that are written in Latin; the second file is loaded when a page has one of them. */
-const ranges = {
-  latin:
-    'U+0000-00FF,U+0131,U+0152-0153,U+02BB-02BC,U+02C6,U+02DA,U+02DC,U+0304,U+0308,U+0329,U+2000-206F,U+20AC,U+2122,U+2191,U+2193,U+2212,U+2215,U+FEFF,U+FFFD',
-  'latin-ext':
-    'U+0100-02BA,U+02BD-02C5,U+02C7-02CC,U+02CE-02D7,U+02DD-02FF,U+0304,U+0308,U+0329,U+1D00-1DBF,U+1E00-1E9F,U+1EF2-1EFF,U+2020,U+20A0-20AB,U+20AD-20C0,U+2113,U+2C60-2C7F,U+A720-A7FF',
-} as const
+/** The second file of a font is loaded when a page has one of these letters. */
+const extendedLatin =
+  'U+100-2BA,U+2BD-2C5,U+2C7-2CC,U+2CE-2D7,U+2DD-2FF,U+1D00-1DBF,U+1E00-1EFF,U+2020,U+20A0-20AB,U+20AD-20C0,U+2113,U+2C60-2C7F,U+A720-A7FF'
 
 function fontFace(assets: Assets, family: string, file: string): string {
   const asset = assets.fonts.get(file)
   if (asset === undefined) return ''
-  const range = ranges[file.includes('-latin-ext-') ? 'latin-ext' : 'latin']
-  const style = file.endsWith('italic') ? 'italic' : 'normal'
+  const range = file.includes('-latin-ext-') ? `;unicode-range:${extendedLatin}` : ''
+  const style = file.endsWith('italic') ? 'font-style:italic;' : ''
   return (
-    `@font-face{font-family:${family};font-style:${style};font-weight:200 800;font-display:${assets.fontDisplay};` +
-    `src:url(${asset.path}) format('woff2');unicode-range:${range}}`
+    `@font-face{font-family:${family};${style}font-weight:200 800;font-display:${assets.fontDisplay};` +
+    `src:url(${asset.path})${range}}`
   )
 }
 
 function fontRules(assets: Assets, pair: FontPair): string {
+  // Browsers look for a letter in the later file first.
   const files = (name: string): readonly string[] =>
-    ['latin-normal', 'latin-ext-normal', 'latin-italic'].map((part) => `${name}-${part}`)
+    ['latin-ext-normal', 'latin-normal', 'latin-italic'].map((part) => `${name}-${part}`)
   const faces = [
     ...files(pair.heads).map((file) => fontFace(assets, 'heads', file)),
     ...files(pair.text).map((file) => fontFace(assets, 'words', file)),
@@ -190,9 +187,7 @@ export function paletteOf(look: Look, scheme: 'light' | 'dark'): Palette {
 function colourRules(look: Look): string {
   const rules = (['light', 'dark'] as const).map((scheme) => {
     const colours = Object.entries(paletteOf(look, scheme)).map(([name, hex]) => `--${name}:${hex}`)
-    // Lines below links: a third of the accent.
-    const line = '--link-line:color-mix(in srgb,var(--link) 40%,var(--paper))'
-    return `:root{${[...colours, line].join(';')}}`
+    return `:root{${colours.join(';')}}`
   })
   // The accent as a surface below white letters, by day and by night.
   const band = `:root{--band:${paletteOf(look, 'light').link}}`

@@ -66,6 +66,7 @@ function squeezeCss(source: string): string {
     .replace(/ ?([{};,>]) ?/g, '$1')
     .replace(/: /g, ':')
     .replace(/;}/g, '}')
+    .replace(/(?<=[ :(,-])0\./g, '.')
     .trim()
 }
 

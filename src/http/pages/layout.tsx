@@ -68,6 +68,9 @@ interface MastheadProps {
   readonly isFront: boolean
 }
 
+/** So many letters of a menu, with the gaps between its entries, are one line on a phone. */
+const menuLineCharsMax = 42
+
 function Masthead({ frame, path, isFront }: MastheadProps): Child {
   const { title, tagline, look } = frame.settings
   const logo = ownAddress(look.logo ?? '')
@@ -75,30 +78,38 @@ function Masthead({ frame, path, isFront }: MastheadProps): Child {
   const name = <a href="/">{logo === undefined ? title : picture}</a>
   const isInMenu = frame.menu.some(({ url }) => url === path)
   const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
-  const words = useWords()
+  const { words, admin } = frame.speech
   // The page of all tags has none beside it.
   const hasTags = frame.tags.length > 0 || path === '/tags'
+  const entries = navigationOf({ look, menu: frame.menu }, words).filter(
+    ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
+  )
+  const isLong = entries.map((each) => each.name).join('  ').length > menuLineCharsMax
   return (
-    <header class="masthead">
+    <header class={isLong ? 'masthead folded' : 'masthead'}>
       <div class="brand">
         {isFront ? <h1 class="site-title">{name}</h1> : <p class="site-title">{name}</p>}
         {tagline === '' ? null : <p class="tagline">{tagline}</p>}
       </div>
       <nav aria-label={words.frame.menu}>
+        {/* The list follows it, so that wide windows show it whether this is open or not. */}
+        {isLong ? (
+          <details class="fold">
+            <summary>{admin.appearance.menu}</summary>
+          </details>
+        ) : null}
         <ul>
-          {navigationOf({ look, menu: frame.menu }, words)
-            .filter(({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags))
-            .map(({ url, name: label }) => (
-              <li>
-                {url === section ? (
-                  <a href={url} aria-current={section === path ? 'page' : 'true'}>
-                    {label}
-                  </a>
-                ) : (
-                  <a href={webOrOwnAddress(url)}>{label}</a>
-                )}
-              </li>
-            ))}
+          {entries.map(({ url, name: label }) => (
+            <li>
+              {url === section ? (
+                <a href={url} aria-current={section === path ? 'page' : 'true'}>
+                  {label}
+                </a>
+              ) : (
+                <a href={webOrOwnAddress(url)}>{label}</a>
+              )}
+            </li>
+          ))}
         </ul>
       </nav>
     </header>
