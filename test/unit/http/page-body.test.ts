@@ -29,16 +29,21 @@ describe('bodies of pages', () => {
     expect(brotliDecompressSync(bytes).toString()).toBe(text)
   })
 
-  test('no brotli is made for a text that was asked for once, nor ever for a page with one reader', async () => {
+  test('no brotli is made for a text that was asked for once', async () => {
     const once = new PageBody(text)
     await once.compressed()
     await once.encoded(browser)
-    const own = new PageBody(text, true)
-    for (let n = 0; n < 3; n++) await own.encoded(browser)
-    // One that is begun later is ready: so would be the others.
+    // One that is begun later is ready: so would be the other.
     await new PageBody(text).encoded('br, *;q=0')
     expect(await once.encoded(browser)).toMatchObject({ encoding: 'gzip' })
-    expect(await own.encoded(browser)).toMatchObject({ encoding: 'gzip' })
+  })
+
+  test('a page with one reader is sent at once, in what that reader takes', async () => {
+    const own = new PageBody(text, true)
+    expect(own.encoded(browser)).toMatchObject({ encoding: 'br' })
+    expect(brotliDecompressSync((await own.encoded(browser)).bytes).toString()).toBe(text)
+    expect(gunzipSync((await own.encoded('gzip')).bytes).toString()).toBe(text)
+    expect((await own.encoded('identity')).bytes.toString()).toBe(text)
   })
 
   test('a reader who takes brotli but no gzip waits for neither', async () => {
