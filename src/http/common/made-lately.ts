@@ -1,7 +1,7 @@
 /**
  * What the last pages were made of: a page of which nothing has changed is not rendered again. Visitors whom
  * we know get their pages past the page cache, mostly the same ones: rendering and compressing each anew takes
- * five times the CPU for a front page.
+ * five times the CPU for a front page. And a page that has grown old in the cache is only read again.
  *
  * Invariant: a page is given again only where all that it shows was read again, and is the same.
  */
@@ -12,8 +12,8 @@ import { isSameData } from '../../kernel/json.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { PageBody, type Page } from '../cache/cached-page.ts'
 
-/** Pages that are not rendered again while nothing on them changes. */
-const madeLatelyBytesMax = 33_554_432
+/** Their text, uncompressed: a thousand posts. Compressed they take a quarter, which they share with the page cache. */
+const madeLatelyBytesMax = 67_108_864
 
 export interface MadeLately {
   /**
