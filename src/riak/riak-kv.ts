@@ -5,9 +5,13 @@
  * happened. What is not found is `undefined`.
  */
 
-import type { CausalContext } from './causal-context.ts'
 import type { Location } from '../kernel/location.ts'
 import type { JsonValue } from '../kernel/json.ts'
+
+declare const brand: unique symbol
+
+/** Riak's vector clock: a read returns it, and the next write of the object sends it back. Only Riak reads it. */
+export type CausalContext = Uint8Array & { readonly [brand]: 'CausalContext' }
 
 /** Riak's words, or a number of vnodes. */
 export type Quorum = 'one' | 'quorum' | 'all' | 'default' | number
@@ -259,3 +263,47 @@ export interface RiakKv {
   /** Idempotent; afterwards nothing keeps the process alive. */
   stop(): Promise<void>
 }
+
+/** How the program signs in to a cluster whose security is on (`riak admin security enable`). */
+export interface RiakLogin {
+  readonly user: string
+  /** Empty where the certificate or the address of this machine is enough. */
+  readonly password: string
+  /** The authorities that may have signed the nodes' certificates (PEM). Default: those that Node.js knows. */
+  readonly ca?: string
+  /** Our own certificate and its key (PEM), for nodes that ask for one. */
+  readonly certificate?: { readonly cert: string; readonly key: string }
+  /** Also talk without TLS to a node whose security is off: for the hour in which it is switched on. */
+  readonly mayBePlain: boolean
+}
+
+/**
+ * The kinds of requests, as `counts()` names them. Without an answer, a write may have changed something. A short read
+ * that is late is asked of a second node.
+ */
+export const callKinds = {
+  ping: 'read',
+  serverInfo: 'read',
+  get: 'short read',
+  put: 'write',
+  delete: 'write',
+  listKeys: 'read',
+  listBuckets: 'read',
+  queryIndex: 'short read',
+  bucketProps: 'read',
+  setBucketProps: 'write',
+  resetBucketProps: 'write',
+  typeProps: 'read',
+  setTypeProps: 'write',
+  preflist: 'short read',
+  mapReduce: 'read',
+  fetchCounter: 'short read',
+  updateCounter: 'write',
+} as const
+
+export type CallKind = keyof typeof callKinds
+
+/** The counts before the first request. */
+export const noCalls = Object.fromEntries(
+  Object.keys(callKinds).map((kind) => [kind, 0]),
+) as Readonly<Record<CallKind, number>>

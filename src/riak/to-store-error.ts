@@ -9,23 +9,31 @@
  * of a Riak 3.2.3 (order of the numbers in `…_unsatisfied`: wanted, got).
  */
 
-import { JobRefusedError, OperationError, QuorumUnmetError } from '../kernel/errors.ts'
-import type { JobRefusal, Outcome, StoreError, StoreErrorCode } from '../kernel/errors.ts'
-import { isWrite, type CallKind } from './riak-calls.ts'
+import {
+  JobRefusedError,
+  OperationError,
+  QuorumUnmetError,
+  type JobRefusal,
+  type Outcome,
+  type StoreError,
+  type StoreErrorCode,
+} from '../kernel/errors.ts'
+import { callKinds, type CallKind } from './riak-kv.ts'
 
 /** An error text may be a long stack trace: its beginning is enough. */
 const textCharsMax = 300
 
-const unsatisfied = /^\{(?:r|pr|w|dw|pw|rw|node_confirms)_val_unsatisfied,(\d+),(\d+)\}/
-const insufficient = /^\{insufficient_(?:vnodes|nodes),(\d+),need,(\d+)\}/
+const unsatisfied =
+  /^\{(?:r|pr|w|dw|pw|rw|node_confirms)_val_unsatisfied,(?<required>\d+),(?<answered>\d+)\}/
+const insufficient = /^\{insufficient_(?:vnodes|nodes),(?<answered>\d+),need,(?<required>\d+)\}/
 
 interface Meaning {
   readonly pattern: RegExp
   readonly code: StoreErrorCode
   /** Comes before Riak's own text in the message. */
   readonly sentence: string
-  /** Riak refuses the write before it stores anything. */
-  readonly isBeforeWrite: boolean
+  /** Some vnodes may have stored the write. Without it, Riak refuses the write before it stores anything. */
+  readonly mayBeStored?: true
 }
 
 const meanings: readonly Meaning[] = [
@@ -33,40 +41,37 @@ const meanings: readonly Meaning[] = [
     pattern: /^(?:timeout|\{error,timeout\}|request timed out)/,
     code: 'BLOG_TIMEOUT',
     sentence: 'Riak had no answer in time',
-    isBeforeWrite: false,
+    mayBeStored: true,
   },
   {
     // `mailbox_overload`: a vnode of an index query or a job has too many messages waiting.
     pattern: /^overload|^\{error,overload\}|mailbox_overload/,
     code: 'BLOG_OVERLOADED',
     sentence: 'Riak has too much to do',
-    isBeforeWrite: false,
+    mayBeStored: true,
   },
   {
     // An embedded node says so; other nodes have stored the value, if they could.
     pattern: /^disk_failure\b/,
     code: 'BLOG_UNAVAILABLE',
     sentence: 'the disk of the Riak node takes no writes',
-    isBeforeWrite: false,
+    mayBeStored: true,
   },
   {
     pattern: /^all_nodes_down/,
     code: 'BLOG_UNAVAILABLE',
     sentence: 'no Riak node that holds this key is up',
-    isBeforeWrite: true,
   },
   {
     // A starting node answers pings seconds before it knows get, put and the other requests of `riak_kv`.
     pattern: /^Unknown message code: (?:9|11|13|15|17|19|21|25|50|80|82)$/,
     code: 'BLOG_UNAVAILABLE',
     sentence: 'this Riak node is starting, and takes no requests yet',
-    isBeforeWrite: true,
   },
   {
     pattern: /insufficient_vnodes/,
     code: 'BLOG_QUORUM_UNMET',
     sentence: 'some partitions have no vnode that is up',
-    isBeforeWrite: true,
   },
   {
     // The last one is part of the crash report of an index query in 3.2.
@@ -74,51 +79,43 @@ const meanings: readonly Meaning[] = [
       /^no_type$|^(?:Invalid|Unknown) bucket type|^No bucket-type named|no bucket type|\{error,no_type\}/,
     code: 'BLOG_NO_BUCKET_TYPE',
     sentence: 'the bucket type does not exist or is not active',
-    isBeforeWrite: true,
   },
   {
     pattern: /^\{(?:n|r|pr|w|dw|pw|rw|node_confirms)_val_violation,/,
     code: 'BLOG_BAD_REQUEST',
     sentence: 'more vnodes were asked for than hold the key',
-    isBeforeWrite: true,
   },
   {
     pattern: /^\{too_large,/,
     code: 'BLOG_TOO_LARGE',
     sentence: 'the object is larger than Riak stores',
-    isBeforeWrite: true,
   },
   {
     pattern: /^\{too_many_siblings,/,
     code: 'BLOG_REFUSED_BY_RIAK',
     sentence: 'the object has too many siblings',
-    isBeforeWrite: true,
   },
   {
     pattern: /^(?:match_found|modified|notfound)$/,
     code: 'BLOG_REFUSED_BY_RIAK',
     sentence: 'the condition of the write is not met',
-    isBeforeWrite: true,
   },
   {
     // Only a query shows it: a put with an index succeeds there, and its entry is dropped.
     pattern: /indexes_not_supported/,
     code: 'BLOG_NO_INDEXES',
     sentence: 'the storage backend has no indexes (use leveled or leveldb)',
-    isBeforeWrite: true,
   },
   {
     // A job class that is off in riak.conf. Its name is `{riak_kv,secondary_index}`, or another.
     pattern: /^Operation '.*secondary_index.*' is not enabled/,
     code: 'BLOG_NO_INDEXES',
     sentence: 'queries of secondary indexes are switched off',
-    isBeforeWrite: true,
   },
   {
     pattern: /^Operation '.*' is not enabled/,
     code: 'BLOG_REFUSED_BY_RIAK',
     sentence: 'requests of this kind are switched off',
-    isBeforeWrite: true,
   },
   {
     // The answer to every request, pings included. A TLS tunnel does not help: TLS begins inside the protocol.
@@ -127,25 +124,21 @@ const meanings: readonly Meaning[] = [
     sentence:
       'security is on: give Ringpost a user (RIAK_USER, docs/cluster.md), or switch it off (riak admin ' +
       'security disable)',
-    isBeforeWrite: true,
   },
   {
     pattern: /^Permission denied/,
     code: 'BLOG_SECURITY_ON',
     sentence: 'the user of RIAK_USER lacks a right (cluster/grants.sh grants all that are needed)',
-    isBeforeWrite: true,
   },
   {
     pattern: /precommit_fail|^PUT aborted by pre-commit hook|^Invalid bucket properties/,
     code: 'BLOG_REFUSED_BY_RIAK',
     sentence: 'Riak refused the write',
-    isBeforeWrite: true,
   },
   {
     pattern: /^(?:Key|Bucket|Type) cannot be zero-length/,
     code: 'BLOG_BAD_REQUEST',
     sentence: 'a name is empty',
-    isBeforeWrite: true,
   },
 ]
 
@@ -229,21 +222,14 @@ export function toStoreError(
   const { node } = from
   const ofJob = call === 'mapReduce' ? toJobError(text, node) : undefined
   if (ofJob !== undefined) return ofJob
-  const operation = isWrite(call) ? 'write' : 'read'
-  const unmet = unsatisfied.exec(text)
-  if (unmet !== null) {
-    const required = Number(unmet[1])
-    const answered = Number(unmet[2])
-    return new QuorumUnmetError({ operation, required, answered }, { node })
-  }
-  const missing = insufficient.exec(text)
-  if (missing !== null) {
-    const required = Number(missing[2])
-    const answered = Number(missing[1])
+  const operation = callKinds[call] === 'write' ? 'write' : 'read'
+  const unmet = (unsatisfied.exec(text) ?? insufficient.exec(text))?.groups
+  if (unmet !== undefined) {
+    const [required, answered] = [Number(unmet['required']), Number(unmet['answered'])]
     return new QuorumUnmetError({ operation, required, answered }, { node })
   }
   const meaning = meanings.find(({ pattern }) => pattern.test(text))
-  const isRefusedFirst = meaning?.isBeforeWrite === true && from.mayBeStored !== true
+  const isRefusedFirst = meaning !== undefined && !meaning.mayBeStored && from.mayBeStored !== true
   const outcome: Outcome = operation === 'read' || isRefusedFirst ? 'definite' : 'indefinite'
   const said = `${meaning?.sentence ?? 'Riak refused the request'}: ${cut(text)}`
   return new OperationError(

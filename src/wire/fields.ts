@@ -6,12 +6,10 @@
  * Proto2 semantics: a field that is not on the wire is `undefined`, also where the schema calls it required (Riak's own
  * decoder does not check that; a get without a key is answered "not found"). Repeated fields are always there after
  * decoding, and may be left out when encoding. `bytes` are views into the frame they came from: copy what outlives it.
- * Quorum fields are uint32 with four words at the top of the range (`quorum-words.ts`).
+ * Quorum fields are uint32 with four words at the top of the range (`encodeQuorum`).
  *
  * Source: basho/riak_pb src/riak.proto, riak_kv.proto, riak_dt.proto.
  */
-
-import type { MessageName } from './message-codes.ts'
 
 /** Enums are `uint32`; `sint64` travels zig-zag. */
 interface Scalars {
@@ -341,6 +339,3 @@ export type Message<M extends keyof FieldTable> = {
           : never)
     | undefined
 }
-
-/** Messages that travel in a frame of their own. */
-export type Messages = { readonly [M in MessageName]: Message<M> }

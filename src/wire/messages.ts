@@ -12,8 +12,69 @@
  */
 
 import protobuf from 'protobufjs/light.js'
-import { fieldTable, type FieldSpec, type Messages } from './fields.ts'
-import { messageCodes, type MessageName } from './message-codes.ts'
+import { fieldTable, type FieldSpec, type Message } from './fields.ts'
+
+/** The byte after the length of every frame. Source: basho/riak_pb src/riak_pb_messages.csv. */
+export const messageCodes = {
+  RpbErrorResp: 0,
+  RpbPingReq: 1,
+  RpbPingResp: 2,
+  RpbGetClientIdReq: 3,
+  RpbGetClientIdResp: 4,
+  RpbSetClientIdReq: 5,
+  RpbSetClientIdResp: 6,
+  RpbGetServerInfoReq: 7,
+  RpbGetServerInfoResp: 8,
+  RpbGetReq: 9,
+  RpbGetResp: 10,
+  RpbPutReq: 11,
+  RpbPutResp: 12,
+  RpbDelReq: 13,
+  RpbDelResp: 14,
+  RpbListBucketsReq: 15,
+  RpbListBucketsResp: 16,
+  RpbListKeysReq: 17,
+  RpbListKeysResp: 18,
+  RpbGetBucketReq: 19,
+  RpbGetBucketResp: 20,
+  RpbSetBucketReq: 21,
+  RpbSetBucketResp: 22,
+  RpbMapRedReq: 23,
+  RpbMapRedResp: 24,
+  RpbIndexReq: 25,
+  RpbIndexResp: 26,
+  RpbResetBucketReq: 29,
+  RpbResetBucketResp: 30,
+  RpbGetBucketTypeReq: 31,
+  RpbSetBucketTypeReq: 32,
+  RpbGetBucketKeyPreflistReq: 33,
+  RpbGetBucketKeyPreflistResp: 34,
+  RpbCounterUpdateReq: 50,
+  RpbCounterUpdateResp: 51,
+  RpbCounterGetReq: 52,
+  RpbCounterGetResp: 53,
+  DtFetchReq: 80,
+  DtFetchResp: 81,
+  DtUpdateReq: 82,
+  DtUpdateResp: 83,
+  RpbAuthReq: 253,
+  RpbAuthResp: 254,
+  RpbStartTls: 255,
+} as const
+
+/** A message that travels on its own, in a frame. */
+export type MessageName = keyof typeof messageCodes
+
+/** Messages that travel in a frame of their own. */
+export type Messages = { readonly [M in MessageName]: Message<M> }
+
+const names: ReadonlyMap<number, MessageName> = new Map(
+  Object.entries(messageCodes).map(([name, code]) => [code, name as MessageName]),
+)
+
+export function nameOfCode(code: number): MessageName | undefined {
+  return names.get(code)
+}
 
 /** A body that is not a valid message of its code. */
 export class MalformedMessageError extends Error {
@@ -139,4 +200,27 @@ export function decodeMessage<N extends MessageName>(name: N, body: Uint8Array):
   } catch (error) {
     throw new MalformedMessageError(name, { cause: error })
   }
+}
+
+// Quorum words travel as uint32 at the top of the range (riak_pb_kv_codec.erl `encode_quorum/1`).
+
+const quorumWords = {
+  one: 4_294_967_294,
+  quorum: 4_294_967_293,
+  all: 4_294_967_292,
+  default: 4_294_967_291,
+} as const
+
+type Word = keyof typeof quorumWords
+export type WireQuorum = number | Word
+
+const words = new Map(Object.entries(quorumWords).map(([word, number]) => [number, word as Word]))
+
+export function decodeQuorum(value: number): WireQuorum {
+  return words.get(value as (typeof quorumWords)[Word]) ?? value
+}
+
+/** @param value - a number in [0, 2^32 - 6], or a word. */
+export function encodeQuorum(value: WireQuorum): number {
+  return typeof value === 'number' ? value : quorumWords[value]
 }

@@ -1,7 +1,7 @@
 /** Contract: what is put, read, found as siblings, and deleted. */
 
 import { describe, expect, test } from 'vitest'
-import { causalContext } from '../../src/riak/causal-context.ts'
+import { causalContext } from '../../src/riak/client/requests.ts'
 import type { Location } from '../../src/kernel/location.ts'
 import { limits } from '../../src/kernel/limits.ts'
 import type { Fetched, RiakKv } from '../../src/riak/riak-kv.ts'

@@ -1,8 +1,11 @@
 /** Message names by code, and bodies without their frame: for tests that read and write frames themselves. */
 
-import { messageCodes, type MessageName } from '../../src/wire/message-codes.ts'
-import type { Messages } from '../../src/wire/fields.ts'
-import { encodeFrame } from '../../src/wire/messages.ts'
+import {
+  messageCodes,
+  type MessageName,
+  type Messages,
+  encodeFrame,
+} from '../../src/wire/messages.ts'
 
 /** @returns undefined for a code that Riak KV 3.2 does not have, or that belongs to search and TS. */
 export function messageNameOf(code: number): MessageName | undefined {

@@ -7,9 +7,12 @@
 
 import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { FrameDecoder } from '../../src/wire/frame.ts'
-import type { MessageName } from '../../src/wire/message-codes.ts'
-import { decodeMessage, encodeFrame } from '../../src/wire/messages.ts'
-import type { Messages } from '../../src/wire/fields.ts'
+import {
+  type MessageName,
+  decodeMessage,
+  encodeFrame,
+  type Messages,
+} from '../../src/wire/messages.ts'
 import { messageNameOf } from './pb-messages.ts'
 
 export interface StubRequest {

@@ -3,8 +3,7 @@
 import { StoreError } from '../../kernel/errors.ts'
 import type { Clock, Random, Log } from '../../kernel/ports.ts'
 import { connectRiak } from '../../riak/client/connect-riak.ts'
-import type { RiakLogin } from '../../riak/login.ts'
-import type { RiakKv } from '../../riak/riak-kv.ts'
+import type { RiakLogin, RiakKv } from '../../riak/riak-kv.ts'
 
 export interface AnsweringNode {
   readonly kind: 'answers'

@@ -15,25 +15,15 @@
  * Source: basho/riak_core src/riak_core_ring_manager.erl `refresh_my_ring`.
  */
 
-import type { StoreError } from '../../kernel/errors.ts'
-import { isWrite, type CallKind } from '../riak-calls.ts'
-import type { PreflistEntry } from '../riak-kv.ts'
-import type { Command } from './connection.ts'
-import { decodePreflist } from './decode.ts'
-import { describe, type Exchange } from './node-link.ts'
+import { type CallKind, type PreflistEntry, callKinds } from '../riak-kv.ts'
+import type { Command, Exchange, Ending, PbRequest } from './connection.ts'
 
 /** How to ask a node whether it has company. */
 export interface Company {
   /** The node's own name. */
   readonly node: string
   /** Asks for the preflist of a key that others own, too. Sent many times. */
-  readonly question: Command
-}
-
-/** The connections to the node that is asked (`node-pool.ts`). */
-interface TargetPool {
-  readonly company: Company | undefined
-  recheck(): void
+  readonly question: PbRequest<readonly PreflistEntry[]>
 }
 
 /** A node that merely cannot reach the others stands in for them, and gives them later what it stored. */
@@ -52,124 +42,46 @@ const lists: ReadonlySet<CallKind> = new Set<CallKind>([
 ])
 
 /** Whether a node that is alone gives such an answer to a read, too, but wrongly: "not found", a short list. */
-export function isWrongWhenAlone(call: CallKind, value: unknown): boolean {
+function isWrongWhenAlone(call: CallKind, value: unknown): boolean {
   const isMissing = value === undefined && (call === 'get' || call === 'fetchCounter')
   return isMissing || lists.has(call)
 }
 
 /**
- * The request; if its answer needs company, it counts only if the node has company after it.
+ * The exchange; if its answer needs company, it counts only if the node has company after it.
  *
- * @param isNeeded - called when the answer to a read is complete.
+ * @param onLeft - the node is alone.
  */
 export function inCompany(
-  request: Exchange,
-  pool: TargetPool,
-  call: CallKind,
-  isNeeded: () => boolean,
+  exchange: Exchange,
+  kind: CallKind,
+  { node, question }: Company,
+  onLeft: () => void,
 ): Exchange {
-  const { company } = pool
-  if (company === undefined) return request
-  return new CompanyExchange(request, pool, company, isWrite(call) ? 'at once' : isNeeded)
+  const isWrite = callKinds[kind] === 'write'
+  const asking = (first: Ending): Exchange<readonly PreflistEntry[]> => ({
+    request: question,
+    isSent: isWrite,
+    silent: () => exchange.silent?.(),
+    end: (second) => {
+      if (first.kind === 'refused') return exchange.end(first)
+      if (second.kind === 'broken' || second.kind === 'rejected') return exchange.end(second)
+      // After any other refusal it may no longer be asked: its first answer is all there is.
+      const hasLeft =
+        second.kind === 'done' ? !hasCompany(node, second.value) : isEnding.test(second.text)
+      if (!hasLeft) return exchange.end(first)
+      onLeft()
+      exchange.end({ kind: 'broken', reason: 'it has left its cluster' })
+    },
+  })
+  if (isWrite) return { ...exchange, request: followedBy(exchange.request, question), next: asking }
+  const next = (first: Ending): Exchange | undefined =>
+    first.kind === 'done' && isWrongWhenAlone(kind, first.value) ? asking(first) : undefined
+  return { ...exchange, next }
 }
 
 /** Two requests in one packet. */
-function followedBy(first: Command, second: Command): Command {
+function followedBy(first: PbRequest<unknown>, second: Command): PbRequest<unknown> {
   const header = Buffer.concat([first.getRiakMessage().header, second.getRiakMessage().header])
   return { ...first, getRiakMessage: () => ({ header }) }
-}
-
-class CompanyExchange implements Exchange {
-  command: Command
-  readonly #request: Exchange
-  readonly #pool: TargetPool
-  readonly #isNeeded: 'at once' | (() => boolean)
-  readonly #company: Company
-  /** The next answer is that to the question. */
-  #isAsked = false
-  #isAlone = false
-  /** Riak's error for the request itself. */
-  #refusal: string | undefined
-
-  constructor(
-    request: Exchange,
-    pool: TargetPool,
-    company: Company,
-    isNeeded: 'at once' | (() => boolean),
-  ) {
-    const { command } = request
-    this.command = isNeeded === 'at once' ? followedBy(command, company.question) : command
-    this.#request = request
-    this.#pool = pool
-    this.#company = company
-    this.#isNeeded = isNeeded
-  }
-
-  receive(message: unknown): boolean {
-    if (this.#isAsked) {
-      this.#isAlone = !hasCompany(this.#company.node, decodePreflist(message))
-      return true
-    }
-    const isWhole = this.#request.receive(message)
-    if (this.#isNeeded !== 'at once') return isWhole
-    if (isWhole) this.#awaitCompany()
-    return false
-  }
-
-  awaitsMore(refusal: string): boolean {
-    if (this.#isAsked || this.#isNeeded !== 'at once') return false
-    this.#awaitCompany()
-    this.#refusal = refusal
-    return true
-  }
-
-  goesOn(): boolean {
-    if (this.#isAsked || this.#isNeeded === 'at once' || !this.#isNeeded()) return false
-    this.#isAsked = true
-    this.command = this.#company.question
-    return true
-  }
-
-  silent(): void {
-    this.#request.silent?.()
-  }
-
-  done(): void {
-    if (this.#refusal !== undefined) this.#request.refused(this.#refusal)
-    else if (this.#isAlone) this.#left()
-    else this.#request.done()
-  }
-
-  refused(text: string): void {
-    if (!this.#isAsked) this.#request.refused(text)
-    else if (this.#refusal !== undefined) this.#request.refused(this.#refusal)
-    else if (isEnding.test(text)) this.#left()
-    // It may no longer be asked: its first answer is all there is.
-    else this.#request.done()
-  }
-
-  broken(reason: string): void {
-    if (this.#refusal === undefined) this.#request.broken(reason)
-    else this.#request.refused(this.#refusal)
-  }
-
-  rejected(error: StoreError): void {
-    this.#request.rejected(error)
-  }
-
-  unsendable(error: unknown): void {
-    if (this.#isAsked) this.#request.broken(describe(error))
-    else this.#request.unsendable(error)
-  }
-
-  /** The question was sent along: the next answer is for it. */
-  #awaitCompany(): void {
-    this.#isAsked = true
-    Object.assign(this.command, { expectedCode: this.#company.question.expectedCode })
-  }
-
-  #left(): void {
-    this.#pool.recheck()
-    this.#request.broken('it has left its cluster')
-  }
 }

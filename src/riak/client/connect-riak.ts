@@ -2,58 +2,26 @@
  * Implements `RiakKv` over Protocol Buffers, with the connections of basho-riak-client.
  *
  *     call ──check──▶ requests.ts ──▶ Dispatcher ──▶ NodePool ──▶ socket
- *     value or StoreError ◀──decode.ts, to-store-error.ts──┘
+ *     value or StoreError ◀──requests.ts, to-store-error.ts┘
  *
  * The README lists the faults of the client, and where each is handled.
  */
 
 import { ignoreStoreError, OperationError } from '../../kernel/errors.ts'
 import type { Location } from '../../kernel/location.ts'
-import type { JsonValue } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random, Log } from '../../kernel/ports.ts'
 import { parseAddresses } from '../addresses.ts'
-import {
-  checkAmount,
-  checkBucket,
-  checkContent,
-  checkIndexQuery,
-  checkJob,
-  checkJobTimeout,
-  checkLocation,
-  checkQuorum,
-  checkTimeout,
-  checkType,
-} from '../check-request.ts'
-import type { Message } from '../../wire/fields.ts'
-import type { Command, MakeConnection } from './connection.ts'
-import {
-  decodeContinuation,
-  decodeFetched,
-  decodeIndexEntries,
-  isUnchanged,
-  decodeFetchedCounter,
-  decodeRows,
-  decodeUpdatedCounter,
-  decodeNames,
-  decodePreflist,
-  decodeProps,
-  decodeServerInfo,
-} from './decode.ts'
+import type { MakeConnection, PbRequest } from './connection.ts'
 import { Dispatcher } from './dispatcher.ts'
-import type { Attempt } from './job.ts'
-import { makeConnection } from './load-client.ts'
-import type { NodePool } from './node-pool.ts'
+import type { Call } from './job.ts'
+import { makeConnection } from './basho-connection.ts'
+import type { Home } from './ring-guard.ts'
+import type { RiakLogin } from '../riak-kv.ts'
 import * as requests from './requests.ts'
-import { RingGuard, type Home } from './ring-guard.ts'
-import type { RiakLogin } from '../login.ts'
-import type { CallKind } from '../riak-calls.ts'
 import type * as kv from '../riak-kv.ts'
 
-/** Results of a job, as JSON; 1,000 posts with a hundred tags take some 15 MB. */
-export const jobAnswerBytesMax = 33_554_432
-
-export type { Home } from './ring-guard.ts'
+export type { Home }
 
 export interface ConnectOptions {
   /** `host:port`, `host` (port 8087), `[ipv6]:port`. */
@@ -83,21 +51,10 @@ export interface ConnectOptions {
  *   reason of each; `BLOG_SECURITY_ON` if that is one of the reasons.
  */
 export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
-  const addresses = parseAddresses(options.nodes)
-  const { clock, random, log, login, home } = options
-  const guard =
-    home === undefined || addresses.length < 2
-      ? undefined
-      : (pools: () => readonly NodePool[]) => new RingGuard({ clock, home, pools })
   const dispatcher = new Dispatcher({
-    addresses,
+    ...options,
+    addresses: parseAddresses(options.nodes),
     makeConnection: options.makeConnection ?? makeConnection,
-    clock,
-    random,
-    log,
-    login,
-    isInProcess: options.isInProcess,
-    guard,
   })
   try {
     await dispatcher.start({ mayBeDown: options.mayStartDown === true })
@@ -105,197 +62,32 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
     dispatcher.stop()
     throw error
   }
-  return new BashoRiakKv(dispatcher)
+  return callsOn(dispatcher)
 }
 
-function single<T>(command: Command, decode: (message: unknown) => T): Attempt<T> {
-  let value: T | undefined
-  return {
-    command,
-    receive: (message) => {
-      value = decode(message)
-      return true
-    },
-    result: () => value as T,
-  }
-}
+type SendOptions = Partial<
+  Pick<Call, 'isRepeatable' | 'bytes' | 'avoid' | 'everywhere' | 'owners'>
+> & { readonly timeoutMs?: number | undefined }
 
-/** An answer in parts, the last of which says `done`. */
-function streamed<T>(
-  command: Command,
-  /** Called for each part. @returns its `done`. */
-  take: (part: unknown) => boolean | undefined,
-  result: () => T,
-): Attempt<T> {
-  return {
-    command,
-    receive: (part) => {
-      if (part === null) throw new Error('a part of a stream without content')
-      return take(part) === true
-    },
-    result,
-  }
-}
-
-function tooLarge(): OperationError {
-  const message = `mapReduce: more than ${jobAnswerBytesMax} bytes of results`
-  return new OperationError('BLOG_TOO_LARGE', message)
-}
-
-function nothing(): undefined {
-  return undefined
-}
-
-class BashoRiakKv implements kv.RiakKv {
-  readonly #dispatcher: Dispatcher
-
-  constructor(dispatcher: Dispatcher) {
-    this.#dispatcher = dispatcher
-  }
-
-  async ping(options: kv.CallOptions = {}): Promise<void> {
-    const command = (): Command => requests.ping()
-    await this.#read('ping', options, () => single(command(), nothing))
-  }
-
-  async serverInfo(
-    options: kv.CallOptions = {},
-  ): Promise<{ readonly node: string; readonly version: string }> {
-    return this.#read('serverInfo', options, () => single(requests.serverInfo(), decodeServerInfo))
-  }
-
-  async get(at: Location, options: kv.GetOptions = {}): Promise<kv.Fetched | undefined> {
-    checkLocation(at)
-    checkQuorum('r', options.r)
-    checkQuorum('pr', options.pr)
-    const found = await this.#read('get', options, (timeoutMs) =>
-      single(requests.get(at, options, timeoutMs), (message) =>
-        isUnchanged(message) ? options.known : decodeFetched(message),
-      ),
-    )
-    if (found === options.known) return found
-    const isDeleted = found?.siblings.every((sibling) => sibling.isTombstone) === true
-    return isDeleted && options.deletedContext === false ? undefined : found
-  }
-
-  async put(
-    at: Location,
-    content: kv.Content,
-    options: kv.PutOptions = {},
-  ): Promise<kv.Fetched | undefined> {
-    checkLocation(at)
-    checkContent(content)
-    for (const name of ['w', 'dw', 'pw'] as const) checkQuorum(name, options[name])
-    const owners = options.avoid === undefined ? undefined : await this.#ownersOf(at)
-    return this.#dispatcher.submit({
-      call: 'put',
-      timeoutMs: checkTimeout(options.timeoutMs),
-      isRepeatable: options.isRepeatable === true,
-      bytes: content.value.length,
-      avoid: options.avoid,
+function callsOn(dispatcher: Dispatcher): kv.RiakKv {
+  /** Unless the options say otherwise, a request is sent again where its connection broke. */
+  const send = <T>(
+    kind: kv.CallKind,
+    options: SendOptions,
+    request: (timeoutMs: number) => PbRequest<T>,
+  ): Promise<T> => {
+    const { isRepeatable = true, bytes = 0, avoid, everywhere, owners } = options
+    const timeoutMs = checkTimeout(options.timeoutMs)
+    return dispatcher.submit({
+      kind,
+      timeoutMs,
+      isRepeatable,
+      bytes,
+      avoid,
+      everywhere,
       owners,
-      attempt: (timeoutMs) =>
-        single(
-          requests.put(at, content, options, timeoutMs),
-          options.returnBody === true ? decodeFetched : nothing,
-        ),
+      request,
     })
-  }
-
-  async delete(at: Location, options: kv.DeleteOptions = {}): Promise<void> {
-    checkLocation(at)
-    checkQuorum('rw', options.rw)
-    await this.#dispatcher.submit({
-      call: 'delete',
-      timeoutMs: checkTimeout(options.timeoutMs),
-      // A second delete could remove what was written after the first.
-      isRepeatable: false,
-      bytes: 0,
-      avoid: options.avoid,
-      attempt: (timeoutMs) => single(requests.del(at, options, timeoutMs), nothing),
-    })
-  }
-
-  async listKeys(
-    of: { readonly type: string; readonly bucket: string },
-    options: kv.CallOptions = {},
-  ): Promise<readonly string[]> {
-    checkBucket(of)
-    return this.#read('listKeys', options, (timeoutMs) => {
-      const keys: string[] = []
-      const take = (part: unknown): boolean | undefined => {
-        const message = part as Message<'RpbListKeysResp'>
-        for (const key of decodeNames(message.keys)) keys.push(key)
-        return message.done
-      }
-      return streamed(requests.listKeys(of, timeoutMs), take, () => keys)
-    })
-  }
-
-  async listBuckets(type: string, options: kv.CallOptions = {}): Promise<readonly string[]> {
-    checkType(type)
-    return this.#read('listBuckets', options, (timeoutMs) => {
-      const buckets: string[] = []
-      const take = (part: unknown): boolean | undefined => {
-        const message = part as Message<'RpbListBucketsResp'>
-        for (const bucket of decodeNames(message.buckets)) buckets.push(bucket)
-        return message.done
-      }
-      return streamed(requests.listBuckets(type, timeoutMs), take, () => buckets)
-    })
-  }
-
-  async queryIndex(query: kv.IndexQuery): Promise<kv.IndexPage> {
-    checkIndexQuery(query)
-    // One that is about to stop, or cut off from the others, answers that it reaches too few vnodes.
-    return this.#read('queryIndex', { ...query, everywhere: true }, (timeoutMs) => {
-      const entries: { key: string; term?: string }[] = []
-      let continuation: Uint8Array | undefined
-      const take = (part: unknown): boolean | undefined => {
-        const message = part as Message<'RpbIndexResp'>
-        for (const entry of decodeIndexEntries(query, message)) entries.push(entry)
-        continuation = decodeContinuation(message) ?? continuation
-        return message.done
-      }
-      const command = requests.queryIndex(query, timeoutMs)
-      return streamed(command, take, () => ({ entries, continuation }))
-    })
-  }
-
-  async bucketProps(of: {
-    readonly type: string
-    readonly bucket: string
-  }): Promise<kv.BucketProps> {
-    checkBucket(of)
-    return this.#read('bucketProps', {}, () => single(requests.bucketProps(of), decodeProps))
-  }
-
-  async setBucketProps(
-    of: { readonly type: string; readonly bucket: string },
-    props: kv.BucketProps,
-  ): Promise<void> {
-    checkBucket(of)
-    await this.#set('setBucketProps', () => requests.setBucketProps(of, props))
-  }
-
-  async resetBucketProps(of: { readonly type: string; readonly bucket: string }): Promise<void> {
-    checkBucket(of)
-    await this.#set('resetBucketProps', () => requests.resetBucketProps(of))
-  }
-
-  async typeProps(type: string): Promise<kv.BucketProps> {
-    checkType(type)
-    return this.#read('typeProps', {}, () => single(requests.typeProps(type), decodeProps))
-  }
-
-  async setTypeProps(type: string, props: kv.BucketProps): Promise<void> {
-    checkType(type)
-    await this.#set('setTypeProps', () => requests.setTypeProps(type, props))
-  }
-
-  async preflist(at: Location, options: kv.CallOptions = {}): Promise<readonly kv.PreflistEntry[]> {
-    checkLocation(at)
-    return this.#read('preflist', options, () => single(requests.preflist(at), decodePreflist))
   }
 
   /**
@@ -304,92 +96,218 @@ class BashoRiakKv implements kv.RiakKv {
    *
    * @returns undefined if the cluster does not say.
    */
-  async #ownersOf(at: Location): Promise<readonly string[] | undefined> {
-    try {
-      const preflist = await this.preflist(at, { timeoutMs: limits.riakElsewhereMs })
-      return preflist.map(({ node }) => node)
-    } catch (error) {
-      ignoreStoreError(error)
-      return undefined
-    }
+  const ownersOf = async (at: Location): Promise<readonly string[] | undefined> => {
+    const asked = send('preflist', { timeoutMs: limits.riakElsewhereMs }, () =>
+      requests.preflist(at),
+    )
+    return asked.then((preflist) => preflist.map(({ node }) => node), ignoreStoreError)
   }
 
-  async mapReduce(job: kv.MapReduceJob): Promise<readonly JsonValue[]> {
-    const answering = checkJob(job)
-    const timeoutMs = checkJobTimeout(job.timeoutMs)
-    return this.#read('mapReduce', { ...job, timeoutMs }, (leftMs) => {
-      const rows: JsonValue[] = []
-      let bytes = 0
-      const take = (part: unknown): boolean | undefined => {
-        const { phase, response, done } = part as Message<'RpbMapRedResp'>
-        if (response === undefined) return done
-        bytes += response.length
-        if (bytes > jobAnswerBytesMax) throw tooLarge()
-        if ((phase ?? 0) !== answering) return done
-        for (const row of decodeRows(response)) rows.push(row)
-        return done
-      }
-      return streamed(requests.mapReduce(job, leftMs), take, () => rows)
-    })
-  }
-
-  async updateCounter(at: Location, amount: number, options: kv.CallOptions = {}): Promise<number> {
-    checkLocation(at)
-    checkAmount(amount)
-    return this.#dispatcher.submit({
-      call: 'updateCounter',
-      timeoutMs: checkTimeout(options.timeoutMs),
+  return {
+    ping: async (options = {}) => send('ping', options, requests.ping),
+    serverInfo: async (options = {}) => send('serverInfo', options, requests.serverInfo),
+    async get(at, options = {}) {
+      checkLocation(at)
+      checkQuorum('r', options.r)
+      checkQuorum('pr', options.pr)
+      const found = await send('get', options, (ms) => requests.get(at, options, ms))
+      if (found === options.known) return found
+      const isDeleted = found?.siblings.every((sibling) => sibling.isTombstone) === true
+      return isDeleted && options.deletedContext === false ? undefined : found
+    },
+    async put(at, content, options = {}) {
+      checkLocation(at)
+      checkContent(content)
+      for (const name of ['w', 'dw', 'pw'] as const) checkQuorum(name, options[name])
+      const { timeoutMs, avoid, isRepeatable = false } = options
+      const owners = avoid === undefined ? undefined : await ownersOf(at)
+      const how = { timeoutMs, avoid, isRepeatable, owners, bytes: content.value.length }
+      return send('put', how, (ms) => requests.put(at, content, options, ms))
+    },
+    async delete(at, options = {}) {
+      checkLocation(at)
+      checkQuorum('rw', options.rw)
+      // A second delete could remove what was written after the first.
+      const once = { ...options, isRepeatable: false }
+      return send('delete', once, (ms) => requests.del(at, options, ms))
+    },
+    async listKeys(of, options = {}) {
+      checkBucket(of)
+      return send('listKeys', options, (ms) => requests.listKeys(of, ms))
+    },
+    async listBuckets(type, options = {}) {
+      checkType(type)
+      return send('listBuckets', options, (ms) => requests.listBuckets(type, ms))
+    },
+    async queryIndex(query) {
+      checkIndexQuery(query)
+      // A node that is about to stop, or cut off from the others, answers that it reaches too few vnodes.
+      const everywhere = { ...query, everywhere: true }
+      return send('queryIndex', everywhere, (ms) => requests.queryIndex(query, ms))
+    },
+    async bucketProps(of) {
+      checkBucket(of)
+      return send('bucketProps', {}, () => requests.bucketProps(of))
+    },
+    async setBucketProps(of, props) {
+      checkBucket(of)
+      return send('setBucketProps', {}, () => requests.setBucketProps(of, props))
+    },
+    async resetBucketProps(of) {
+      checkBucket(of)
+      return send('resetBucketProps', {}, () => requests.resetBucketProps(of))
+    },
+    async typeProps(type) {
+      checkType(type)
+      return send('typeProps', {}, () => requests.typeProps(type))
+    },
+    async setTypeProps(type, props) {
+      checkType(type)
+      return send('setTypeProps', {}, () => requests.setTypeProps(type, props))
+    },
+    async preflist(at, options = {}) {
+      checkLocation(at)
+      return send('preflist', options, () => requests.preflist(at))
+    },
+    async mapReduce(job) {
+      checkJob(job)
+      const { avoid, timeoutMs = jobTimeoutMsDefault } = job
+      return send('mapReduce', { avoid, timeoutMs }, (ms) => requests.mapReduce(job, ms))
+    },
+    async updateCounter(at, amount, options = {}) {
+      checkLocation(at)
+      // Protocol Buffers would round any other number.
+      if (!Number.isSafeInteger(amount)) refuse(`a counter is moved by an integer: ${amount}`)
       // Sent twice, it would count twice.
-      isRepeatable: false,
-      bytes: 0,
-      avoid: options.avoid,
-      attempt: (timeoutMs) =>
-        single(requests.updateCounter(at, amount, timeoutMs), decodeUpdatedCounter),
-    })
+      const once = { ...options, isRepeatable: false }
+      return send('updateCounter', once, (ms) => requests.updateCounter(at, amount, ms))
+    },
+    async fetchCounter(at, options = {}) {
+      checkLocation(at)
+      return send('fetchCounter', options, (ms) => requests.fetchCounter(at, ms))
+    },
+    health: () => dispatcher.health(),
+    times: () => dispatcher.times(),
+    counts: () => ({ ...dispatcher.counts }),
+    stop() {
+      dispatcher.stop()
+      return Promise.resolve()
+    },
   }
+}
 
-  async fetchCounter(at: Location, options: kv.CallOptions = {}): Promise<number | undefined> {
-    checkLocation(at)
-    return this.#read('fetchCounter', options, (timeoutMs) =>
-      single(requests.fetchCounter(at, timeoutMs), decodeFetchedCounter),
+// Checks before a request is sent. Each throws `BLOG_BAD_REQUEST` (or `BLOG_TOO_LARGE`), with the outcome `definite`.
+
+/** The longest timeout of a request. */
+const riakTimeoutMsMax = 60_000
+/** A job for a page of keys. If it takes longer, the page is split in two. */
+const jobTimeoutMsDefault = 20_000
+
+const fieldPattern = /^[^A-Z]+_(bin|int)$/
+const integerPattern = /^-?\d+$/
+/** Half a surrogate pair has no UTF-8 form: two different keys would become one. */
+const halfCharacter = /\p{Surrogate}/u
+
+function refuse(message: string): never {
+  throw new OperationError('BLOG_BAD_REQUEST', message)
+}
+
+function checkName(what: string, name: string): void {
+  if (name === '') refuse(`${what} is empty`)
+  if (halfCharacter.test(name)) refuse(`${what} is not well-formed Unicode`)
+
+  if (Buffer.byteLength(name) > limits.keyBytesMax) {
+    refuse(`${what} is longer than ${limits.keyBytesMax} bytes`)
+  }
+}
+
+function checkType(type: string): void {
+  checkName('the bucket type', type)
+}
+
+function checkBucket(of: { readonly type: string; readonly bucket: string }): void {
+  checkType(of.type)
+  checkName('the bucket', of.bucket)
+}
+
+function checkLocation(at: Location): void {
+  checkBucket(at)
+  checkName('the key', at.key)
+}
+
+/** @param name - of the option, for the message: `r`, `dw`, … */
+function checkQuorum(name: string, quorum: kv.Quorum | undefined): void {
+  if (typeof quorum !== 'number') return
+  if (!Number.isInteger(quorum) || quorum < 0 || quorum > 255) {
+    refuse(`${name} is not a number of vnodes: ${quorum}`)
+  }
+}
+
+/** @returns the timeout that goes to Riak, in ms. */
+export function checkTimeout(timeoutMs: number | undefined): number {
+  if (timeoutMs === undefined) return limits.riakTimeoutMsDefault
+  if (!Number.isFinite(timeoutMs) || timeoutMs < 1) {
+    refuse(`timeoutMs is not a positive number: ${timeoutMs}`)
+  }
+  return Math.min(Math.ceil(timeoutMs), riakTimeoutMsMax)
+}
+
+function checkJob({ inputs, query }: kv.MapReduceJob): void {
+  if ('bucket' in inputs) {
+    if (inputs.field === undefined) checkBucket(inputs)
+    else checkIndexQuery(inputs)
+  } else {
+    // Riak refuses an empty list as well.
+    if (inputs.length === 0) refuse('a job has at least one input')
+    for (const at of inputs) checkLocation(at)
+  }
+  if (query.length === 0) refuse('a job has at least one phase')
+}
+
+function checkTerm({ field, value }: kv.IndexEntry): void {
+  if (field.endsWith('_int') && !integerPattern.test(value)) {
+    refuse(`index ${field}: not a decimal integer: "${value}"`)
+  }
+}
+
+function checkIndexEntry(entry: kv.IndexEntry): void {
+  if (!fieldPattern.test(entry.field)) {
+    refuse(`an index field is lower case and ends in _bin or _int: "${entry.field}"`)
+  }
+  checkTerm(entry)
+  if (halfCharacter.test(entry.value)) refuse(`index ${entry.field}: not well-formed Unicode`)
+}
+
+/** @throws OperationError `BLOG_TOO_LARGE` over `limits.objectBytesMax`. */
+function checkContent(content: kv.Content): void {
+  if (content.value.length > limits.objectBytesMax) {
+    throw new OperationError(
+      'BLOG_TOO_LARGE',
+      `a value of ${content.value.length} bytes; at most ${limits.objectBytesMax} are stored`,
     )
   }
+  if (content.contentType === '') refuse('the content type is empty')
+  for (const entry of content.indexes ?? []) checkIndexEntry(entry)
+}
 
-  health(): kv.RiakHealth {
-    return this.#dispatcher.health()
+/** @throws OperationError `BLOG_BAD_REQUEST` unless there is exactly one of `equals` and a range. */
+function checkIndexQuery(query: kv.IndexQuery): void {
+  checkBucket(query)
+  const isSpecial = query.field === '$key' || query.field === '$bucket'
+  if (!isSpecial && !fieldPattern.test(query.field)) {
+    refuse(`an index is $key, $bucket, or lower case and ends in _bin or _int: "${query.field}"`)
   }
-
-  times(): readonly kv.NodeTimes[] {
-    return this.#dispatcher.times()
+  const isRange = query.from !== undefined && query.to !== undefined
+  const hasRangePart = query.from !== undefined || query.to !== undefined
+  if (hasRangePart && !isRange) refuse('an index range needs both ends')
+  if (isRange === (query.equals !== undefined)) {
+    refuse('an index query is either equals, or from … to')
   }
-
-  counts(): Readonly<Record<string, number>> {
-    return this.#dispatcher.counts()
+  for (const value of [query.equals, query.from, query.to]) {
+    if (value !== undefined) checkTerm({ field: query.field, value })
   }
-
-  stop(): Promise<void> {
-    this.#dispatcher.stop()
-    return Promise.resolve()
-  }
-
-  #read<T>(
-    call: CallKind,
-    options: kv.CallOptions & Pick<kv.GetOptions, 'everywhere'>,
-    attempt: (timeoutMs: number) => Attempt<T>,
-  ): Promise<T> {
-    return this.#dispatcher.submit({
-      call,
-      timeoutMs: checkTimeout(options.timeoutMs),
-      isRepeatable: true,
-      bytes: 0,
-      avoid: options.avoid,
-      everywhere: options.everywhere,
-      attempt,
-    })
-  }
-
-  /** Setting a property twice does no harm: this may be repeated like a read. */
-  #set(call: CallKind, command: () => Command): Promise<undefined> {
-    return this.#read(call, {}, () => single(command(), nothing))
+  const { maxResults = 1 } = query
+  if (!Number.isInteger(maxResults) || maxResults < 1) {
+    refuse(`maxResults is not a positive integer: ${maxResults}`)
   }
 }

@@ -21,58 +21,54 @@
 
 import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Clock, Random, Log, Timer } from '../../kernel/ports.ts'
-import { showAddress, type NodeAddress } from '../addresses.ts'
-import { isAskedTwice, isWatched, isWrite, zeroCounts, type CallKind } from '../riak-calls.ts'
-import type { NodeTimes, RiakHealth } from '../riak-kv.ts'
+import type { Clock, Log, Timer } from '../../kernel/ports.ts'
+import type { NodeAddress } from '../addresses.ts'
+import { callKinds, noCalls, type CallKind, type NodeTimes, type RiakHealth } from '../riak-kv.ts'
 import { diskRefusal, toStoreError } from '../to-store-error.ts'
-import {
-  riakGraceMs,
-  riakQueueMax,
-  riakQueueBytesMax,
-  riakBusy,
-  riakAttemptsMax,
-  riakReconnectMs,
-} from './client-limits.ts'
-import type { MakeConnection } from './connection.ts'
-import { inCompany, isWrongWhenAlone } from './company.ts'
-import { deadline } from './deadline.ts'
-import { Fifo } from './fifo.ts'
-import { lastRank, newJob, newTry, noteMiss, rankOf } from './job.ts'
-import type { Attempt, Job, Request, Result, Try } from './job.ts'
+import { inCompany } from './company.ts'
+import { deadline, type Ending, type Exchange } from './connection.ts'
+import { Job, lastRank, type Call, type Result, type Try } from './job.ts'
 import { LateAnswers } from './late-answers.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
-import { healthOf, nobodyAnswers } from './pool-health.ts'
-import { messageOf, type Exchange } from './node-link.ts'
-import type { RingGuard } from './ring-guard.ts'
+import { RingGuard, type Home } from './ring-guard.ts'
 
-export interface DispatcherOptions extends Pick<NodePoolOptions, 'login' | 'isInProcess'> {
+/** How often a request is sent if repeating it is safe. */
+const riakAttemptsMax = 3
+/** With so many requests in flight at each other node, one that is slow gets some, too. */
+const riakBusy = 16
+/** When the last node is lost, requests wait for this long. */
+const riakReconnectMs = 1_000
+/** A call ends this long after its timeout, so that Riak's answer "timeout" can arrive. */
+export const riakGraceMs = 500
+/** Requests that may wait for a connection, and their size; further ones are refused as overload. */
+const riakQueueMax = 4_096
+const riakQueueBytesMax = 67_108_864
+
+interface DispatcherOptions extends Omit<NodePoolOptions, 'address' | 'onReady' | 'onChange'> {
   readonly addresses: readonly NodeAddress[]
-  readonly makeConnection: MakeConnection
-  readonly clock: Clock
-  readonly random: Random
   readonly log: Log
   /** Without it, every node that answers is used. */
-  readonly guard?: ((pools: () => readonly NodePool[]) => RingGuard) | undefined
+  readonly home?: Home | undefined
 }
 
 export class Dispatcher {
   readonly #clock: Clock
   readonly #log: Log
   readonly #pools: readonly NodePool[]
-  readonly #names: readonly string[]
+
   readonly #guard: RingGuard | undefined
-  readonly #late: LateAnswers<Try>
-  readonly #counts = zeroCounts()
-  /** Jobs that wait, in order. Those that are settled meanwhile are skipped. */
-  readonly #queue = new Fifo<Job>()
+  readonly #late: LateAnswers
+  /** Requests sent so far. */
+  readonly counts: Record<CallKind, number> = { ...noCalls }
+  /** Jobs that wait, in order.  */
+  readonly #queue = new Set<Job>()
   /** Jobs that are repeated: they go first. */
-  readonly #again = new Fifo<Job>()
+  readonly #again = new Set<Job>()
   /** Jobs for which only the node to avoid is free: they wait for another one. */
   readonly #parked = new Set<Job>()
   /** Late reads that wait for a free connection to a second node. */
   readonly #lateAndWaiting = new Set<Try>()
-  #waiting = 0
+
   #waitingBytes = 0
   #turn = 0
   #up: number
@@ -87,18 +83,13 @@ export class Dispatcher {
   constructor(options: DispatcherOptions) {
     this.#clock = options.clock
     this.#log = options.log
-    this.#guard = options.guard?.(() => this.#pools)
-    const examine = this.#guard?.examine
+    const { addresses, clock, home } = options
+    const isGuarded = home !== undefined && addresses.length > 1
+    const examine = isGuarded ? (pool: NodePool) => this.#guard?.examine(pool) : undefined
     const callbacks = { onReady: this.#pump, onChange: this.#poolChanged, examine }
-    this.#pools = options.addresses.map((address) => {
-      return new NodePool({ ...options, ...callbacks, address })
-    })
-    this.#names = this.#pools.map((pool) => showAddress(pool.address))
-    this.#late = new LateAnswers({
-      clock: this.#clock,
-      nodeCount: this.#pools.length,
-      onLate: (late) => this.#isLateNow(late),
-    })
+    this.#pools = addresses.map((address) => new NodePool({ ...options, ...callbacks, address }))
+    this.#guard = isGuarded ? new RingGuard(clock, home, this.#pools) : undefined
+    this.#late = new LateAnswers(clock, addresses.length)
     this.#up = this.#pools.length
     this.#changedAtMs = this.#clock.monotonicMs()
   }
@@ -106,30 +97,30 @@ export class Dispatcher {
   /** Resolves when each node has been tried once. @throws OperationError if none answers. */
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
-    if (this.#up === 0 && !options.mayBeDown) throw nobodyAnswers(this.#pools, this.#names)
+    if (this.#up === 0 && !options.mayBeDown) throw this.#nobodyAnswers()
   }
 
   health(): RiakHealth {
-    const nodes = healthOf(this.#pools, this.#names)
+    const nodes = this.#pools.map(({ name: address, isDown, isStranger, lastFailure }) => {
+      const reason = isDown ? lastFailure.reason : ''
+      return { address, isDown, reason, ...(isStranger && { isStranger }) }
+    })
     return { up: this.#up, of: nodes.length, changedAtMs: this.#changedAtMs, nodes, ...this.#disk }
   }
 
-  readonly times = (): readonly NodeTimes[] => this.#late.times(this.#names)
+  times(): readonly NodeTimes[] {
+    return this.#late.times(this.#pools.map(({ name }) => name))
+  }
 
-  readonly counts = (): Readonly<Record<CallKind, number>> => ({ ...this.#counts })
-
-  submit<T>(request: Request<T>): Promise<T> {
-    const refusal = this.#refusal(request)
-    if (refusal !== undefined) return Promise.reject(refusal)
+  submit<T>(call: Call<T>): Promise<T> {
     return new Promise<T>((resolve, reject) => {
-      const lifeMs = request.timeoutMs + riakGraceMs
-      const settle = (result: Result): void => {
+      this.#admit(call)
+      const lifeMs = call.timeoutMs + riakGraceMs
+      const job = new Job(call, this.#clock.monotonicMs() + lifeMs, (result) => {
         if ('error' in result) reject(result.error)
         else resolve(result.value as T)
-      }
-      const timer = deadline(this.#clock, lifeMs, () => this.#expire(job))
-      const deadlineMs = this.#clock.monotonicMs() + lifeMs
-      const job = newJob(request, { deadlineMs, deadline: timer, settle })
+      })
+      job.deadline = deadline(this.#clock, lifeMs, () => this.#expire(job))
       this.#wait(job, this.#queue)
     })
   }
@@ -139,7 +130,7 @@ export class Dispatcher {
     if (this.#isStopped) return
     this.#isStopped = true
     this.#lostTimer?.cancel()
-    this.#late.stop()
+
     this.#guard?.stop()
     for (const job of this.#waitingJobs()) {
       this.#fail(job, 'BLOG_UNAVAILABLE', 'the client was stopped')
@@ -147,25 +138,35 @@ export class Dispatcher {
     for (const pool of this.#pools) pool.stop()
   }
 
-  #refusal(request: Request<unknown>): StoreError | undefined {
-    if (this.#isStopped) return new OperationError('BLOG_UNAVAILABLE', 'the client was stopped')
+  #admit({ bytes }: Call): void {
+    if (this.#isStopped) throw new OperationError('BLOG_UNAVAILABLE', 'the client was stopped')
     const waiting = this.#waiting
-    const isFull =
+    if (
       waiting >= riakQueueMax ||
-      (waiting > 0 && this.#waitingBytes + request.bytes > riakQueueBytesMax)
-    return isFull
-      ? new OperationError(
-          'BLOG_OVERLOADED',
-          `too many requests wait for a connection to Riak: ${waiting}`,
-        )
-      : undefined
+      (waiting > 0 && this.#waitingBytes + bytes > riakQueueBytesMax)
+    ) {
+      const message = `too many requests wait for a connection to Riak: ${waiting}`
+      throw new OperationError('BLOG_OVERLOADED', message)
+    }
   }
 
-  #wait(job: Job, queue: Fifo<Job>): void {
+  /** If security is on at one node, the code says so: nothing works before it is switched off. */
+  #nobodyAnswers(): OperationError {
+    const reasons = this.#pools.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
+    const isSecured = this.#pools.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
+    const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'
+    return new OperationError(code, `no Riak node answers: ${reasons.join('; ')}`)
+  }
+
+  get #waiting(): number {
+    return this.#parked.size + this.#again.size + this.#queue.size
+  }
+
+  #wait(job: Job, queue: Set<Job>): void {
     job.state = 'waiting'
-    this.#waiting++
-    this.#waitingBytes += job.bytes
-    queue.push(job)
+
+    this.#waitingBytes += job.call.bytes
+    queue.add(job)
     if (this.#isLost) this.#askAgain(job)
     else this.#pump()
   }
@@ -174,7 +175,7 @@ export class Dispatcher {
   #askAgain(job: Job): void {
     const refuse = (): void => {
       if (!this.#isLost || job.state !== 'waiting') return
-      const { code, message } = nobodyAnswers(this.#pools, this.#names)
+      const { code, message } = this.#nobodyAnswers()
       this.#fail(job, code, message)
     }
     job.lastChance = this.#clock.after(limits.riakAskAgainMs, refuse)
@@ -182,7 +183,7 @@ export class Dispatcher {
   }
 
   #waitingJobs(): readonly Job[] {
-    return [...this.#parked, ...this.#again.values(), ...this.#queue.values()]
+    return [...this.#parked, ...this.#again, ...this.#queue]
   }
 
   #endWait(job: Job): void {
@@ -190,13 +191,14 @@ export class Dispatcher {
     job.parking?.cancel()
     job.lastChance?.cancel()
     this.#parked.delete(job)
-    this.#waiting--
-    this.#waitingBytes -= job.bytes
+    this.#again.delete(job)
+    this.#queue.delete(job)
+    this.#waitingBytes -= job.call.bytes
   }
 
   /** Sends waiting requests while connections are free, then opens more connections. */
   readonly #pump = (): void => {
-    // A request that cannot be sent frees its connection at once, which calls this method again.
+    // An answer may come at once, which calls this method again.
     if (this.#isPumping || this.#isStopped) return
     this.#isPumping = true
     try {
@@ -212,26 +214,19 @@ export class Dispatcher {
     if (this.#waiting > 0) this.#grow()
   }
 
-  /** @returns whether the queue is empty now. */
-  #drain(queue: Fifo<Job>): boolean {
-    for (let job = queue.peek(); job !== undefined; job = queue.peek()) {
-      if (job.state === 'waiting' && !this.#dispatch(job)) return false
-      queue.drop()
+  /** @returns false if no connection is free: the rest stays in the queue. */
+  #drain(queue: Set<Job>): boolean {
+    for (const job of queue) {
+      const pool = this.#choose(job)
+      if (pool === undefined) return false
+      if (this.#rank(job, pool) === lastRank && this.#park(job)) queue.delete(job)
+      else this.#send(job, pool)
     }
     return true
   }
 
-  /** @returns false if no connection is free: the job stays in the queue. */
-  #dispatch(job: Job): boolean {
-    const pool = this.#choose(job)
-    if (pool === undefined) return false
-    if (this.#rank(job, pool) === lastRank && this.#park(job)) return true
-    this.#send(job, pool)
-    return true
-  }
-
   #send(job: Job, pool: NodePool): void {
-    if (isAskedTwice(job.call)) this.#late.earn()
+    if (callKinds[job.call.kind] === 'short read') this.#late.earn()
     this.#try(job, pool)
   }
 
@@ -243,7 +238,7 @@ export class Dispatcher {
     others.some((pool) => pool.grow())
     job.parking = this.#clock.after(limits.riakElsewhereMs, () => {
       if (!this.#parked.delete(job)) return
-      this.#again.push(job)
+      this.#again.add(job)
       this.#pump()
     })
     this.#parked.add(job)
@@ -251,35 +246,45 @@ export class Dispatcher {
   }
 
   #try(job: Job, pool: NodePool): void {
-    const nowMs = this.#clock.monotonicMs()
-    const leftMs = job.deadlineMs - riakGraceMs - nowMs
-    let attempt: Attempt<unknown>
+    const sentMs = this.#clock.monotonicMs()
+    const { kind, isRepeatable } = job.call
+    let request: Exchange['request']
     try {
-      attempt = job.attempt(Math.max(1, Math.ceil(leftMs)))
+      request = job.call.request(Math.max(1, Math.ceil(job.deadlineMs - riakGraceMs - sentMs)))
     } catch (error) {
-      this.#fail(job, 'BLOG_BAD_REQUEST', messageOf(error))
-      return
+      const reason = error instanceof Error ? error.message : String(error)
+      return this.#fail(job, 'BLOG_BAD_REQUEST', reason)
     }
     this.#endWait(job)
-    const { call } = job
-    this.#counts[call]++
+    this.counts[kind]++
     job.state = 'in flight'
     job.attempts++
     job.pool = pool
-    const one = newTry(job, pool, nowMs)
-    job.tries.push(one)
-    const exchange = inCompany(this.#exchange(one, attempt), pool, call, () => {
-      return job.state !== 'settled' && isWrongWhenAlone(call, attempt.result())
-    })
-    one.link = pool.send(exchange)
+    const one: Try = { job, pool, sentMs, isLate: false }
+    job.tries = [...job.tries, one]
     // With one node there is no second one to ask.
-    if (this.#pools.length > 1 && isWatched(call)) this.#late.watch(call, one, nowMs)
+    if (this.#pools.length > 1 && isWatched(kind)) {
+      one.watch = this.#late.watch(kind, () => {
+        one.isLate = true
+        pool.lateCount++
+        if (kind !== 'put') this.#askSecond(one)
+      })
+    }
+    const exchange: Exchange = {
+      request,
+      silent: () => {
+        if (kind === 'put' && isRepeatable) this.#askSecond(one)
+      },
+      end: (ending) => this.#ended(one, ending),
+    }
+    const { company } = pool
+    one.link = pool.send(
+      company ? inCompany(exchange, kind, company, () => pool.recheck()) : exchange,
+    )
   }
 
   #rank(job: Job, pool: NodePool): number {
-    const index = this.#pools.indexOf(pool)
-    const isSlow = this.#late.isSlow(job.call, index)
-    return rankOf(job, { pool, address: this.#names[index], isSlow })
+    return job.rank(pool, this.#late.isSlow(job.call.kind, this.#pools.indexOf(pool)))
   }
 
   /**
@@ -304,80 +309,46 @@ export class Dispatcher {
     }
     if (best === undefined || bestRank === lastRank) return best
     const isRested = (pool: NodePool): boolean =>
-      pool.isUp && pool.flightCount < riakBusy && this.#rank(job, pool) === 0
+      pool.isUp && pool.count('in flight') < riakBusy && this.#rank(job, pool) === 0
     if (bestRank > 0 && this.#pools.some(isRested)) return undefined
     this.#turn = bestIndex + 1
     return best
   }
 
-  #exchange(one: Try, attempt: Attempt<unknown>): Exchange {
-    const { job } = one
-    return {
-      command: attempt.command,
-      receive: (message) => attempt.receive(message),
-      silent: () => {
-        if (job.call === 'put' && job.isRepeatable) this.#askSecond(one)
-      },
-      done: () => {
-        this.#end(one)
-        if (job.call === 'put') this.#disk = {}
-        const value = attempt.result()
-        // Where an object is not found, all vnodes may have been waited for.
-        if (value !== undefined || job.call !== 'get') this.#measured(one)
-        if (job.state === 'settled') return
-        const isMissing = value === undefined && job.everywhere === true
-        if (!isMissing || !this.#askNext(one)) this.#settle(job, { value })
-      },
-      refused: (text) => {
-        this.#end(one)
-        const { call } = job
-        this.#disk = diskRefusal(text) ?? this.#disk
-        const mayBeStored = job.attempts > 1 && isWrite(call)
-        const error = toStoreError(text, call, { node: this.#nodeName(one.pool), mayBeStored })
-        // A node that joins is in the ring before it has the bucket types; one may be cut off from the others.
-        const mayOthers =
-          error.code === 'BLOG_NO_BUCKET_TYPE' ||
-          (error.code === 'BLOG_QUORUM_UNMET' && job.everywhere === true)
-        if (!mayOthers || !this.#askNext(one)) this.#failed(job, error)
-      },
-      broken: (reason) => {
-        this.#end(one)
-        this.#broken(one, reason)
-      },
-      rejected: (error) => {
-        this.#end(one)
-        this.#failed(job, error)
-      },
-      unsendable: (error) => {
-        this.#end(one)
-        job.attempts--
-        this.#fail(job, 'BLOG_BAD_REQUEST', messageOf(error))
-      },
+  #ended(one: Try, ending: Ending): void {
+    const { job, pool } = one
+    const { kind, everywhere = false } = job.call
+    this.#end(one)
+    if (ending.kind === 'broken') return this.#broken(job, ending.reason)
+    if (ending.kind === 'rejected') return this.#failed(job, ending.error)
+    if (ending.kind === 'refused') {
+      this.#disk = diskRefusal(ending.text) ?? this.#disk
+      const mayBeStored = job.attempts > 1 && callKinds[kind] === 'write'
+      const error = toStoreError(ending.text, kind, { node: pool.name, mayBeStored })
+      // A node that joins is in the ring before it has the bucket types; one may be cut off from the others.
+      const mayOthers =
+        error.code === 'BLOG_NO_BUCKET_TYPE' || (error.code === 'BLOG_QUORUM_UNMET' && everywhere)
+      if (!mayOthers || !this.#askNext(one)) this.#failed(job, error)
+      return
     }
+    const isMissing = ending.value === undefined
+    if (kind === 'put') this.#disk = {}
+    // Where an object is not found, all vnodes may have been waited for.
+    if (isWatched(kind) && !(isMissing && kind === 'get')) {
+      this.#late.answered(kind, this.#pools.indexOf(pool), this.#clock.monotonicMs() - one.sentMs)
+    }
+    if (!(isMissing && everywhere && this.#askNext(one))) this.#settle(job, ending)
   }
 
   /** The node has answered this try, or its connection is gone. */
   #end(one: Try): void {
-    if (one.isEnded) return
-    one.isEnded = true
-    one.link = undefined
+    const { job } = one
+    if (!job.tries.includes(one)) return
+    one.watch?.cancel()
     if (one.isLate) one.pool.lateCount--
     this.#lateAndWaiting.delete(one)
-    const { job } = one
-    job.tries = job.tries.length === 1 ? [] : job.tries.filter((other) => other !== one)
-    if (job.state === 'settled' && job.tries.length === 0) job.deadline.cancel()
-  }
-
-  #measured(one: Try): void {
-    const { call } = one.job
-    const tookMs = this.#clock.monotonicMs() - one.sentMs
-    if (isWatched(call)) this.#late.answered(call, this.#pools.indexOf(one.pool), tookMs)
-  }
-
-  #isLateNow(one: Try): void {
-    one.isLate = true
-    one.pool.lateCount++
-    if (isAskedTwice(one.job.call)) this.#askSecond(one)
+    job.tries = job.tries.filter((other) => other !== one)
+    if (job.state === 'settled' && job.tries.length === 0) job.deadline?.cancel()
   }
 
   #askSecond(one: Try): void {
@@ -400,7 +371,7 @@ export class Dispatcher {
 
   /** This node cannot answer it, and has stored nothing. @returns false: each one was asked. */
   #askNext({ job, pool }: Try): boolean {
-    if (job.state === 'settled' || !noteMiss(job, pool, this.#pools)) return false
+    if (job.state === 'settled' || !job.noteMiss(pool, this.#pools)) return false
     if (job.tries.length === 0) this.#wait(job, this.#again)
     return true
   }
@@ -413,14 +384,10 @@ export class Dispatcher {
     if (isOver || job.tries.length === 0) this.#settle(job, { error: job.error })
   }
 
-  #broken(one: Try, reason: string): void {
-    const { job } = one
+  #broken(job: Job, reason: string): void {
     if (job.state === 'settled' || job.tries.length > 0) return
-    if (job.error !== undefined) {
-      this.#settle(job, { error: job.error })
-      return
-    }
-    const mayRepeat = job.isRepeatable && job.attempts < riakAttemptsMax && !this.#isStopped
+    if (job.error !== undefined) return this.#settle(job, { error: job.error })
+    const mayRepeat = job.call.isRepeatable && job.attempts < riakAttemptsMax && !this.#isStopped
     if (mayRepeat) this.#wait(job, this.#again)
     else this.#fail(job, 'BLOG_UNAVAILABLE', `the connection to Riak broke: ${reason}`)
   }
@@ -436,19 +403,13 @@ export class Dispatcher {
       } else this.#fail(job, 'BLOG_UNAVAILABLE', 'no Riak node can be reached')
     }
     for (const one of tries) {
-      if (one.link !== undefined) one.pool.abandon(one.link)
+      if (one.link !== undefined && job.tries.includes(one)) one.pool.abandon(one.link)
       this.#end(one)
     }
   }
 
-  /** The outcome is `definite` if nothing was sent, and for reads. */
   #fail(job: Job, code: StoreErrorCode, reason: string): void {
-    if (job.state === 'settled') return
-    const { call } = job
-    const outcome = job.attempts > 0 && isWrite(call) ? 'indefinite' : 'definite'
-    const node = job.pool === undefined ? undefined : this.#nodeName(job.pool)
-    const error = new OperationError(code, `${call}: ${reason}`, outcome, { node })
-    this.#settle(job, { error })
+    this.#settle(job, { error: job.failure(code, reason) })
   }
 
   #settle(job: Job, result: Result): void {
@@ -456,17 +417,13 @@ export class Dispatcher {
     this.#endWait(job)
     job.state = 'settled'
     // The deadline also closes connections on which an answer is still missing.
-    if (job.tries.length === 0) job.deadline.cancel()
+    if (job.tries.length === 0) job.deadline?.cancel()
     job.settle(result)
-  }
-
-  #nodeName(pool: NodePool): string | undefined {
-    return this.#names[this.#pools.indexOf(pool)]
   }
 
   /** Opens a connection for each waiting request, at the nodes in turn. */
   #grow(): void {
-    const opening = this.#pools.reduce((sum, pool) => sum + pool.openingCount, 0)
+    const opening = this.#pools.reduce((sum, pool) => sum + pool.count('opening'), 0)
     let missing = this.#waiting - opening
     if (missing <= 0) return
     // A node that hangs still accepts connections, because its kernel does.
@@ -482,7 +439,7 @@ export class Dispatcher {
   }
 
   readonly #poolChanged = (pool: NodePool, reason: string): void => {
-    const node = this.#nodeName(pool)
+    const node = pool.name
     const trouble = pool.isStranger ? 'a Riak node gets no requests' : 'a Riak node does not answer'
     if (pool.isDown) this.#log.write('warn', trouble, { node, reason })
     else this.#log.write('info', 'a Riak node answers', { node })
@@ -496,4 +453,9 @@ export class Dispatcher {
       for (const job of this.#waitingJobs()) this.#askAgain(job)
     })
   }
+}
+
+/** Kinds whose answers take similar times, so that a late one means a slow node. */
+function isWatched(kind: CallKind): boolean {
+  return kind === 'put' || callKinds[kind] === 'short read'
 }

@@ -1,27 +1,13 @@
-/** The dispatcher's records of a request and of its tries: each try sends it to one node. */
+/** The dispatcher's record of a call and of its tries: each try sends it to one node. */
 
-import type { StoreError } from '../../kernel/errors.ts'
+import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import type { Timer } from '../../kernel/ports.ts'
-import type { CallKind } from '../riak-calls.ts'
-import type { Command } from './connection.ts'
-import type { Link } from './node-link.ts'
+import { callKinds, type CallKind } from '../riak-kv.ts'
+import type { Link, PbRequest } from './connection.ts'
 import type { NodePool } from './node-pool.ts'
 
-/** The command of one try, and the decoding of its answer. */
-export interface Attempt<T> {
-  readonly command: Command
-  /**
-   * @returns whether the answer is complete.
-   * @throws a `StoreError`, which is then the result of the call; any other error for a message that cannot be
-   *   understood: the request is sent again if that is safe.
-   */
-  receive(message: unknown): boolean
-  /** Called when the answer is complete. */
-  result(): T
-}
-
-export interface Request<T> {
-  readonly call: CallKind
+export interface Call<T = unknown> {
+  readonly kind: CallKind
   /** The timeout for Riak, ms; the call ends at most `riakGraceMs` later. */
   readonly timeoutMs: number
   /** It may be sent twice without harm. */
@@ -34,109 +20,79 @@ export interface Request<T> {
   readonly everywhere?: boolean | undefined
   /** Names of the nodes that store the object, if one of them should be asked. */
   readonly owners?: readonly string[] | undefined
-  /** @param timeoutMs - the time that is left, for Riak. @throws for options that cannot be sent. */
-  readonly attempt: (timeoutMs: number) => Attempt<T>
+  /** Made anew for each try. @param timeoutMs - the time that is left. @throws for options that cannot be sent. */
+  readonly request: (timeoutMs: number) => PbRequest<T>
 }
 
-/** A request at one node. */
+/** A call at one node. */
 export interface Try {
   readonly job: Job
   readonly pool: NodePool
   readonly sentMs: number
-  watchedMs: number
-  link: Link | undefined
-  /** The node has answered, or the connection is gone. */
-  isEnded: boolean
+  link?: Link
+  /** Runs until its answer is late. */
+  watch?: Timer
   isLate: boolean
 }
 
-export function newTry(job: Job, pool: NodePool, nowMs: number): Try {
-  return {
-    job,
-    pool,
-    sentMs: nowMs,
-    watchedMs: nowMs,
-    link: undefined,
-    isEnded: false,
-    isLate: false,
-  }
-}
-
-/** A request that was submitted, and how far it is. */
-export interface Job extends Request<unknown> {
-  readonly deadlineMs: number
-  readonly settle: (result: Result) => void
-  readonly deadline: Timer
-  state: 'waiting' | 'in flight' | 'settled'
-  /** Limits the wait for another node than the one to avoid; set once. */
-  parking: Timer | undefined
-  /** Limits the wait for a node while none answers. */
-  lastChance: Timer | undefined
-  attempts: number
-  /** Nodes that cannot answer it. */
-  readonly missedBy: NodePool[]
-  /** Tries without an answer yet, at most two; also after the request is settled. */
-  tries: Try[]
-  /** The error of one of two nodes, while the other may still have a value. */
-  error: StoreError | undefined
-  /** The node of its last try. */
-  pool: NodePool | undefined
-}
-
-export function newJob(
-  request: Request<unknown>,
-  ends: Pick<Job, 'deadlineMs' | 'deadline' | 'settle'>,
-): Job {
-  // Field by field: with spreads, making and using the record took a sixth of a request's CPU time.
-  return {
-    call: request.call,
-    timeoutMs: request.timeoutMs,
-    isRepeatable: request.isRepeatable,
-    bytes: request.bytes,
-    avoid: request.avoid,
-    everywhere: request.everywhere,
-    owners: request.owners,
-    attempt: request.attempt,
-    deadlineMs: ends.deadlineMs,
-    deadline: ends.deadline,
-    settle: ends.settle,
-    state: 'waiting',
-    parking: undefined,
-    lastChance: undefined,
-    attempts: 0,
-    missedBy: [],
-    tries: [],
-    error: undefined,
-    pool: undefined,
-  }
-}
+export type Result = { readonly value: unknown } | { readonly error: StoreError }
 
 /** The rank of a node that a job should avoid: behind all nodes with late answers. */
 export const lastRank: number = Number.MAX_SAFE_INTEGER
 
-/** 0: the node may be asked; the higher, the later. */
-export function rankOf(
-  { pool: last, owners, avoid, missedBy }: Job,
-  node: { readonly pool: NodePool; readonly address: string | undefined; readonly isSlow: boolean },
-): number {
-  const { pool, address, isSlow } = node
-  const late = pool.lateCount + (isSlow ? 1 : 0)
-  const isOwner = owners?.includes(pool.company?.node ?? '') === true
-  if (pool === last || missedBy.includes(pool) || (address === avoid && !isOwner)) return lastRank
-  if (owners === undefined) return late
-  // One that waits for silent owners is late, too, and yet the only one that can store the write at once.
-  const detour = isOwner ? (address === avoid ? 1 : 0) : 2
-  return detour + late / (late + 1)
-}
+/** A call that was submitted, and how far it is. */
+export class Job {
+  readonly call: Call
+  readonly deadlineMs: number
+  readonly settle: (result: Result) => void
+  deadline: Timer | undefined
+  state: 'waiting' | 'in flight' | 'settled' = 'waiting'
+  /** Limits the wait for another node than the one to avoid; set once. */
+  parking: Timer | undefined
+  /** Limits the wait for a node while none answers. */
+  lastChance: Timer | undefined
+  attempts = 0
+  /** Tries without an answer yet, at most two; also after the call is settled. */
+  tries: readonly Try[] = []
+  /** The error of one of two nodes, while the other may still have a value. */
+  error: StoreError | undefined
+  /** The node of its last try. */
+  pool: NodePool | undefined
+  /** Nodes that cannot answer it. */
+  readonly #missedBy: NodePool[] = []
 
-/** Notes that this node cannot answer it. @returns whether another one should be asked. */
-export function noteMiss(job: Job, pool: NodePool, pools: readonly NodePool[]): boolean {
-  const { missedBy } = job
-  // A node is asked again only where no other had time.
-  if (missedBy.includes(pool)) return false
-  missedBy.push(pool)
-  job.attempts--
-  return pools.some((other) => other.isUp && !missedBy.includes(other))
-}
+  constructor(call: Call, deadlineMs: number, settle: Job['settle']) {
+    this.call = call
+    this.deadlineMs = deadlineMs
+    this.settle = settle
+  }
 
-export type Result = { readonly value: unknown } | { readonly error: StoreError }
+  /** 0: the node may be asked; the higher, the later. */
+  rank(pool: NodePool, isSlow: boolean): number {
+    const { owners, avoid } = this.call
+    const late = pool.lateCount + (isSlow ? 1 : 0)
+    const isOwner = owners?.includes(pool.company?.node ?? '') === true
+    const isAvoided = pool.name === avoid
+    if (pool === this.pool || this.#missedBy.includes(pool) || (isAvoided && !isOwner))
+      return lastRank
+    if (owners === undefined) return late
+    // One that waits for silent owners is late, too, and yet the only one that can store the write at once.
+    return (isOwner ? Number(isAvoided) : 2) + late / (late + 1)
+  }
+
+  /** Notes that this node cannot answer it. @returns whether another one should be asked. */
+  noteMiss(pool: NodePool, pools: readonly NodePool[]): boolean {
+    // A node is asked again only where no other had time.
+    if (this.#missedBy.includes(pool)) return false
+    this.#missedBy.push(pool)
+    this.attempts--
+    return pools.some((other) => other.isUp && !this.#missedBy.includes(other))
+  }
+
+  /** The outcome is `definite` if nothing was sent, and for reads. */
+  failure(code: StoreErrorCode, reason: string): StoreError {
+    const { kind } = this.call
+    const outcome = this.attempts > 0 && callKinds[kind] === 'write' ? 'indefinite' : 'definite'
+    return new OperationError(code, `${kind}: ${reason}`, outcome, { node: this.pool?.name })
+  }
+}

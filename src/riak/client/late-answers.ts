@@ -2,25 +2,19 @@
  * Finds requests whose answers are late, and limits how many of them are sent to a second node. Pages stay quick in this
  * way although one node is slow or hangs.
  *
- *     sent ──▶ queue of its kind ── usual time over, no answer ──▶ onLate ──▶ second node, if mayAsk
- *     answered ──▶ usual time of that kind
- *
- * The usual time of a kind is the time in which `riakLatePercent` of the answers arrive, for the median node: a single
- * slow node does not change it. Requests of one kind become late in the order in which they were sent, so that one
- * timer for each kind is enough.
+ * An answer is late after the usual time of its kind: the time in which `riakLatePercent` of the answers arrive, for the
+ * median node. A single slow node does not change it.
  *
  * At most `riakHedgePercent` of the requests are sent twice, with a reserve of `riakHedgesMax`. The reserve is enough
  * for a node that hangs, and a cluster that is slow as a whole gets only a few per cent more requests.
  *
- * Invariant: `onLate` is called at most once for each `watch`, and never after `stop`.
- *
+ 
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013, "Hedged requests".
  */
 
 import type { Clock, Timer } from '../../kernel/ports.ts'
-import type { CallKind } from '../riak-calls.ts'
-import type { AnswerTimes, NodeTimes } from '../riak-kv.ts'
-import { Fifo } from './fifo.ts'
+import type { CallKind, AnswerTimes, NodeTimes } from '../riak-kv.ts'
+import { deadline } from './connection.ts'
 
 /** An answer is late after the time in which this share of the answers arrives … */
 const riakLatePercent = 90
@@ -35,57 +29,35 @@ const riakHedgePercent = 5
 /** … and a reserve, for all requests at a node that stops answering. */
 const riakHedgesMax = 64
 
-export interface Watched {
-  /** It was answered, or its connection is gone. */
-  readonly isEnded: boolean
-  /** When it was sent, monotonic ms; set by `watch`. */
-  watchedMs: number
-}
+/** The usual time is calculated anew after so many answers. */
+const newsMax = 16
+/** A node is slow after so many late answers without a prompt one between them. */
+const slowAfter = 3
 
 /** For one kind of request. */
-interface Line<T> {
-  readonly waiting: Fifo<T>
+interface Line {
   readonly latencies: readonly Latency[]
   /** For each node: how many of its latest answers were late, one after the other, and when the last one came. */
   readonly latest: readonly { late: number; atMs: number }[]
   /** Answers since the usual time was last calculated. */
   news: number
   usualMs: number
-  timer: Timer | undefined
 }
 
-/** The usual time is calculated anew after so many answers. */
-const newsMax = 16
-/** A node is slow after so many late answers without a prompt one between them. */
-const slowAfter = 3
-
-export class LateAnswers<T extends Watched> {
+export class LateAnswers {
   readonly #clock: Clock
   readonly #nodeCount: number
-  readonly #onLate: (watched: T) => void
-  readonly #lines = new Map<CallKind, Line<T>>()
+  readonly #lines = new Map<CallKind, Line>()
   #saved: number = riakHedgesMax
-  #isStopped = false
 
-  constructor(options: {
-    readonly clock: Clock
-    readonly nodeCount: number
-    readonly onLate: (watched: T) => void
-  }) {
-    this.#clock = options.clock
-    this.#nodeCount = options.nodeCount
-    this.#onLate = options.onLate
+  constructor(clock: Clock, nodeCount: number) {
+    this.#clock = clock
+    this.#nodeCount = nodeCount
   }
 
-  /** A request was sent, `nowMs` (monotonic) is now. */
-  watch(kind: CallKind, watched: T, nowMs: number): void {
-    if (this.#isStopped) return
-    const line = this.#line(kind)
-    watched.watchedMs = nowMs
-    // An answered request must not be kept: it may hold a value of a megabyte.
-    while (line.waiting.peek()?.isEnded === true) line.waiting.drop()
-    line.waiting.push(watched)
-    line.timer ??= this.#arm(line, line.usualMs)
+  /** Call it when a request is sent, and cancel the timer when it is answered. */
+  watch(kind: CallKind, onLate: () => void): Timer {
+    return deadline(this.#clock, this.#line(kind).usualMs, onLate)
   }
 
   /** Node `node` (its number) answered after `ms`. */
@@ -134,52 +106,18 @@ export class LateAnswers<T extends Watched> {
     return true
   }
 
-  /** Cancels all timers. Idempotent. */
-  stop(): void {
-    this.#isStopped = true
-    for (const line of this.#lines.values()) line.timer?.cancel()
-    this.#lines.clear()
-  }
-
-  #line(kind: CallKind): Line<T> {
+  #line(kind: CallKind): Line {
     let line = this.#lines.get(kind)
     if (line === undefined) {
       line = {
-        waiting: new Fifo(),
         latencies: Array.from({ length: this.#nodeCount }, () => new Latency()),
         latest: Array.from({ length: this.#nodeCount }, () => ({ late: 0, atMs: 0 })),
         news: 0,
         usualMs: riakLateMsMax,
-        timer: undefined,
       }
       this.#lines.set(kind, line)
     }
     return line
-  }
-
-  #arm(line: Line<T>, delayMs: number): Timer {
-    return this.#clock.after(delayMs, () => {
-      // One more turn of the event loop: if this process paused, answers may have arrived and wait to be read.
-      line.timer = this.#clock.after(0, () => {
-        line.timer = undefined
-        this.#look(line)
-      })
-    })
-  }
-
-  #look(line: Line<T>): void {
-    const nowMs = this.#clock.monotonicMs()
-    for (let first = line.waiting.peek(); first !== undefined; first = line.waiting.peek()) {
-      const leftMs = first.watchedMs + line.usualMs - nowMs
-      if (!first.isEnded && leftMs > 0) {
-        line.timer?.cancel()
-        line.timer = this.#arm(line, leftMs)
-        return
-      }
-      line.waiting.drop()
-      if (!first.isEnded) this.#onLate(first)
-      if (this.#isStopped) return
-    }
   }
 }
 

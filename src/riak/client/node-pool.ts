@@ -18,41 +18,51 @@
  * A node that lost a connection may come back with an empty disk or as part of another cluster. Before it is `up` again,
  * `ring-guard.ts` examines it, and calls `admit` or `reject`.
  *
- * Invariants: each request given to `send` or `ask` ends with exactly one call (see `Exchange`); a connection is opening,
+ * Invariants: each request given to `send` or `ask` ends once, unless it is abandoned; a connection is opening,
  * idle, in flight or gone; `#idle` has the idle ones, `#links` all that are not gone.
  */
 
 import type { Clock, Random, Timer } from '../../kernel/ports.ts'
-import { assert, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import type { NodeAddress } from '../addresses.ts'
-import type { RiakLogin } from '../login.ts'
-import {
-  riakProbeMs,
-  riakSignInMs,
-  riakConnectionsPerNodeMax,
-  riakSignInsMax,
-  riakWatchMs,
-  ringStrangerMs,
-  riakKeepAliveMs,
-  riakIdleMs,
-} from './client-limits.ts'
-import type { Command, MakeConnection } from './connection.ts'
+import { assert, type StoreErrorCode } from '../../kernel/errors.ts'
+import { type NodeAddress, showAddress } from '../addresses.ts'
+import type { RiakLogin } from '../riak-kv.ts'
+import { limits } from '../../kernel/limits.ts'
+import { toStoreError } from '../to-store-error.ts'
 import type { Company } from './company.ts'
-import { deadline } from './deadline.ts'
 import {
+  deadline,
   describe,
-  hasNoServices,
+  endingOf,
   endsConnection,
-  linkOf,
-  pinging,
+  hasNoServices,
   type Exchange,
   type Link,
-  type ProbeFailure,
-} from './node-link.ts'
-import { decodeError } from './decode.ts'
-import { ProbePauses } from './probe-pauses.ts'
+  type MakeConnection,
+  type Ending,
+} from './connection.ts'
 import * as requests from './requests.ts'
 
+/** A connection carries one request at a time; more of them do not make a node faster. */
+export const riakConnectionsPerNodeMax = 64
+/** Time for connecting to a node and a ping. */
+export const riakProbeMs = 2_000
+/** The same with a sign-in: Riak computes up to a second for a password, and refuses a wrong one after five. */
+const riakSignInMs = 10_000
+/** How many connections may sign in to one node at a time. */
+const riakSignInsMax = 2
+/** A node that does not answer its requests for this long is pinged. */
+export const riakWatchMs = 500
+/** How often an idle node is pinged. */
+export const riakKeepAliveMs = 5_000
+/** Unused connections are closed after this, except one. */
+export const riakIdleMs = 30_000
+/** Pause between pings of a lost node: doubles from the first to the second. */
+export const riakBackoffMsMin = 50
+export const riakBackoffMsMax = 1_000
+/** The shortest pause for a node that is starting: it needs its processor itself. */
+const riakStartingMs = 250
+/** A node of another cluster is asked again after this, because it may have joined. */
+const ringStrangerMs = 3_000
 /** A node in this process that does not answer a ping is not away: the process is busy. */
 const inProcessProbeMs = 60_000
 
@@ -71,21 +81,21 @@ export interface NodePoolOptions {
   readonly examine?: ((pool: NodePool) => void) | undefined
 }
 
-const errorCode = 0
 export class NodePool {
-  readonly address: NodeAddress
+  /** As in `StoreError.node`. */
+  readonly name: string
   readonly #options: NodePoolOptions
   readonly #probeMs: number
   readonly #openingMs: number
   readonly #clock: Clock
-  readonly #pauses: ProbePauses
+
   readonly #links = new Set<Link>()
   /** The most recently used one is last and is used next, so that the others can expire. */
   #idle: Link[] = []
-  #openingCount = 0
-  #flightCount = 0
+  #pauseMs = riakBackoffMsMin
+  #probedMs = -Infinity
+
   #state: 'checking' | 'up' | 'down' | 'stopped' = 'checking'
-  #isDown = false
   /** `needed`: a connection was lost since the node was last admitted. */
   #examination: 'needed' | 'running' | 'passed' = 'needed'
   #probe: { timer: Timer; link: Link | undefined } | undefined
@@ -94,23 +104,27 @@ export class NodePool {
   #growAfterMs = 0
   #isNew = true
   /** Those who wait to hear whether it answers. */
-  #awaiting: (() => void)[] = []
+  readonly #awaiting: (() => void)[] = []
+  /** Its last probe failed. */
+  isDown = false
   /** It answers, but belongs to another cluster than the other nodes. */
   isStranger = false
   /** Undefined as long as no other node is known to share its ring. */
   company: Company | undefined
   /** Why the last probe failed. */
-  lastFailure: ProbeFailure = { reason: '', code: 'BLOG_UNAVAILABLE' }
+  lastFailure: { readonly reason: string; readonly code: StoreErrorCode } = {
+    reason: '',
+    code: 'BLOG_UNAVAILABLE',
+  }
   /** Requests at this node whose answers are late; the dispatcher keeps this count. */
   lateCount = 0
 
   constructor(options: NodePoolOptions) {
-    this.address = options.address
+    this.name = showAddress(options.address)
     this.#options = options
     this.#probeMs = options.isInProcess === true ? inProcessProbeMs : riakProbeMs
     this.#openingMs = options.login === undefined ? this.#probeMs : riakSignInMs
     this.#clock = options.clock
-    this.#pauses = new ProbePauses(options.clock, options.random)
   }
 
   /** Whether it gets requests now. */
@@ -118,17 +132,9 @@ export class NodePool {
     return this.#state === 'up'
   }
 
-  /** Whether the last probe failed. */
-  get isDown(): boolean {
-    return this.#isDown
-  }
-
-  get openingCount(): number {
-    return this.#openingCount
-  }
-
-  get flightCount(): number {
-    return this.#flightCount
+  /** How many of its connections are in this state. */
+  count(state: Link['state']): number {
+    return [...this.#links].filter((link) => link.state === state).length
   }
 
   /** Whether `send` would find a connection. */
@@ -147,8 +153,10 @@ export class NodePool {
   /** Probes a node that is down, unless that was done a moment ago. Resolves when it has answered or failed. */
   askAgain(): Promise<void> {
     const isAsked = this.#probe !== undefined || this.#examination === 'running'
-    const isWorthIt = this.#state === 'down' && !this.isStranger && this.#pauses.mayHelp(isAsked)
-    if (!isWorthIt) return Promise.resolve()
+    // A request does not wait for a node that failed just now, or has been silent for a while.
+    const sinceMs = this.#clock.monotonicMs() - this.#probedMs
+    const mayHelp = isAsked ? sinceMs < limits.riakAskAgainMs : sinceMs >= riakBackoffMsMin
+    if (this.#state !== 'down' || this.isStranger || !mayHelp) return Promise.resolve()
     return new Promise((resolve) => {
       this.#awaiting.push(resolve)
       if (isAsked) return
@@ -166,10 +174,10 @@ export class NodePool {
   }
 
   /** Like `send`, but in any state of the node; opens a connection if none is free. */
-  ask(exchange: Exchange): void {
+  ask<T>(exchange: Exchange<T>): void {
     const idle = this.#idle.pop()
     const opened = (link: Link): void => this.#execute(link, exchange)
-    // If it does not open, `exchange.broken` is called.
+    // If it does not open, the exchange ends as broken.
     if (idle === undefined) this.#open(opened).exchange = exchange
     else opened(idle)
   }
@@ -180,14 +188,14 @@ export class NodePool {
     this.company = company
     this.#examination = 'passed'
     this.isStranger = false
-    this.#pauses.reset()
+    this.#pauseMs = riakBackoffMsMin
     this.#enter('up', '')
   }
 
   /** It was examined, and gets no requests. @param isStranger - false if it only did not answer in time. */
   reject(reason: string, isStranger: boolean): void {
     if (this.#examination === 'needed' || this.#state === 'stopped') return
-    const isNews = this.#isDown && isStranger && !this.isStranger
+    const isNews = this.isDown && isStranger && !this.isStranger
     this.#examination = 'needed'
     this.isStranger = isStranger
     this.lastFailure = { reason, code: 'BLOG_UNAVAILABLE' }
@@ -205,7 +213,7 @@ export class NodePool {
   grow(): boolean {
     if (this.#state !== 'up' || this.#clock.monotonicMs() < this.#growAfterMs) return false
     if (this.#links.size >= riakConnectionsPerNodeMax) return false
-    if (this.#options.login !== undefined && this.#openingCount >= riakSignInsMax) return false
+    if (this.#options.login !== undefined && this.count('opening') >= riakSignInsMax) return false
     this.#open((link) => this.#release(link))
     return true
   }
@@ -232,37 +240,30 @@ export class NodePool {
     link.state = 'in flight'
     link.exchange = exchange
     link.sinceMs = this.#clock.monotonicMs()
-    this.#flightCount++
-    try {
-      const isTaken = link.connection.execute(exchange.command)
-      assert(isTaken, 'an idle connection has no request in flight')
-    } catch (error) {
-      // Thrown while the request was encoded: nothing was sent.
-      this.#close(link)
-      exchange.unsendable(error)
-    }
+    if (exchange.isSent === true) return
+    link.connection.execute(exchange.request)
   }
 
+  /** It listens from the start: a socket may close immediately after it connected. */
   #open(opened: (link: Link) => void): Link {
-    const connection = this.#options.makeConnection({
-      remoteAddress: this.address.host,
-      remotePort: this.address.port,
+    const { address, login, makeConnection } = this.#options
+    const connection = makeConnection({
+      remoteAddress: address.host,
+      remotePort: address.port,
       connectionTimeout: this.#openingMs,
-      login: this.#options.login,
+      login,
     })
-    const link = linkOf(connection, this.#clock.monotonicMs(), {
-      connected: () => {
-        // This does not count as an answer: the kernel also accepts connections for a process that hangs.
-        if (link.state !== 'opening') return
-        this.#openingCount--
-        link.state = 'idle'
-        opened(link)
-      },
-      lost: (reason) => this.#lost(link, reason),
-      received: (command, code, message) => this.#receive(link, command, code, message),
+    const link: Link = { connection, state: 'opening', sinceMs: this.#clock.monotonicMs() }
+    const lost = (_connection: unknown, reason: unknown): void => this.#lost(link, describe(reason))
+    connection.on('connectFailed', lost).on('connectionClosed', lost)
+    connection.on('connected', () => {
+      // This does not count as an answer: the kernel also accepts connections for a process that hangs.
+      if (link.state === 'opening') opened(link)
+    })
+    connection.on('responseReceived', (_connection, _command, code: number, message: unknown) => {
+      this.#receive(link, code, message)
     })
     this.#links.add(link)
-    this.#openingCount++
     connection.connect()
     return link
   }
@@ -270,8 +271,7 @@ export class NodePool {
   /** Closes a connection. @returns the request that was in flight on it. */
   #close(link: Link): Exchange | undefined {
     const { exchange } = link
-    if (link.state === 'opening') this.#openingCount--
-    if (link.state === 'in flight') this.#flightCount--
+
     if (link.state === 'idle') this.#idle = this.#idle.filter((other) => other !== link)
     link.state = 'gone'
     link.exchange = undefined
@@ -288,59 +288,36 @@ export class NodePool {
     if (this.#probe?.link === link) this.#probeFailed(reason)
     else if (isBeingExamined) this.#probeLater()
     else this.#suspect()
-    exchange?.broken(reason)
+    exchange?.end({ kind: 'broken', reason })
   }
 
-  #receive(link: Link, command: Command, code: number, message: unknown): void {
+  #receive(link: Link, code: number, message: unknown): void {
     this.#receivedMs = this.#clock.monotonicMs()
     const { exchange } = link
-    if (exchange === undefined) {
-      // A message without a request: the next one could be taken for the answer to another request.
-      this.#lost(link, 'an unexpected message')
-      return
-    }
-    if (code === errorCode) {
-      const text = decodeError(message)
-      if (hasNoServices.test(text)) {
-        const reason = 'it is starting or stopping'
-        this.#close(link)
-        this.#waitUntilReady(reason)
-        exchange.broken(reason)
-        return
-      }
-      if (endsConnection.test(text)) this.#close(link)
-      else if (exchange.awaitsMore?.(text) === true) return
-      else this.#release(link)
-      exchange.refused(text)
-      return
-    }
-    let isWhole: boolean
-    try {
-      if (code !== command.expectedCode) throw new Error(`an answer with code ${code}`)
-      isWhole = exchange.receive(message)
-    } catch (error) {
+    // A message without a request: the next one could be taken for the answer to another request.
+    if (exchange === undefined) return this.#lost(link, 'an unexpected message')
+    const ending = endingOf(exchange.request, code, message)
+    if (ending === undefined) return
+    if (ending.kind === 'refused' && hasNoServices.test(ending.text)) {
+      const reason = 'it is starting or stopping'
       this.#close(link)
-      if (error instanceof StoreError) exchange.rejected(error)
-      else exchange.broken(describe(error))
-      return
+      this.#waitUntilReady(reason)
+      return exchange.end({ kind: 'broken', reason })
     }
-    if (!isWhole) return
-    if (exchange.goesOn?.() === true) {
-      this.#flightCount--
-      link.connection.executeDone()
-      this.#execute(link, exchange)
-      return
-    }
-    this.#release(link)
-    exchange.done()
+    const isFit =
+      ending.kind === 'refused' ? !endsConnection.test(ending.text) : ending.kind === 'done'
+    const next = isFit ? exchange.next?.(ending) : undefined
+    if (next?.isSent !== true) link.connection.executeDone()
+    if (next !== undefined) return this.#execute(link, next)
+    if (isFit) this.#release(link)
+    else this.#close(link)
+    exchange.end(ending)
   }
 
   #release(link: Link): void {
-    if (link.state === 'in flight') this.#flightCount--
     link.state = 'idle'
     link.exchange = undefined
     link.sinceMs = this.#receivedMs
-    link.connection.executeDone()
     this.#idle.push(link)
     if (this.#state === 'up') this.#options.onReady()
   }
@@ -354,23 +331,26 @@ export class NodePool {
 
   /** @param spare - an idle connection to ping on; undefined: open a fresh one. */
   #startProbe(spare: Link | undefined): void {
-    this.#pauses.probeBegins()
+    this.#probedMs = this.#clock.monotonicMs()
     const patienceMs = spare === undefined ? this.#openingMs : this.#probeMs
     const timer = deadline(this.#clock, patienceMs, () => this.#probeSilent())
     const probe = { timer, link: spare }
     this.#probe = probe
-    if (spare !== undefined) {
-      this.#ping(spare)
-      return
-    }
-    probe.link = this.#open((link) => this.#ping(link))
+    if (spare === undefined) probe.link = this.#open((link) => this.#ping(link))
+    else this.#ping(spare)
   }
 
   #ping(link: Link): void {
-    this.#execute(link, pinging(requests.ping(), this.#probeSucceeded, this.#probeFailed))
+    const end = (ending: Ending): void => {
+      if (ending.kind === 'done') return this.#probeSucceeded()
+      if (ending.kind === 'broken') return this.#probeFailed(ending.reason)
+      const error = ending.kind === 'refused' ? toStoreError(ending.text, 'ping') : ending.error
+      this.#probeFailed(error.message, error.code)
+    }
+    this.#execute(link, { request: requests.ping(), end })
   }
 
-  readonly #probeSucceeded = (): void => {
+  #probeSucceeded(): void {
     if (this.#probe === undefined) return
     this.#probe.timer.cancel()
     this.#probe = undefined
@@ -385,16 +365,15 @@ export class NodePool {
   #probeSilent(): void {
     const isOpening = this.#probe?.link?.state === 'opening'
     const reason = isOpening ? 'no connection in time' : 'no answer to a ping'
-    if (!this.#endProbe(reason, 'BLOG_UNAVAILABLE')) return
-    this.#giveUp(reason)
+    if (this.#endProbe(reason)) this.#giveUp(reason)
   }
 
   /** It is starting or stopping: its requests go to other nodes. */
   #waitUntilReady(reason: string): void {
     const isGivenUp = this.#state === 'down' && this.#examination !== 'running'
     if (isGivenUp || this.#state === 'stopped') return
-    this.#endProbe(reason, 'BLOG_UNAVAILABLE')
-    this.#pauses.lengthen()
+    this.#endProbe(reason)
+    this.#pauseMs = Math.max(this.#pauseMs, riakStartingMs)
     this.#giveUp(reason)
   }
 
@@ -405,7 +384,7 @@ export class NodePool {
   }
 
   /** @returns whether there was a probe. */
-  #endProbe(reason: string, code: StoreErrorCode): boolean {
+  #endProbe(reason: string, code: StoreErrorCode = 'BLOG_UNAVAILABLE'): boolean {
     const probe = this.#probe
     if (probe === undefined) return false
     probe.timer.cancel()
@@ -416,12 +395,9 @@ export class NodePool {
     return true
   }
 
-  readonly #probeFailed = (reason: string, code: StoreErrorCode = 'BLOG_UNAVAILABLE'): void => {
+  #probeFailed(reason: string, code?: StoreErrorCode): void {
     if (!this.#endProbe(reason, code)) return
-    if (this.#links.size === 0) {
-      this.#giveUp(reason)
-      return
-    }
+    if (this.#links.size === 0) return this.#giveUp(reason)
     // It takes no new connections (a limit of its own?), or is dying and the other sockets will tell
     // in a moment. What is in flight may still be answered; the next ping goes over one of them.
     this.#growAfterMs = this.#clock.monotonicMs() + riakWatchMs
@@ -430,18 +406,22 @@ export class NodePool {
 
   #probeLater(): void {
     this.#timer?.cancel()
-    const pauseMs = this.isStranger ? ringStrangerMs : this.#pauses.next()
+    let pauseMs = ringStrangerMs
+    if (!this.isStranger) {
+      pauseMs = this.#pauseMs * (0.5 + this.#options.random.uint32() / 2 ** 32)
+      this.#pauseMs = Math.min(this.#pauseMs * 2, riakBackoffMsMax)
+    }
     this.#timer = this.#clock.after(pauseMs, this.#reprobe)
   }
 
   #enter(state: 'up' | 'down', reason: string): void {
     this.#state = state
-    const wasDown = this.#isDown
-    this.#isDown = state === 'down'
+    const wasDown = this.isDown
+    this.isDown = state === 'down'
     this.#timer?.cancel()
     if (state === 'up') this.#timer = this.#clock.after(riakWatchMs, this.#watch)
     else this.#probeLater()
-    const isNews = this.#isNew || wasDown !== this.#isDown
+    const isNews = this.#isNew || wasDown !== this.isDown
     this.#isNew = false
     if (isNews) this.#options.onChange(this, reason)
     this.#tellVerdict()
@@ -449,9 +429,7 @@ export class NodePool {
   }
 
   #tellVerdict(): void {
-    const awaiting = this.#awaiting
-    this.#awaiting = []
-    for (const tell of awaiting) tell()
+    for (const tell of this.#awaiting.splice(0)) tell()
   }
 
   readonly #reprobe = (): void => {
@@ -466,20 +444,12 @@ export class NodePool {
     const nowMs = this.#clock.monotonicMs()
     this.#expireIdle(nowMs)
     const silentMs = nowMs - this.#receivedMs
-    const isAwaited = this.#flightCount > 0
-    if (silentMs < (isAwaited ? riakWatchMs : riakKeepAliveMs)) return
-    if (isAwaited && nowMs - this.#oldestFlightMs() < riakWatchMs) return
+    const flights = [...this.#links].filter((link) => link.state === 'in flight')
+    if (silentMs < (flights.length > 0 ? riakWatchMs : riakKeepAliveMs)) return
+    if (flights.length > 0 && flights.every((link) => nowMs - link.sinceMs < riakWatchMs)) return
     this.#state = 'checking'
     for (const { exchange } of this.#links) exchange?.silent?.()
     this.#startProbe(this.#idle.pop())
-  }
-
-  #oldestFlightMs(): number {
-    let oldestMs = Infinity
-    for (const link of this.#links) {
-      if (link.state === 'in flight') oldestMs = Math.min(oldestMs, link.sinceMs)
-    }
-    return oldestMs
   }
 
   #expireIdle(nowMs: number): void {
@@ -494,6 +464,6 @@ export class NodePool {
 
   #closeAll(reason: string): void {
     const broken = [...this.#links].map((link) => this.#close(link))
-    for (const exchange of broken) exchange?.broken(reason)
+    for (const exchange of broken) exchange?.end({ kind: 'broken', reason })
   }
 }

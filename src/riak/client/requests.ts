@@ -1,45 +1,69 @@
 /**
- * The requests of each call, as one frame each.
+ * The request of each call as one frame, and what its answer means. An answer that makes no sense throws.
  *
  * `notfound_ok` and the timeout are always sent: without them, Riak waits for a minute.
  */
 
 import { OperationError } from '../../kernel/errors.ts'
 import type { Location } from '../../kernel/location.ts'
-import type { Message, Messages } from '../../wire/fields.ts'
-import { messageCodes, type MessageName } from '../../wire/message-codes.ts'
-import { encodeFrame } from '../../wire/messages.ts'
-import { encodeQuorum } from '../../wire/quorum-words.ts'
-import type {
-  BucketProps,
-  Content,
-  DeleteOptions,
-  GetOptions,
-  IndexQuery,
-  JobBucket,
-  JobKey,
-  MapReduceJob,
-  PutOptions,
-  Quorum,
-} from '../riak-kv.ts'
-import type { Command } from './connection.ts'
+import type { Message } from '../../wire/fields.ts'
+import {
+  type Messages,
+  messageCodes,
+  type MessageName,
+  encodeFrame,
+  encodeQuorum,
+  decodeQuorum,
+} from '../../wire/messages.ts'
+import type { PbRequest } from './connection.ts'
+import { utf8, noBytes } from '../../kernel/bytes.ts'
+import { type JsonValue, parsedJson } from '../../kernel/json.ts'
+import type * as kv from '../riak-kv.ts'
 
 type Bucket = Pick<Location, 'type' | 'bucket'>
 
-function command<N extends MessageName>(
+/** Results of a job, as JSON; 1,000 posts with a hundred tags take some 15 MB. */
+export const jobAnswerBytesMax = 33_554_432
+
+/** A request that is answered by one message, which may be empty. */
+function single<N extends MessageName, A extends MessageName, T>(
   name: N,
   message: Messages[N],
-  answer: MessageName,
-): Command {
+  answer: A,
+  decode: (answer: Messages[A]) => T,
+): PbRequest<T> {
   const header = encodeFrame(name, message)
-  return { name, expectedCode: messageCodes[answer], getRiakMessage: () => ({ header }) }
+  return {
+    name,
+    expectedCode: messageCodes[answer],
+    getRiakMessage: () => ({ header }),
+    receive: (received) => ({ value: decode(received ?? {}) }),
+  }
 }
 
-function bytes(text: string): Uint8Array {
-  return Buffer.from(text)
+/** A request that is answered in parts, the last of which says `done`. @param take - returns the items of a part. */
+function streamed<N extends MessageName, A extends MessageName, T>(
+  name: N,
+  message: Messages[N],
+  answer: A,
+  take: (part: Messages[A]) => readonly T[],
+): PbRequest<readonly T[]> {
+  const items: T[] = []
+  return {
+    ...single(name, message, answer, nothing),
+    receive: (part) => {
+      if (part === null) throw new Error('a part of a stream without content')
+      for (const item of take(part as Messages[A])) items.push(item)
+      return (part as { done?: boolean }).done === true ? { value: items } : undefined
+    },
+  }
 }
 
-function optional(quorum: Quorum | undefined): number | undefined {
+const nothing = (): undefined => undefined
+const bytes = (text: string): Uint8Array => Buffer.from(text)
+const texts = (names: readonly Uint8Array[] = []): string[] => names.map((name) => utf8(name))
+
+function optional(quorum: kv.Quorum | undefined): number | undefined {
   return quorum === undefined ? undefined : encodeQuorum(quorum)
 }
 
@@ -48,15 +72,22 @@ function bucketOf(of: Bucket): { readonly type: Uint8Array; readonly bucket: Uin
   return { type: bytes(of.type), bucket: bytes(of.bucket) }
 }
 
-export function ping(): Command {
-  return command('RpbPingReq', {}, 'RpbPingResp')
+export function ping(): PbRequest<void> {
+  return single('RpbPingReq', {}, 'RpbPingResp', nothing)
 }
 
-export function serverInfo(): Command {
-  return command('RpbGetServerInfoReq', {}, 'RpbGetServerInfoResp')
+export function serverInfo(): PbRequest<{ readonly node: string; readonly version: string }> {
+  return single('RpbGetServerInfoReq', {}, 'RpbGetServerInfoResp', (info) => ({
+    node: utf8(info.node),
+    version: utf8(info.server_version),
+  }))
 }
 
-export function get(at: Location, options: GetOptions, timeout: number): Command {
+export function get(
+  at: Location,
+  options: kv.GetOptions,
+  timeout: number,
+): PbRequest<kv.Fetched | undefined> {
   const isOfFirstOwner = options.firstOwnerOnly === true
   const message = {
     type: bytes(at.type),
@@ -73,10 +104,17 @@ export function get(at: Location, options: GetOptions, timeout: number): Command
     sloppy_quorum: isOfFirstOwner ? false : undefined,
     n_val: isOfFirstOwner ? 1 : undefined,
   }
-  return command('RpbGetReq', message, 'RpbGetResp')
+  return single('RpbGetReq', message, 'RpbGetResp', (answer) =>
+    answer.unchanged === true ? options.known : decodeFetched(answer),
+  )
 }
 
-export function put(at: Location, content: Content, options: PutOptions, timeout: number): Command {
+export function put(
+  at: Location,
+  content: kv.Content,
+  options: kv.PutOptions,
+  timeout: number,
+): PbRequest<kv.Fetched | undefined> {
   const message = {
     type: bytes(at.type),
     bucket: bytes(at.bucket),
@@ -93,10 +131,142 @@ export function put(at: Location, content: Content, options: PutOptions, timeout
     timeout,
     sloppy_quorum: options.ownersOnly === true ? false : undefined,
   }
-  return command('RpbPutReq', message, 'RpbPutResp')
+  return single('RpbPutReq', message, 'RpbPutResp', message.return_body ? decodeFetched : nothing)
 }
 
-function contentMessage({ value, contentType, indexes, userMeta }: Content): Message<'RpbContent'> {
+export function del(at: Location, options: kv.DeleteOptions, timeout: number): PbRequest<void> {
+  const { context: vclock, rw } = options
+  const message = { ...bucketOf(at), key: bytes(at.key), vclock, rw: optional(rw), timeout }
+  return single('RpbDelReq', message, 'RpbDelResp', nothing)
+}
+
+export function listKeys(of: Bucket, timeout: number): PbRequest<readonly string[]> {
+  const message = { ...bucketOf(of), timeout }
+  return streamed('RpbListKeysReq', message, 'RpbListKeysResp', (part) => texts(part.keys))
+}
+
+export function listBuckets(type: string, timeout: number): PbRequest<readonly string[]> {
+  const message = { type: bytes(type), timeout, stream: true }
+  return streamed('RpbListBucketsReq', message, 'RpbListBucketsResp', (part) => texts(part.buckets))
+}
+
+const exact = 0
+const range = 1
+
+export function queryIndex(query: kv.IndexQuery, timeout: number): PbRequest<kv.IndexPage> {
+  const { equals, from = '', to = '', returnTerms = false } = query
+  const terms =
+    equals === undefined
+      ? { qtype: range, range_min: bytes(from), range_max: bytes(to) }
+      : { qtype: exact, key: bytes(equals) }
+  const message = {
+    ...bucketOf(query),
+    index: bytes(query.field),
+    ...terms,
+    // For an exact query Riak returns no terms: they are added below.
+    return_terms: returnTerms && equals === undefined,
+    stream: true,
+    max_results: query.maxResults,
+    continuation: query.continuation,
+    timeout,
+  }
+  let continuation: Uint8Array | undefined
+  const entry = (key: string, term: string) => (returnTerms ? { key, term } : { key })
+  const request = streamed('RpbIndexReq', message, 'RpbIndexResp', (part) => {
+    const { results = [], keys, continuation: next = noBytes } = part
+    if (next.length > 0) continuation = Uint8Array.from(next)
+    return [
+      ...results.map((pair) => entry(utf8(pair.value), utf8(pair.key))),
+      ...texts(keys).map((key) => entry(key, equals ?? '')),
+    ]
+  })
+  const receive = (part: unknown) => {
+    const all = request.receive(part)
+    return all && { value: { entries: all.value, continuation } }
+  }
+  return { ...request, receive }
+}
+
+export function bucketProps(of: Bucket): PbRequest<kv.BucketProps> {
+  return single('RpbGetBucketReq', bucketOf(of), 'RpbGetBucketResp', decodeProps)
+}
+
+export function setBucketProps(of: Bucket, props: kv.BucketProps): PbRequest<void> {
+  const message = { ...bucketOf(of), props: propsMessage(props) }
+  return single('RpbSetBucketReq', message, 'RpbSetBucketResp', nothing)
+}
+
+export function resetBucketProps(of: Bucket): PbRequest<void> {
+  return single('RpbResetBucketReq', bucketOf(of), 'RpbResetBucketResp', nothing)
+}
+
+export function typeProps(type: string): PbRequest<kv.BucketProps> {
+  return single('RpbGetBucketTypeReq', { type: bytes(type) }, 'RpbGetBucketResp', decodeProps)
+}
+
+export function setTypeProps(type: string, props: kv.BucketProps): PbRequest<void> {
+  const message = { type: bytes(type), props: propsMessage(props) }
+  return single('RpbSetBucketTypeReq', message, 'RpbSetBucketResp', nothing)
+}
+
+export function preflist(at: Location): PbRequest<readonly kv.PreflistEntry[]> {
+  const message = { ...bucketOf(at), key: bytes(at.key) }
+  return single('RpbGetBucketKeyPreflistReq', message, 'RpbGetBucketKeyPreflistResp', (answer) =>
+    (answer.preflist ?? []).map(({ partition = 0, node, primary = false }) => ({
+      partition,
+      node: utf8(node),
+      isPrimary: primary,
+    })),
+  )
+}
+
+/** The result is that of the last phase that keeps its results. */
+export function mapReduce(job: kv.MapReduceJob, timeout: number): PbRequest<readonly JsonValue[]> {
+  const { query } = job
+  const inputs = 'bucket' in job.inputs ? bucketInputs(job.inputs) : job.inputs.map(keyInput)
+  const message = {
+    request: bytes(JSON.stringify({ inputs, query, timeout })),
+    content_type: bytes('application/json'),
+  }
+  const answering = query.findLastIndex(
+    (phase, at) => ('map' in phase ? phase.map : phase.reduce).keep ?? at === query.length - 1,
+  )
+  let size = 0
+  return streamed('RpbMapRedReq', message, 'RpbMapRedResp', ({ phase = 0, response }) => {
+    size += response?.length ?? 0
+    if (size <= jobAnswerBytesMax)
+      return response && phase === answering ? decodeRows(response) : []
+    const reason = `mapReduce: more than ${jobAnswerBytesMax} bytes of results`
+    throw new OperationError('BLOG_TOO_LARGE', reason)
+  })
+}
+
+/** Numbers beyond 2^53 are rounded. */
+export function fetchCounter(at: Location, timeout: number): PbRequest<number | undefined> {
+  const message = { ...bucketOf(at), key: bytes(at.key), timeout }
+  return single('DtFetchReq', message, 'DtFetchResp', ({ value }) => {
+    if (value === undefined) return undefined
+    if (value.counter_value === undefined) throw new Error('a counter without a number')
+    return Number(value.counter_value)
+  })
+}
+
+export function updateCounter(at: Location, increment: number, timeout: number): PbRequest<number> {
+  const op = { counter_op: { increment: BigInt(increment) } }
+  const message = { ...bucketOf(at), key: bytes(at.key), op, return_body: true, timeout }
+  return single('DtUpdateReq', message, 'DtUpdateResp', ({ counter_value }) => {
+    if (counter_value !== undefined) return Number(counter_value)
+    const reason = 'updateCounter: the update was acknowledged without the counter'
+    throw new OperationError('BLOG_REFUSED_BY_RIAK', reason, 'indefinite')
+  })
+}
+
+function contentMessage({
+  value,
+  contentType,
+  indexes,
+  userMeta,
+}: kv.Content): Message<'RpbContent'> {
   return {
     value,
     content_type: bytes(contentType),
@@ -107,107 +277,13 @@ function contentMessage({ value, contentType, indexes, userMeta }: Content): Mes
   }
 }
 
-export function del(at: Location, options: DeleteOptions, timeout: number): Command {
-  const message = {
-    ...bucketOf(at),
-    key: bytes(at.key),
-    vclock: options.context,
-    rw: optional(options.rw),
-    timeout,
-  }
-  return command('RpbDelReq', message, 'RpbDelResp')
-}
-
-export function listKeys(of: Bucket, timeout: number): Command {
-  return command('RpbListKeysReq', { ...bucketOf(of), timeout }, 'RpbListKeysResp')
-}
-
-export function listBuckets(type: string, timeout: number): Command {
-  const message = { type: bytes(type), timeout, stream: true }
-  return command('RpbListBucketsReq', message, 'RpbListBucketsResp')
-}
-
-const exact = 0
-const range = 1
-
-export function queryIndex(query: IndexQuery, timeout: number): Command {
-  const { equals, from = '', to = '' } = query
-  const terms =
-    equals === undefined
-      ? { qtype: range, range_min: bytes(from), range_max: bytes(to) }
-      : { qtype: exact, key: bytes(equals) }
-  const message = {
-    ...bucketOf(query),
-    index: bytes(query.field),
-    ...terms,
-    // For an exact query Riak returns no terms: `decode.ts` adds them.
-    return_terms: query.returnTerms === true && equals === undefined,
-    stream: true,
-    max_results: query.maxResults,
-    continuation: query.continuation,
-    timeout,
-  }
-  return command('RpbIndexReq', message, 'RpbIndexResp')
-}
-
-export function bucketProps(of: Bucket): Command {
-  return command('RpbGetBucketReq', bucketOf(of), 'RpbGetBucketResp')
-}
-
-export function setBucketProps(of: Bucket, props: BucketProps): Command {
-  const message = { ...bucketOf(of), props: propsMessage(props) }
-  return command('RpbSetBucketReq', message, 'RpbSetBucketResp')
-}
-
-export function resetBucketProps(of: Bucket): Command {
-  return command('RpbResetBucketReq', bucketOf(of), 'RpbResetBucketResp')
-}
-
-export function typeProps(type: string): Command {
-  return command('RpbGetBucketTypeReq', { type: bytes(type) }, 'RpbGetBucketResp')
-}
-
-export function setTypeProps(type: string, props: BucketProps): Command {
-  const message = { type: bytes(type), props: propsMessage(props) }
-  return command('RpbSetBucketTypeReq', message, 'RpbSetBucketResp')
-}
-
-export function preflist(at: Location): Command {
-  const message = { ...bucketOf(at), key: bytes(at.key) }
-  return command('RpbGetBucketKeyPreflistReq', message, 'RpbGetBucketKeyPreflistResp')
-}
-
-export function mapReduce(job: MapReduceJob, timeout: number): Command {
-  const inputs = 'bucket' in job.inputs ? bucketInputs(job.inputs) : job.inputs.map(keyInput)
-  const message = {
-    request: bytes(JSON.stringify({ inputs, query: job.query, timeout })),
-    content_type: bytes('application/json'),
-  }
-  return command('RpbMapRedReq', message, 'RpbMapRedResp')
-}
-
-export function fetchCounter(at: Location, timeout: number): Command {
-  return command('DtFetchReq', { ...bucketOf(at), key: bytes(at.key), timeout }, 'DtFetchResp')
-}
-
-export function updateCounter(at: Location, increment: number, timeout: number): Command {
-  const message = {
-    ...bucketOf(at),
-    key: bytes(at.key),
-    op: { counter_op: { increment: BigInt(increment) } },
-    return_body: true,
-    timeout,
-  }
-  return command('DtUpdateReq', message, 'DtUpdateResp')
-}
-
 /** An input of a job: `["b","k"]`, or with a bucket type `["b","k",keydata,"t"]`. */
-function keyInput({ type, bucket, key, keyData }: JobKey): readonly unknown[] {
+function keyInput({ type, bucket, key, keyData }: kv.JobKey): readonly unknown[] {
   if (type !== 'default') return [bucket, key, keyData ?? null, type]
   return keyData === undefined ? [bucket, key] : [bucket, key, keyData]
 }
 
-function bucketInputs(of: JobBucket): unknown {
+function bucketInputs(of: kv.JobBucket): unknown {
   const bucket = of.type === 'default' ? of.bucket : [of.type, of.bucket]
   if (of.field === undefined) return bucket
   return 'equals' in of
@@ -215,8 +291,17 @@ function bucketInputs(of: JobBucket): unknown {
     : { bucket, index: of.field, start: of.from, end: of.to }
 }
 
+const plainProps = [
+  'n_val',
+  'allow_mult',
+  'last_write_wins',
+  'notfound_ok',
+  'basic_quorum',
+] as const
+const quorumProps = ['r', 'w', 'dw', 'rw', 'pr', 'pw'] as const
+
 /** @throws OperationError `BLOG_BAD_REQUEST` for a property that Protocol Buffers cannot carry. */
-function propsMessage(props: BucketProps): Message<'RpbBucketProps'> {
+function propsMessage(props: kv.BucketProps): Message<'RpbBucketProps'> {
   for (const name of ['dvv_enabled', 'datatype'] as const) {
     if (props[name] !== undefined) {
       throw new OperationError(
@@ -225,18 +310,85 @@ function propsMessage(props: BucketProps): Message<'RpbBucketProps'> {
       )
     }
   }
-  const { n_val, allow_mult, last_write_wins, notfound_ok, basic_quorum } = props
+  return Object.fromEntries([
+    ...plainProps.map((name) => [name, props[name]] as const),
+    ...quorumProps.map((name) => [name, optional(props[name])] as const),
+  ])
+}
+
+/** Marks bytes that came from Riak. */
+export function causalContext(vclock: Uint8Array): kv.CausalContext {
+  return vclock as kv.CausalContext
+}
+
+/** The same bytes, but no Buffer, whose `slice` does not copy. */
+function plain({ buffer, byteOffset, byteLength }: Uint8Array): Uint8Array {
+  return new Uint8Array(buffer, byteOffset, byteLength)
+}
+
+function sibling(content: Message<'RpbContent'>): kv.Sibling {
+  const { value = noBytes, indexes = [], usermeta = [] } = content
+  const { last_mod: seconds = 0, last_mod_usecs: micros = 0 } = content
   return {
-    n_val,
-    allow_mult,
-    last_write_wins,
-    notfound_ok,
-    basic_quorum,
-    r: optional(props.r),
-    w: optional(props.w),
-    dw: optional(props.dw),
-    rw: optional(props.rw),
-    pr: optional(props.pr),
-    pw: optional(props.pw),
+    value: plain(value),
+    contentType: utf8(content.content_type),
+    indexes: indexes.map((pair) => ({ field: utf8(pair.key), value: utf8(pair.value) })),
+    // `fromEntries`, not assignments: `__proto__` may be a name.
+    userMeta: Object.fromEntries(usermeta.map((pair) => [utf8(pair.key), utf8(pair.value)])),
+    isTombstone: content.deleted === true,
+    vtag: utf8(content.vtag),
+    lastModifiedMs: seconds * 1_000 + Math.floor(micros / 1_000),
   }
+}
+
+/** For a deleted object Riak may send only the context. */
+const bareTombstone: kv.Sibling = {
+  value: noBytes,
+  contentType: '',
+  indexes: [],
+  userMeta: {},
+  isTombstone: true,
+  vtag: '',
+  lastModifiedMs: 0,
+}
+
+/** An answer without a context means that nothing was found. */
+function decodeFetched({ vclock, content = [] }: Message<'RpbPutResp'>): kv.Fetched | undefined {
+  if (vclock === undefined) {
+    if (content.length > 0) throw new Error('an object without a context')
+    return undefined
+  }
+  // A copy: a view would keep the whole message in memory.
+  const context = causalContext(Uint8Array.from(vclock))
+  return { context, siblings: content.length === 0 ? [bareTombstone] : content.map(sibling) }
+}
+
+function decodeProps({ props }: Message<'RpbGetBucketResp'>): kv.BucketProps {
+  if (props === undefined) throw new Error('bucket properties without properties')
+  const decoded: Record<string, unknown> = {}
+  for (const name of plainProps) if (props[name] !== undefined) decoded[name] = props[name]
+  for (const name of quorumProps) {
+    const value = props[name]
+    if (value !== undefined) decoded[name] = decodeQuorum(value)
+  }
+  if (props.datatype !== undefined) decoded['datatype'] = utf8(props.datatype)
+  return decoded
+}
+
+/**
+ * The rows in one part of a job's answer.
+ *
+ * @throws OperationError `BLOG_UNREADABLE_VALUE` if they are not a list. Riak turns a list of pairs into an object with
+ *   repeated names, of which JSON.parse would keep only one, and an error into `{"error":"notfound"}`.
+ */
+function decodeRows(response: Uint8Array): readonly JsonValue[] {
+  const json = utf8(response)
+  const rows = parsedJson(json)
+  if (Array.isArray(rows)) return rows as readonly JsonValue[]
+  const what = rows === undefined ? 'no JSON' : 'no list'
+  const excerpt = json.length > 100 ? `${json.slice(0, 100)}…` : json
+  throw new OperationError(
+    'BLOG_UNREADABLE_VALUE',
+    `mapReduce: the results of a phase are ${what}: ${excerpt}`,
+  )
 }

@@ -20,13 +20,12 @@ import { assert } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Timer } from '../../kernel/ports.ts'
 import { toStoreError } from '../to-store-error.ts'
-import type { Message } from '../../wire/fields.ts'
-import type { Command } from './connection.ts'
 import { hasCompany, type Company } from './company.ts'
-import { decodePreflist, decodeServerInfo } from './decode.ts'
-import * as requests from './requests.ts'
 import type { NodePool } from './node-pool.ts'
 import { clustersOf, judgeNodes, membersOf, type RingReport } from '../one-cluster.ts'
+import { sleep } from '../../kernel/async.ts'
+import type { Ending, PbRequest } from './connection.ts'
+import * as requests from './requests.ts'
 
 /** Keys for comparing rings: some ten partitions, others each time. */
 const ringGuardKeys = 4
@@ -47,18 +46,6 @@ export interface Home {
   readonly types: readonly string[]
 }
 
-export interface RingGuardOptions {
-  readonly clock: Clock
-  readonly home: Home
-  /** All nodes, in the order of RIAK_NODES. */
-  readonly pools: () => readonly NodePool[]
-}
-
-type ProbeResult<T> =
-  | { readonly kind: 'value'; readonly value: T }
-  | { readonly kind: 'refused'; readonly text: string }
-  | { readonly kind: 'none' }
-
 interface PoolReport extends RingReport {
   readonly pool: NodePool
   readonly company: Company | undefined
@@ -75,7 +62,9 @@ interface Stranger {
 const timesUntilSure = 2
 
 export class RingGuard {
-  readonly #options: RingGuardOptions
+  readonly #clock: Clock
+  readonly #home: Home
+  readonly #pools: readonly NodePool[]
   readonly #waiting = new Set<NodePool>()
   readonly #strangers = new Map<NodePool, Stranger>()
   readonly #aloneSinceMs = new Map<NodePool, number>()
@@ -84,13 +73,16 @@ export class RingGuard {
   #timer: Timer | undefined
   #turn = 0
 
-  constructor(options: RingGuardOptions) {
-    this.#options = options
+  /** @param pools - all nodes, in the order of RIAK_NODES. */
+  constructor(clock: Clock, home: Home, pools: readonly NodePool[]) {
+    this.#clock = clock
+    this.#home = home
+    this.#pools = pools
     this.#lookLater()
   }
 
   /** For a node that answers again: soon it is admitted or rejected. */
-  readonly examine = (pool: NodePool): void => {
+  examine(pool: NodePool): void {
     this.#waiting.add(pool)
     this.#lookNow()
   }
@@ -101,7 +93,7 @@ export class RingGuard {
   }
 
   #lookLater(): void {
-    this.#timer = this.#options.clock.after(limits.ringLookMs, () => {
+    this.#timer = this.#clock.after(limits.ringLookMs, () => {
       this.#lookNow()
       this.#lookLater()
     })
@@ -111,31 +103,24 @@ export class RingGuard {
   #lookNow(): void {
     if (this.#isLooking || this.#isStopped) return
     this.#isLooking = true
-    this.#look()
-      .finally(() => {
-        this.#isLooking = false
-        if (this.#waiting.size > 0) this.#lookNow()
-      })
-      .catch((error: unknown) => {
-        queueMicrotask(() => {
-          throw error
-        })
-      })
+    // An error of this program is not caught: it ends the process.
+    void this.#look().finally(() => {
+      this.#isLooking = false
+      if (this.#waiting.size > 0) this.#lookNow()
+    })
   }
 
   async #look(): Promise<void> {
     const examined = new Set(this.#waiting)
     this.#waiting.clear()
-    const isUsed = this.#options.pools().filter((pool) => pool.isUp)
+    const isUsed = this.#pools.filter((pool) => pool.isUp)
     // Nodes in use come first, because the first of two clusters of equal weight wins.
-    const asked = [...isUsed, ...examined].filter((pool, at, all) => all.indexOf(pool) === at)
+    const asked = [...new Set([...isUsed, ...examined])]
     if (asked.length < 2 && examined.size === 0) return
     let answers = await this.#askAll(asked)
     if (isUsed.some((pool) => answers.verdicts.has(pool))) {
       // While a node leaves, rings differ for a moment: ask again once the members have told each other.
-      await new Promise<void>((later) => {
-        this.#options.clock.after(ringGossipMs, later)
-      })
+      await sleep(this.#clock, ringGossipMs)
       answers = await this.#askAll(asked)
     }
     if (this.#isStopped) return
@@ -214,7 +199,7 @@ export class RingGuard {
       this.#aloneSinceMs.delete(pool)
       return false
     }
-    const nowMs = this.#options.clock.monotonicMs()
+    const nowMs = this.#clock.monotonicMs()
     const sinceMs = this.#aloneSinceMs.get(pool) ?? nowMs
     this.#aloneSinceMs.set(pool, sinceMs)
     return nowMs - sinceMs < ringLeftMs
@@ -222,7 +207,7 @@ export class RingGuard {
 
   /** Other keys and types each time: after some checks the whole ring was compared. */
   #nextQuestions(): { readonly keys: readonly string[]; readonly types: readonly string[] } {
-    const { types } = this.#options.home
+    const { types } = this.#home
     const turn = this.#turn++
     const some = <T>(count: number, pick: (at: number) => T): readonly T[] =>
       Array.from({ length: count }, (_, at) => pick(turn * count + at))
@@ -239,8 +224,8 @@ export class RingGuard {
     types: readonly string[],
   ): Promise<PoolReport | 'silent' | undefined> {
     return this.#inTime(async () => {
-      const info = await ask(pool, requests.serverInfo(), decodeServerInfo)
-      if (info.kind !== 'value') return info.kind === 'none' ? 'silent' : undefined
+      const info = await ask(pool, requests.serverInfo())
+      if (info.kind !== 'done') return isLost(info) ? 'silent' : undefined
       const { node } = info.value
       const [ring, lacks] = await Promise.all([
         this.#ringOf(pool, node, keys),
@@ -255,18 +240,18 @@ export class RingGuard {
     self: string,
     keys: readonly string[],
   ): Promise<Pick<PoolReport, 'owners' | 'company'> | undefined> {
-    const { home } = this.#options
     const owners = new Map<number, string>()
     let company: Company | undefined
     for (const key of keys) {
-      const at = { type: 'default', bucket: home.bucket, key }
-      const told = await ask(pool, requests.preflist(at), decodePreflist)
-      if (told.kind === 'none') return undefined
+      const at = { type: 'default', bucket: this.#home.bucket, key }
+      const told = await ask(pool, requests.preflist(at))
+
       if (told.kind === 'refused') {
         // Riak 2.0 has no preflists. A node that is starting has no reads either, and is given up because of it.
-        const read = await ask(pool, requests.get(at, {}, ringGuardMs), nothing)
-        return read.kind === 'none' ? undefined : { owners, company }
+        const read = await ask(pool, requests.get(at, {}, ringGuardMs))
+        return isLost(read) ? undefined : { owners, company }
       }
+      if (told.kind !== 'done') return undefined
       if (hasCompany(self, told.value)) {
         company = { node: self, question: requests.preflist(at) }
       }
@@ -283,40 +268,25 @@ export class RingGuard {
   ): Promise<readonly string[] | undefined> {
     const lacks: string[] = []
     for (const type of types) {
-      const props = await ask(pool, requests.typeProps(type), nothing)
-      if (props.kind === 'none') return undefined
-      if (props.kind === 'value') continue
+      const props = await ask(pool, requests.typeProps(type))
+      if (isLost(props)) return undefined
+      if (props.kind !== 'refused') continue
       if (toStoreError(props.text, 'typeProps').code === 'BLOG_NO_BUCKET_TYPE') lacks.push(type)
     }
     return lacks
   }
 
   async #hasData(pool: NodePool): Promise<boolean | undefined> {
-    const { home } = this.#options
-    const [type = 'default'] = home.types
-    const query = {
-      type,
-      bucket: home.bucket,
-      field: '$bucket',
-      equals: home.bucket,
-      maxResults: 1,
-    }
-    const found = await this.#inTime(async () => {
-      let isFound = false
-      const take = (message: unknown): boolean => {
-        const { keys = [], results = [], done } = message as Message<'RpbIndexResp'>
-        isFound ||= keys.length > 0 || results.length > 0
-        return done === true
-      }
-      const answer = await ask(pool, requests.queryIndex(query, ringGuardMs), nothing, take)
-      return answer.kind === 'value' ? isFound : undefined
-    })
-    return found === 'silent' ? undefined : found
+    const { bucket, types } = this.#home
+    const [type = 'default'] = types
+    const query = { type, bucket, field: '$bucket', equals: bucket, maxResults: 1 }
+    const page = await this.#inTime(() => ask(pool, requests.queryIndex(query, ringGuardMs)))
+    return page !== 'silent' && page.kind === 'done' ? page.value.entries.length > 0 : undefined
   }
 
   #inTime<T>(work: () => Promise<T>): Promise<T | 'silent'> {
     return new Promise((resolve, reject) => {
-      const timer = this.#options.clock.after(ringGuardMs, () => resolve('silent'))
+      const timer = this.#clock.after(ringGuardMs, () => resolve('silent'))
       work().then((value) => {
         timer.cancel()
         resolve(value)
@@ -325,31 +295,10 @@ export class RingGuard {
   }
 }
 
-function nothing(): undefined {
-  return undefined
+function ask<T>(pool: NodePool, request: PbRequest<T>): Promise<Ending<T>> {
+  return new Promise((end) => pool.ask({ request, end }))
 }
 
-/** @param take - for an answer in parts: returns whether this was the last one. */
-function ask<T>(
-  pool: NodePool,
-  command: Command,
-  decode: (message: unknown) => T,
-  take: (message: unknown) => boolean = () => true,
-): Promise<ProbeResult<T>> {
-  return new Promise((resolve) => {
-    let value: T | undefined
-    const none = (): void => resolve({ kind: 'none' })
-    pool.ask({
-      command,
-      receive: (message) => {
-        value = decode(message)
-        return take(message)
-      },
-      done: () => resolve({ kind: 'value', value: value as T }),
-      refused: (text) => resolve({ kind: 'refused', text }),
-      broken: none,
-      rejected: none,
-      unsendable: none,
-    })
-  })
+function isLost({ kind }: Ending): boolean {
+  return kind === 'broken' || kind === 'rejected'
 }

@@ -11,11 +11,11 @@
 import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
-import type { RiakLogin } from '../login.ts'
-import { messageCodes } from '../../wire/message-codes.ts'
-import { encodeFrame } from '../../wire/messages.ts'
-import { Answers } from './answers.ts'
-import { decodeError } from './decode.ts'
+import type { RiakLogin } from '../riak-kv.ts'
+import { messageCodes, encodeFrame } from '../../wire/messages.ts'
+import { Answers } from './connection.ts'
+import { utf8 } from '../../kernel/bytes.ts'
+import type { Message } from '../../wire/fields.ts'
 
 export interface SignIn {
   readonly login: RiakLogin
@@ -77,7 +77,8 @@ function refusal(socket: Socket, frame: Buffer, expected: number): Promise<strin
         const [answer] = answers.take(data)
         if (answer === undefined) return
         end()
-        resolve(answer.code === expected ? undefined : decodeError(answer.message))
+        const error = answer.message as Message<'RpbErrorResp'> | null
+        resolve(answer.code === expected ? undefined : utf8(error?.errmsg))
       } catch (error) {
         failed(error)
       }

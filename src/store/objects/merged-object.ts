@@ -1,7 +1,6 @@
 /** An object as it was read: its siblings merged into one value, and whether that must be written back. */
 
 import { LRUCache } from 'lru-cache'
-
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
@@ -9,8 +8,7 @@ import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { showLocation, type Location } from '../../kernel/location.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { CausalContext } from '../../riak/causal-context.ts'
-import type { IndexEntry, Sibling, Fetched } from '../../riak/riak-kv.ts'
+import type { CausalContext, IndexEntry, Sibling, Fetched } from '../../riak/riak-kv.ts'
 import type { SiblingState } from '../blog/blog.ts'
 
 /** The log remembers so many objects that it has named for their siblings. */

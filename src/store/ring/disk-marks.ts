@@ -21,7 +21,7 @@ import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import type { Location } from '../../kernel/location.ts'
 import { limits } from '../../kernel/limits.ts'
 import { eachBounded } from '../../kernel/async.ts'
-import type { CausalContext } from '../../riak/causal-context.ts'
+import type { CausalContext } from '../../riak/riak-kv.ts'
 import type { HighMarks } from '../objects/high-mark.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -1,9 +1,13 @@
 /** Data types over the Protocol Buffers port of a real embedded node: texts and values as a real Riak's. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { MessageName } from '../../../src/wire/message-codes.ts'
-import type { Message, Messages } from '../../../src/wire/fields.ts'
-import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
+import {
+  type MessageName,
+  type Messages,
+  decodeMessage,
+  encodeFrame,
+} from '../../../src/wire/messages.ts'
+import type { Message } from '../../../src/wire/fields.ts'
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { pbConnect, type Frame, type PbSocket } from '../../support/pb-socket.ts'
 

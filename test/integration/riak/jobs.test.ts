@@ -1,8 +1,7 @@
 /** Jobs and counters over a real socket: what is sent, and what becomes of odd answers. */
 
 import { describe, expect, test } from 'vitest'
-
-import { jobAnswerBytesMax } from '../../../src/riak/client/connect-riak.ts'
+import { jobAnswerBytesMax } from '../../../src/riak/client/requests.ts'
 import type { MapReduceJob } from '../../../src/riak/riak-kv.ts'
 import type { StubRequest, StubRiak } from '../../support/stub-riak.ts'
 import { connect, stub } from '../../support/riak-client.ts'

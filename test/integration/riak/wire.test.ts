@@ -1,9 +1,9 @@
 /** What leaves for Riak, and what is read from its answers: byte for byte where it matters. */
 
 import { describe, expect, test } from 'vitest'
-import { causalContext } from '../../../src/riak/causal-context.ts'
-import type { Message, Messages } from '../../../src/wire/fields.ts'
-import type { MessageName } from '../../../src/wire/message-codes.ts'
+import { causalContext } from '../../../src/riak/client/requests.ts'
+import type { Message } from '../../../src/wire/fields.ts'
+import type { Messages, MessageName } from '../../../src/wire/messages.ts'
 import { connect, stub } from '../../support/riak-client.ts'
 import type { StubRiak } from '../../support/stub-riak.ts'
 

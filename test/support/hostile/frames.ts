@@ -5,8 +5,7 @@
 
 import fc from 'fast-check'
 import { fieldTable, type FieldSpec } from '../../../src/wire/fields.ts'
-import { messageCodes, type MessageName } from '../../../src/wire/message-codes.ts'
-import { encodeFrame } from '../../../src/wire/messages.ts'
+import { messageCodes, type MessageName, encodeFrame } from '../../../src/wire/messages.ts'
 import { anyJob } from './jobs.ts'
 
 const texts = (...words: string[]): fc.Arbitrary<Buffer> =>

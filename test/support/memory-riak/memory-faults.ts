@@ -5,7 +5,7 @@
  */
 
 import type { StoreError } from '../../../src/kernel/errors.ts'
-import type { CallKind } from '../../../src/riak/riak-calls.ts'
+import type { CallKind } from '../../../src/riak/riak-kv.ts'
 
 export type Fault =
   /** Nothing is done; the call fails with this error. */

@@ -4,11 +4,11 @@ import { OperationError, type StoreError } from '../../../src/kernel/errors.ts'
 import type { Location } from '../../../src/kernel/location.ts'
 import type { Clock, Random, Disk } from '../../../src/kernel/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/functions.ts'
-import { checkTimeout } from '../../../src/riak/check-request.ts'
-import { isWrite, zeroCounts, type CallKind } from '../../../src/riak/riak-calls.ts'
-import type * as kv from '../../../src/riak/riak-kv.ts'
+import { checkTimeout } from '../../../src/riak/client/connect-riak.ts'
+import { type CallKind, noCalls, callKinds } from '../../../src/riak/riak-kv.ts'
 import { MemoryFaults, type CallPlace } from './memory-faults.ts'
 import { copyOf, openMemoryNode, type MemoryNode } from './memory-node.ts'
+import type * as kv from '../../../src/riak/riak-kv.ts'
 
 export interface MemoryRiakOptions {
   /** Dates what is stored, and times the delays of faults. */
@@ -26,7 +26,7 @@ export class MemoryRiakKv implements kv.RiakKv {
   /** What goes wrong next. */
   readonly faults: MemoryFaults = new MemoryFaults()
   readonly #options: MemoryRiakOptions
-  readonly #counts = zeroCounts()
+  readonly #counts = { ...noCalls }
   #node: Promise<MemoryNode> | undefined
   #health: kv.RiakHealth
   #isStopped = false
@@ -202,6 +202,6 @@ function unavailable(message: string): StoreError {
 }
 
 function timedOut(call: CallKind): StoreError {
-  const outcome = isWrite(call) ? 'indefinite' : 'definite'
+  const outcome = callKinds[call] === 'write' ? 'indefinite' : 'definite'
   return new OperationError('BLOG_TIMEOUT', `${call}: no answer in time`, outcome)
 }

@@ -1,10 +1,9 @@
 /** Requests while all nodes are away, over fake sockets and fake time. */
 
 import { describe, expect, test } from 'vitest'
-
 import type { StoreError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import { riakBackoffMsMin } from '../../../src/riak/client/probe-pauses.ts'
+import { riakBackoffMsMin } from '../../../src/riak/client/node-pool.ts'
 import { seededRandom } from '../../support/prng.ts'
 import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
@@ -66,13 +65,14 @@ async function world() {
         call.ended = how
         call.tookMs = clock.monotonicMs() - startMs
       }
-      const attempt = () => ({
-        command: serverInfo(),
-        receive: () => true,
-        result: () => undefined,
-      })
       dispatcher
-        .submit({ call: 'put', timeoutMs: 4_000, isRepeatable: false, bytes: 1, attempt })
+        .submit({
+          kind: 'put',
+          timeoutMs: 4_000,
+          isRepeatable: false,
+          bytes: 1,
+          request: serverInfo,
+        })
         .then(
           () => end('stored'),
           (error: unknown) => end(error as StoreError),

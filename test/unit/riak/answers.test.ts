@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Answers } from '../../../src/riak/client/answers.ts'
+import { Answers } from '../../../src/riak/client/connection.ts'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
 
 /** The answer to a get, with one value. */

@@ -1,12 +1,11 @@
 /** Reads whose answers are late, over fake sockets and fake time: who is asked, and whose answer counts. */
 
 import { describe, expect, test } from 'vitest'
-
 import type { StoreError } from '../../../src/kernel/errors.ts'
 import { riakLateMsMax, riakSlowMs } from '../../../src/riak/client/late-answers.ts'
 import { seededRandom } from '../../support/prng.ts'
 import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
-import type { CallKind } from '../../../src/riak/riak-calls.ts'
+import type { CallKind } from '../../../src/riak/riak-kv.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'
 import { fakeRiakClient, type FakeConnection } from '../../support/fake-riak-client.ts'
@@ -68,20 +67,17 @@ async function world(nodeCount: number): Promise<World> {
     call: (kind = 'get', more = {}) => {
       const { isRepeatable = kind === 'get', foundFrom = 1, ...rest } = more
       const call: Call = { tries: 0 }
-      const attempt = () => {
+      const request = () => {
         const number = ++call.tries
         return {
-          command: serverInfo(),
-          receive: () => true,
-          result: () => (number < foundFrom ? undefined : number),
+          ...serverInfo(),
+          receive: () => ({ value: number < foundFrom ? undefined : number }),
         }
       }
-      dispatcher
-        .submit({ call: kind, timeoutMs: 4_000, isRepeatable, bytes: 1, attempt, ...rest })
-        .then(
-          (value) => (call.ended = value),
-          (error: unknown) => (call.ended = error as StoreError),
-        )
+      dispatcher.submit({ kind, timeoutMs: 4_000, isRepeatable, bytes: 1, request, ...rest }).then(
+        (value) => (call.ended = value),
+        (error: unknown) => (call.ended = error as StoreError),
+      )
       return call
     },
     busy: (node) =>

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Command } from '../../../src/riak/client/connection.ts'
+import type { Command, Ending, PbRequest } from '../../../src/riak/client/connection.ts'
 import { inCompany } from '../../../src/riak/client/company.ts'
+import type { CallKind } from '../../../src/riak/riak-kv.ts'
 import * as requests from '../../../src/riak/client/requests.ts'
-import type { Exchange } from '../../../src/riak/client/node-link.ts'
-import type { CallKind } from '../../../src/riak/riak-calls.ts'
 
 const at = { type: 'posts', bucket: 'blog', key: 'a' }
 const put = 11
@@ -19,29 +18,22 @@ function codesOf(command: Command): readonly number[] {
   return codes
 }
 
-const ownersAre = (...nodes: readonly string[]) => ({
-  preflist: nodes.map((node) => ({
-    partition: 0,
-    node: Buffer.from(node),
-    primary: true,
-  })),
+const ownersAre = (...nodes: readonly string[]): Ending => ({
+  kind: 'done',
+  value: nodes.map((node) => ({ partition: 0, node, isPrimary: true })),
 })
 
-function asked(call: CallKind, command: Command, isNeeded = true) {
+function asked(kind: CallKind, request: PbRequest<unknown>) {
   const events: string[] = []
-  const request: Exchange = {
-    command,
-    receive: () => true,
-    done: () => events.push('done'),
-    refused: (text) => events.push(`refused: ${text}`),
-    broken: (reason) => events.push(`broken: ${reason}`),
-    rejected: () => events.push('rejected'),
-    unsendable: () => events.push('unsendable'),
-  }
+  const end = (ending: Ending) => events.push(Object.values(ending).join(': '))
   const company = { node: 'riak1', question: requests.preflist(at) }
-  const pool = { company, recheck: () => events.push('doubt') }
-  return { events, exchange: inCompany(request, pool, call, () => isNeeded) }
+  return {
+    events,
+    exchange: inCompany({ request, end }, kind, company, () => events.push('doubt')),
+  }
 }
+
+const done = { kind: 'done', value: 'stored' } as const
 
 const writing = () => {
   const content = { value: Buffer.from('text'), contentType: 'text/plain' }
@@ -51,40 +43,33 @@ const writing = () => {
 describe('whether a node has company', () => {
   test('is asked in the packet of a write, and the write counts with the second answer', () => {
     const { events, exchange } = writing()
-    expect(codesOf(exchange.command)).toEqual([put, preflist])
-    expect(exchange.command.expectedCode).toBe(put + 1)
-    expect(exchange.receive({})).toBe(false)
-    expect(exchange.command.expectedCode).toBe(preflist + 1)
+    expect(codesOf(exchange.request)).toEqual([put, preflist])
+    expect(exchange.request.expectedCode).toBe(put + 1)
+    const second = exchange.next!(done)!
+    expect(second).toMatchObject({ isSent: true, request: { expectedCode: preflist + 1 } })
     expect(events).toEqual([])
-    expect(exchange.receive(ownersAre('riak1', 'riak2'))).toBe(true)
-    expect(exchange.goesOn?.()).toBe(false)
-    exchange.done()
-    expect(events).toEqual(['done'])
+    second.end(ownersAre('riak1', 'riak2'))
+    expect(events).toEqual(['done: stored'])
   })
 
   test('a write that a node took alone goes to another one', () => {
     const { events, exchange } = writing()
-    exchange.receive({})
-    exchange.receive(ownersAre('riak1'))
-    exchange.done()
+    exchange.next!(done)!.end(ownersAre('riak1'))
     expect(events).toEqual(['doubt', 'broken: it has left its cluster'])
   })
 
   test('a refused write stays refused, and its connection is free after the second answer', () => {
     const { events, exchange } = writing()
-    expect(exchange.awaitsMore?.('no')).toBe(true)
+    const second = exchange.next!({ kind: 'refused', text: 'no' })!
     expect(events).toEqual([])
-    expect(exchange.receive(ownersAre('riak1', 'riak2'))).toBe(true)
-    exchange.done()
+    second.end(ownersAre('riak1', 'riak2'))
     expect(events).toEqual(['refused: no'])
   })
 
   test('is asked after a read only if nothing was found', () => {
-    for (const isNeeded of [true, false]) {
-      const { exchange } = asked('get', requests.get(at, {}, 1_000), isNeeded)
-      expect(codesOf(exchange.command)).toHaveLength(1)
-      expect(exchange.receive({})).toBe(true)
-      expect(exchange.goesOn?.()).toBe(isNeeded)
-    }
+    const { exchange } = asked('get', requests.get(at, {}, 1_000))
+    expect(codesOf(exchange.request)).toHaveLength(1)
+    expect(exchange.next!(done)).toBeUndefined()
+    expect(exchange.next!({ kind: 'done', value: undefined })).toMatchObject({ isSent: false })
   })
 })

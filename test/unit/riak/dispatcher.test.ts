@@ -1,12 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-
 import type { StoreError } from '../../../src/kernel/errors.ts'
-import { riakGraceMs } from '../../../src/riak/client/client-limits.ts'
+import { riakGraceMs, Dispatcher } from '../../../src/riak/client/dispatcher.ts'
 import { seededRandom } from '../../support/prng.ts'
-import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
-import { Fifo } from '../../../src/riak/client/fifo.ts'
-import type { CallKind } from '../../../src/riak/riak-calls.ts'
+import type { CallKind } from '../../../src/riak/riak-kv.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'
 import { fakeRiakClient } from '../../support/fake-riak-client.ts'
@@ -66,17 +63,13 @@ describe('dispatcher', () => {
           }
           dispatcher
             .submit({
-              call,
+              kind: call,
               timeoutMs,
               isRepeatable,
               bytes: 10,
-              attempt: () => {
+              request: () => {
                 entry.sent++
-                return {
-                  command: serverInfo(),
-                  receive: () => true,
-                  result: () => undefined,
-                }
+                return serverInfo()
               },
             })
             .then(
@@ -148,29 +141,6 @@ describe('dispatcher', () => {
         expect(clock.pending).toBe(0)
       }),
       { numRuns: 60 },
-    )
-  })
-})
-
-describe('fifo', () => {
-  test('what is pushed comes out in order, whatever is taken in between (5,000 operations)', () => {
-    fc.assert(
-      fc.property(fc.array(fc.boolean(), { minLength: 100, maxLength: 5_000 }), (pushes) => {
-        const fifo = new Fifo<number>()
-        const model: number[] = []
-        pushes.forEach((isPush, i) => {
-          if (isPush || i % 3 === 0) {
-            fifo.push(i)
-            model.push(i)
-          } else {
-            expect(fifo.peek()).toBe(model[0])
-            fifo.drop()
-            model.shift()
-          }
-        })
-        expect(fifo.values()).toEqual(model)
-      }),
-      { numRuns: 20 },
     )
   })
 })

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-
 import {
   LateAnswers,
   Latency,
@@ -7,6 +6,7 @@ import {
   riakLateMsMax,
 } from '../../../src/riak/client/late-answers.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import type { Timer } from '../../../src/kernel/ports.ts'
 
 describe('how long answers take', () => {
   test('a share of them came within what is said, to a fifth (1 ms to 100 ms, evenly)', () => {
@@ -42,27 +42,17 @@ describe('how long answers take', () => {
   })
 })
 
-interface One {
-  readonly name: string
-  isEnded: boolean
-  watchedMs: number
-}
-
 function world(nodeCount = 3): {
   readonly clock: FakeClock
-  readonly late: LateAnswers<One>
+  readonly late: LateAnswers
   readonly called: string[]
   /** `count` answers of `node` after `ms` each. */
   answers(node: number, ms: number, count?: number): void
-  ask(name: string): One
+  ask(name: string): Timer
 } {
   const clock = fakeClock()
   const called: string[] = []
-  const late = new LateAnswers<One>({
-    clock,
-    nodeCount,
-    onLate: ({ name }) => called.push(`${name} at ${clock.monotonicMs()}`),
-  })
+  const late = new LateAnswers(clock, nodeCount)
   return {
     clock,
     late,
@@ -70,11 +60,7 @@ function world(nodeCount = 3): {
     answers: (node, ms, count = 100) => {
       for (let n = 0; n < count; n++) late.answered('get', node, ms)
     },
-    ask: (name) => {
-      const one = { name, isEnded: false, watchedMs: 0 }
-      late.watch('get', one, clock.monotonicMs())
-      return one
-    },
+    ask: (name) => late.watch('get', () => called.push(`${name} at ${clock.monotonicMs()}`)),
   }
 }
 
@@ -87,7 +73,7 @@ describe('late answers', () => {
     const b = w.ask('b')
     w.ask('c')
     w.clock.advance(20)
-    b.isEnded = true
+    b.cancel()
     w.clock.advance(29)
     expect(w.called).toEqual([])
     w.clock.advance(200)
@@ -120,23 +106,6 @@ describe('late answers', () => {
     expect(w.called).toEqual([`a at ${riakLateMsMax}`])
   })
 
-  test('what is watched again is late again, in its turn', () => {
-    const clock = fakeClock()
-    const called: number[] = []
-    const late: LateAnswers<One> = new LateAnswers<One>({
-      clock,
-      nodeCount: 2,
-      onLate: (one) => {
-        called.push(clock.monotonicMs())
-        if (called.length < 3) late.watch('get', one, clock.monotonicMs())
-      },
-    })
-    late.watch('get', { name: 'a', isEnded: false, watchedMs: 0 }, 0)
-    clock.advance(10_000)
-    expect(called).toEqual([1, 2, 3].map((turn) => turn * riakLateMsMax))
-    expect(clock.pending).toBe(0)
-  })
-
   test('twice is asked a burst of 64, then once for 20 requests', () => {
     const { late } = world()
     const allowed = (): number => {
@@ -149,15 +118,5 @@ describe('late answers', () => {
     expect(allowed()).toBeGreaterThanOrEqual(49)
     for (let n = 0; n < 1_000_000; n++) late.earn()
     expect(allowed()).toBe(64)
-  })
-
-  test('stop leaves no timer, and nothing is late afterwards', () => {
-    const w = world()
-    w.ask('a')
-    w.late.stop()
-    w.ask('b')
-    expect(w.clock.pending).toBe(0)
-    w.clock.advance(10_000)
-    expect(w.called).toEqual([])
   })
 })

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-
 import {
   riakConnectionsPerNodeMax,
   riakIdleMs,
   riakKeepAliveMs,
   riakWatchMs,
   riakProbeMs,
-} from '../../../src/riak/client/client-limits.ts'
-import { riakBackoffMsMin, riakBackoffMsMax } from '../../../src/riak/client/probe-pauses.ts'
+  riakBackoffMsMin,
+  riakBackoffMsMax,
+  NodePool,
+} from '../../../src/riak/client/node-pool.ts'
 import { seededRandom } from '../../support/prng.ts'
-import { NodePool } from '../../../src/riak/client/node-pool.ts'
-import type { Exchange } from '../../../src/riak/client/node-link.ts'
+import type { Exchange } from '../../../src/riak/client/connection.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'
 import {
@@ -75,13 +75,8 @@ function request(): Exchange & { readonly events: string[] } {
   const events: string[] = []
   return {
     events,
-    command: serverInfo(),
-    receive: () => true,
-    done: () => events.push('done'),
-    refused: (text) => events.push(`refused ${text}`),
-    broken: (reason) => events.push(`broken ${reason}`),
-    rejected: (error) => events.push(`rejected ${error.code}`),
-    unsendable: (error) => events.push(`unsendable ${String(error)}`),
+    request: serverInfo(),
+    end: (ending) => events.push('reason' in ending ? `broken ${ending.reason}` : ending.kind),
   }
 }
 

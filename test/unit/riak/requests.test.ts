@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { causalContext } from '../../../src/riak/causal-context.ts'
+import { causalContext } from '../../../src/riak/client/requests.ts'
 import type { Command } from '../../../src/riak/client/connection.ts'
-import { requireQuietly } from '../../../src/riak/client/load-client.ts'
-import * as requests from '../../../src/riak/client/requests.ts'
+import { requireQuietly } from '../../../src/riak/client/basho-connection.ts'
 import type { Content, GetOptions, PutOptions, Quorum } from '../../../src/riak/riak-kv.ts'
+import * as requests from '../../../src/riak/client/requests.ts'
 
 /** A command of the client, which checks its options with joi. */
 type ClientCommand = new (...given: readonly unknown[]) => {

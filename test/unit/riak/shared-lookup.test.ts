@@ -1,6 +1,6 @@
 import type { LookupFunction } from 'node:net'
 import { describe, expect, test } from 'vitest'
-import { sharedLookup } from '../../../src/riak/client/shared-lookup.ts'
+import { sharedLookup } from '../../../src/riak/client/basho-connection.ts'
 
 /** A resolver that answers when a test says so. */
 function resolver(): {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
-import { causalContext } from '../../../src/riak/causal-context.ts'
+import { causalContext } from '../../../src/riak/client/requests.ts'
 import type { Fetched, Sibling } from '../../../src/riak/riak-kv.ts'
 import {
   isParsedFrom,

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest'
-import type { CausalContext } from '../../../src/riak/causal-context.ts'
+import type { CausalContext } from '../../../src/riak/riak-kv.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { Location } from '../../../src/kernel/location.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'

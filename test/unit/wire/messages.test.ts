@@ -1,8 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { messageCodes, type MessageName } from '../../../src/wire/message-codes.ts'
-import { decodeMessage, encodeFrame, MalformedMessageError } from '../../../src/wire/messages.ts'
-import { decodeQuorum, encodeQuorum } from '../../../src/wire/quorum-words.ts'
+import {
+  messageCodes,
+  type MessageName,
+  decodeMessage,
+  encodeFrame,
+  MalformedMessageError,
+  decodeQuorum,
+  encodeQuorum,
+} from '../../../src/wire/messages.ts'
 import { anyMessage, type Values } from '../../support/hostile/frames.ts'
 import { encodeBody, messageNameOf } from '../../support/pb-messages.ts'
 

@@ -5,7 +5,7 @@
  */
 
 import { limits } from '../../../kernel/limits.ts'
-import { encodeFrame } from '../../../wire/messages.ts'
+import { encodeFrame, decodeQuorum, encodeQuorum, type WireQuorum } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { functionClause, printBinary } from '../shared/crash-text.ts'
 import {
@@ -19,7 +19,6 @@ import {
   type Handler,
 } from './pb-session.ts'
 import type { Message } from '../../../wire/fields.ts'
-import { decodeQuorum, encodeQuorum, type WireQuorum } from '../../../wire/quorum-words.ts'
 import type { BucketPropsMap, PropValue } from '../../ring/bucket-props.ts'
 import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
 

@@ -7,15 +7,15 @@
  * Source: basho/riak_kv src/riak_kv_app.erl (the services and their codes).
  */
 
-import { messageCodes, nameOfCode, type MessageName } from '../../../wire/message-codes.ts'
+import { messageCodes, nameOfCode, type MessageName } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { functionClause, printBinary } from '../shared/crash-text.ts'
-import * as buckets from './pb-bucket-requests.ts'
 import { counterGet, counterUpdate, dtFetch, dtUpdate } from './pb-dt-requests.ts'
 import { index } from './pb-index-requests.ts'
 import { mapReduce } from './pb-mapred-requests.ts'
-import * as objects from './pb-object-requests.ts'
 import type { Handler } from './pb-session.ts'
+import * as buckets from './pb-bucket-requests.ts'
+import * as objects from './pb-object-requests.ts'
 
 /** Riak's services, and the requests that each answers. */
 const services: Readonly<Record<string, { readonly [N in MessageName]?: Handler }>> = {

@@ -4,10 +4,14 @@
  * Source: basho/riak_api src/riak_api_pb_service.erl; riak_kv_pb_object.erl `make_option/2`.
  */
 
-import type { MessageName } from '../../../wire/message-codes.ts'
-import type { Messages, Message } from '../../../wire/fields.ts'
-import { decodeMessage, MalformedMessageError } from '../../../wire/messages.ts'
-import { decodeQuorum } from '../../../wire/quorum-words.ts'
+import {
+  type MessageName,
+  type Messages,
+  decodeMessage,
+  MalformedMessageError,
+  decodeQuorum,
+} from '../../../wire/messages.ts'
+import type { Message } from '../../../wire/fields.ts'
 import {
   RiakError,
   type BucketId,

@@ -1,9 +1,12 @@
 /** What Riak 3.2 answers to requests over Protocol Buffers that are slightly odd, over real sockets. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { MessageName } from '../../../wire/message-codes.ts'
-import type { Messages } from '../../../wire/fields.ts'
-import { decodeMessage, encodeFrame } from '../../../wire/messages.ts'
+import {
+  type MessageName,
+  type Messages,
+  decodeMessage,
+  encodeFrame,
+} from '../../../wire/messages.ts'
 import { openHttpNode, type HttpNode } from '../../../../test/support/http-node.ts'
 import { pbConnect } from '../../../../test/support/pb-socket.ts'
 

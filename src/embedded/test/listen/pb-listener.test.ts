@@ -4,9 +4,12 @@ import type { RiakNode } from '../../node/node.ts'
 import { startPbListener, pbHeldBytesMax, type PbListener } from '../../listen/pb/pb-listener.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { Clock } from '../../../kernel/ports.ts'
-import type { MessageName } from '../../../wire/message-codes.ts'
-import type { Messages } from '../../../wire/fields.ts'
-import { decodeMessage, encodeFrame } from '../../../wire/messages.ts'
+import {
+  type MessageName,
+  type Messages,
+  decodeMessage,
+  encodeFrame,
+} from '../../../wire/messages.ts'
 import { fakeNetwork, type FakeNetwork, type Peer } from '../../../../test/support/fake-network.ts'
 import { fakeRiakNode } from '../../../../test/support/fake-riak-node.ts'
 
