@@ -121,9 +121,12 @@ function withoutContents(text: string): string {
 function withPlayers(text: string): string {
   if (!text.includes('](http')) return text
   return replaceOutside(text, fencedRanges(text), embed, (found) => {
-    const [, indent = '', sign, words, address = ''] = found
+    const [, indent = '', sign, words = '', address = ''] = found
     const isEmbed = sign === '!' ? film.test(address) : words === address
-    return isEmbed ? indent + address : undefined
+    if (!isEmbed) return undefined
+    // The words are the title of its card. Obsidian puts a size behind them.
+    const title = words === address ? '' : words.replace(/(?:^|\|)[\dx]+$/, '')
+    return indent + (title === '' ? address : `![${title}](${address})`)
   })
 }
 

@@ -86,9 +86,10 @@ test('cards and pictures of Hashnode are an address and a picture', () => {
   expect(fromDialect(`\`\`\`\n${text}\n\`\`\``)).toContain(text)
 })
 
-test('a film that stands alone is an address, of which the blog makes a player', () => {
+test('a film that stands alone becomes a card, and keeps its title', () => {
   const films = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
-  expect(fromDialect(films)).toBe('https://youtu.be/x\n\nhttps://a.example/b')
+  expect(fromDialect(films)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
+  expect(fromDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
   const others = '![](https://a.example/b.png)\n\n[b](https://a.example/b)'
   expect(fromDialect(others)).toBe(others)
 })
