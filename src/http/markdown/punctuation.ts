@@ -46,6 +46,7 @@ const elided = /^(?:\d\d|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
 const isLetter = (sign: string): boolean => /[\p{L}\p{M}]/u.test(sign)
 /** Chinese and Japanese have no blanks around a quotation, and no apostrophes. */
 const withoutBlanks = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
+const isInWord = (sign: string): boolean => isLetter(sign) && !withoutBlanks.test(sign)
 const isDigit = (sign: string): boolean => /\d/.test(sign)
 
 /** @param after - the text that follows; empty where an element does. @returns undefined: it stays. */
@@ -62,8 +63,7 @@ function quoteOf(
   const isSingle = kind === 'isInSingle'
   const isGap = /[\s([{—–/“‘„‚«»‹›”]/.test(last) || withoutBlanks.test(last)
   const mayOpen = isGap && !/\s/.test(next)
-  const goesOn = isLetter(next) && !withoutBlanks.test(next)
-  if (isSingle && (mayOpen ? elided.test(after) : goesOn && /[\p{L}\d]/u.test(last))) {
+  if (isSingle && (mayOpen ? elided.test(after) : isInWord(next) && /[\p{L}\d]/u.test(last))) {
     return '’'
   }
   const [open = '', close = ''] = isSingle ? marks.slice(2) : marks
@@ -109,7 +109,7 @@ function signOf(sign: string, after: string, paragraph: Paragraph, language: str
   if (sign.startsWith('-')) return dashOf(sign, last, next, language)
   // `main...topic` is a range of Git.
   if (sign.startsWith('.'))
-    return sign === '...' && !(isLetter(last) && isLetter(next)) ? '…' : undefined
+    return sign === '...' && !(isInWord(last) && isInWord(next)) ? '…' : undefined
   const isDouble = sign === '"' || sign === '&quot;'
   return quoteOf(isDouble ? 'isInDouble' : 'isInSingle', after, paragraph, language)
 }

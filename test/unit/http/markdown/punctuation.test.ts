@@ -26,7 +26,7 @@ test.each([
   ['fr', `L'été, "c'est fini"`, 'L’été, «\u202fc’est fini\u202f»'],
   ['ru', 'Он сказал "да" -- и ушёл', 'Он сказал «да» — и ушёл'],
   ['pl', 'Powiedział "tak"', 'Powiedział „tak”'],
-  ['ja', `彼は"これは'海'だ"と言った`, '彼は「これは『海』だ」と言った'],
+  ['ja', `彼は"これは'海'だ"と言った...それだけ`, '彼は「これは『海』だ」と言った…それだけ'],
   ['zh-Hans', '他说："你好。"', '他说：“你好。”'],
   ['sv', 'Han sa "hej" och "då"', 'Han sa ”hej” och ”då”'],
 ])('%s: %s', (language, typed, printed) => {
