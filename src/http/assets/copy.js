@@ -3,6 +3,7 @@ const offerCopies = () => {
   for (const field of document.querySelectorAll('input.copied')) {
     const copy = document.createElement('button')
     copy.type = 'button'
+    copy.className = 'quiet'
     copy.textContent = words.copy
     copy.setAttribute('aria-describedby', field.id)
     copy.addEventListener('click', async () => {
