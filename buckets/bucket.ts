@@ -79,7 +79,12 @@ export const timeTextSchema: z.ZodType<string> = z
 export function registerSchema<T>(
   value: z.ZodType<T>,
 ): z.ZodType<{ value: T; clock: number; by: string }> {
-  return z.looseObject({ value, clock: clockSchema, by: z.string() })
+  return z.looseObject({
+    value,
+    clock: clockSchema,
+    by: z.string(),
+    returnsTo: clockSchema.exactOptional(),
+  })
 }
 
 export interface JsonCodec<T> {

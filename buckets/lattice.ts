@@ -13,6 +13,7 @@
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "Conflict-free Replicated Data Types".
  */
 
+import { ownNames } from '../src/kernel/own-names.ts'
 import { compareText } from '../src/kernel/text.ts'
 import { canonicalJson } from './canonical-json.ts'
 
@@ -23,6 +24,26 @@ export interface Register<T> {
   readonly clock: number
   /** Who wrote it. */
   readonly by: string
+  /** This write takes an import back: the clock of the write from before that, 0 where there was none. */
+  readonly returnsTo?: number
+}
+
+type Write = Omit<Register<unknown>, 'value'>
+
+/** The clock of the write that counts: taking an import back returns to an earlier one. */
+export function countingClock({ clock, by, returnsTo = clock }: Write): number {
+  return by === ownNames.importer ? returnsTo : clock
+}
+
+/** A write of an import, with a new clock where it would else lose only to the taking back of an import. */
+export function importedAgain<T extends Write>(
+  known: Write | undefined,
+  write: T,
+  nowMs: number,
+): T {
+  if (known === undefined) return write
+  const isHeldBack = write.clock > countingClock(known) && write.clock < known.clock
+  return isHeldBack ? { ...write, clock: nextClock(nowMs, [known.clock]) } : write
 }
 
 /** The one with the larger canonical text: an arbitrary choice, but the same on every server. */

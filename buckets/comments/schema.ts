@@ -31,6 +31,8 @@ export interface Moderation {
   /** Name of a token or account, or one of `ownNames`: `check` for the spam check, `server` where nobody decided. */
   readonly by: string
   readonly clock: number
+  /** It takes an import back (`Register.returnsTo`). */
+  readonly returnsTo?: number
 }
 
 /**
@@ -124,7 +126,12 @@ export interface CommentValue {
   readonly erased?: number
 }
 
-const statusSchema: z.ZodType<CommentStatus> = z.enum(['approved', 'pending', 'spam', 'deleted'])
+const statusSchema: z.ZodType<CommentStatus> = z.enum([
+  'approved',
+  'pending',
+  'spam',
+  'deleted',
+])
 
 const checkSchema = z.looseObject({
   atMs: timeMsSchema,
@@ -172,6 +179,7 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
     judged: hashSchema,
     by: z.string(),
     clock: clockSchema,
+    returnsTo: clockSchema.exactOptional(),
   }),
   check: checkSchema.optional(),
   report: reportSchema.optional(),

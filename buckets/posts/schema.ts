@@ -62,6 +62,8 @@ export interface Revision {
   readonly savedAtMs: number
   /** Not part of the id. Absent: its body was not written together with others. */
   readonly together?: WrittenTogether
+  /** Not part of the id. It takes a restored export back: the heads from before that, none for a new post. */
+  readonly returnsTo?: readonly string[]
 }
 
 export interface WrittenTogether {
@@ -98,6 +100,7 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   together: z.looseObject({ mark: z.string(), writers: z.array(z.string()) }).exactOptional(),
+  returnsTo: z.array(hashSchema).exactOptional(),
 })
 
 /**
@@ -114,8 +117,9 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
-  const { clock, savedAtMs, together } = input
-  return { ...content, id: hashId(content), clock, savedAtMs, ...(together && { together }) }
+  const { clock, savedAtMs, together, returnsTo } = input
+  const marks = { ...(together && { together }), ...(returnsTo && { returnsTo }) }
+  return { ...content, id: hashId(content), clock, savedAtMs, ...marks }
 }
 
 /** Whether the id is the hash of the content. It is not, if somebody has changed the stored data. */

@@ -96,7 +96,7 @@ const settings = {
 
 export const storedSettings: readonly StoredSetting[] = Object.keys(settings) as StoredSetting[]
 
-const siteSchema: z.ZodType<SiteValue> = z.looseObject({
+export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   schema: z.literal(1),
   ...settings,
   kinds: storedKindsSchema.exactOptional(),

@@ -1,5 +1,7 @@
 /** `ringpost import` of an export that Ringpost made. */
 
+import { basename, resolve } from 'node:path'
+
 import { ArchiveError } from '../export/archive.ts'
 import { openOwnArchive, type OwnArchive } from '../import/own/own-archive.ts'
 import {
@@ -32,17 +34,11 @@ export async function importOwn(
       terminal.tell('note: it was not complete when it was written; missing are:')
       for (const gap of manifest.gaps) terminal.tell(`note: ${gap}`)
     }
-    if (isDryRun) {
-      const { posts, comments } = manifest.counts
-      for (const what of archive.damage) terminal.tell(`damaged: ${what}`)
-      terminal.tell(`posts: ${posts}, comments: ${comments}; they would be merged with those here`)
-      terminal.tell('nothing was written: this was a dry run')
-      return
-    }
-    const { report, stopped, where } = await bring(archive, request)
+    const name = basename(resolve(path))
+    const { report, stopped, where } = await bring(archive, request, { name, isDryRun })
     explain(report, terminal)
     const isDamaged = judge(path, report, terminal)
-    terminal.tell(`in ${where}:`)
+    terminal.tell(isDryRun ? 'nothing was written: this was a dry run' : `in ${where}:`)
     terminal.print(showCounts(report.of.posts))
     if (stopped !== undefined) {
       throw new CommandError(
@@ -72,6 +68,7 @@ async function openPath(path: string): Promise<OwnArchive> {
 async function bring(
   archive: OwnArchive,
   request: StoreRequest,
+  how: { readonly name: string; readonly isDryRun: boolean },
 ): Promise<{
   readonly report: RestoreReport
   readonly where: string
@@ -90,7 +87,10 @@ async function bring(
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
   try {
-    return { where, report: await restoreExport(archive, { blog: store.blog, clock, listener }) }
+    return {
+      where,
+      report: await restoreExport(archive, { blog: store.blog, clock, listener, ...how }),
+    }
   } catch (error) {
     if (!(error instanceof RestoreStoppedError)) throw error
     return { where, report: error.report, stopped: error }

@@ -43,7 +43,7 @@ export async function undo(
     const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
     const progress = showProgress(terminal, clock, 'posts')
     let isBegun = false
-    await undoImport(logged, {
+    const { comments, settings, subscribers } = await undoImport(logged, {
       blog,
       clock,
       isDryRun: !isSure,
@@ -59,6 +59,13 @@ export async function undo(
       },
     }).finally(progress.end)
     const { deleted, restored, changed, commented } = counts
+    if (comments.deleted + comments.restored + comments.kept > 0) {
+      terminal.tell(
+        `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
+      )
+    }
+    if (settings > 0) terminal.tell(`settings as before: ${settings}`)
+    if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
     terminal.tell('pictures stay; deleted posts keep their comments, and can be restored')
     if (!isSure) terminal.tell('nothing was written: add --yes to take it back')
     terminal.print(`deleted ${deleted}, restored ${restored}, kept ${changed + commented}`)

@@ -18,7 +18,7 @@ import { compareText } from '../../kernel/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
 import { CountedNotes, type Note } from '../text/notes.ts'
 import { ImportStoppedError, type ImportOptions, type ImportReport } from '../run/import-run.ts'
-import { isAboutOnePost } from '../run/import-target.ts'
+import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { XmlFile } from '../source/xml-files.ts'
 import { isDeleted, numberOf, readComment, recordsOf } from './disqus-reader.ts'
 import { commentName, survey, type Survey, type SurveyedThread } from './disqus-survey.ts'
@@ -44,6 +44,7 @@ class DisqusRun {
   readonly #path: string
   readonly #files: readonly XmlFile[]
   readonly #options: ImportOptions
+  readonly #entry: LogEntry
   readonly #noted = new CountedNotes()
   readonly #counts = { created: 0, updated: 0, unchanged: 0, failed: 0 }
   /** The current batch, by post. */
@@ -57,6 +58,7 @@ class DisqusRun {
     this.#path = path
     this.#files = files
     this.#options = options
+    this.#entry = logEntry(options.blog, options.clock, options.name)
   }
 
   async toEnd(): Promise<ImportReport> {
@@ -74,6 +76,7 @@ class DisqusRun {
       const { created, unchanged, failed } = this.#counts
       throw new ImportStoppedError(this.#report(), total - created - unchanged - failed, error)
     }
+    await this.#entry.end()
     return this.#report()
   }
 
@@ -177,7 +180,7 @@ class DisqusRun {
   async #store(postId: string, comments: readonly SourceComment[]): Promise<void> {
     const { blog } = this.#options
     const { created, unchanged, refused } = await this.#ask(() =>
-      blog.comments.bring(postId, comments),
+      blog.comments.bring(postId, comments, this.#entry.note),
     )
     this.#counts.created += created
     this.#counts.unchanged += unchanged

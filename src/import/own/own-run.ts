@@ -20,10 +20,10 @@ import { atATime, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Blog, BroughtAs, Copy, CopyType, Posts } from '../../store/blog/blog.ts'
-import { isAboutOnePost } from '../run/import-target.ts'
+import type { Blog, BroughtAs, Copy, CopyType } from '../../store/blog/blog.ts'
+import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { OwnArchive } from './own-archive.ts'
-import type { ImportCounts } from '../run/import-run.ts'
+import type { ImportCounts, ImportOptions } from '../run/import-run.ts'
 import { changedFields, readIndex } from '../../export/index-page.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
@@ -67,13 +67,14 @@ export class RestoreStoppedError extends Error {
   }
 }
 
+type RestoreOptions = Omit<ImportOptions, 'listener'> & { readonly listener: RestoreListener }
+
 /** @throws RestoreStoppedError */
 export async function restoreExport(
   archive: OwnArchive,
-  options: { readonly blog: Blog; readonly clock: Clock; readonly listener: RestoreListener },
+  options: RestoreOptions,
 ): Promise<RestoreReport> {
-  const run = new OwnRun(archive, options.blog, options.clock, options.listener)
-  return run.toEnd()
+  return new OwnRun(archive, options).toEnd()
 }
 
 type Counts = Record<RecordKind, { -readonly [Name in keyof RestoreCounts]: number }>
@@ -83,6 +84,8 @@ class OwnRun {
   readonly #blog: Blog
   readonly #clock: Clock
   readonly #listener: RestoreListener
+  readonly #isDryRun: boolean
+  readonly #entry: LogEntry
   readonly #counts: Counts = {
     posts: none(),
     revisions: none(),
@@ -103,7 +106,9 @@ class OwnRun {
   #heldChars = 0
   #stoppedBy: Error | undefined
 
-  constructor(archive: OwnArchive, blog: Blog, clock: Clock, listener: RestoreListener) {
+  constructor(archive: OwnArchive, { blog, clock, listener, name, isDryRun }: RestoreOptions) {
+    this.#isDryRun = isDryRun === true
+    this.#entry = logEntry(blog, clock, name)
     this.#archive = archive
     this.#blog = blog
     this.#clock = clock
@@ -120,6 +125,7 @@ class OwnRun {
     await Promise.all(this.#running)
     if (this.#stoppedBy === undefined) this.#compare()
     for (const name of this.#archive.edited) await this.#edit(name)
+    if (this.#stoppedBy === undefined) await this.#entry.end()
     const report = {
       of: this.#counts,
       edited: this.#edited,
@@ -181,9 +187,7 @@ class OwnRun {
   async #restore(copy: Copy): Promise<void> {
     if (this.#stoppedBy !== undefined) return
     try {
-      const outcome = await (copy.type === 'media'
-        ? this.#inTurn(() => this.#media(copy))
-        : retryWhileBusy(this.#clock, () => this.#blog.copies.bring(copy)))
+      const outcome = await this.#bring(copy)
       this.#counts[kindOf(copy)][outcome] += 1
     } catch (error) {
       if (isAboutOne(error)) this.#fail(copyName(copy), reasonOf(error), copy)
@@ -193,6 +197,13 @@ class OwnRun {
       const { created, updated, unchanged, failed } = this.#counts.posts
       this.#listener.done(created + updated + unchanged + failed)
     }
+  }
+
+  #bring(copy: Copy): Promise<BroughtAs> {
+    const { copies } = this.#blog
+    if (this.#isDryRun) return retryWhileBusy(this.#clock, () => copies.compare(copy))
+    if (copy.type === 'media') return this.#inTurn(() => this.#media(copy))
+    return retryWhileBusy(this.#clock, () => copies.bring(copy, this.#entry.note))
   }
 
   async #media(copy: Copy): Promise<BroughtAs> {
@@ -210,8 +221,8 @@ class OwnRun {
     try {
       const chunks = await this.#archive.read(name)
       const text = chunks === undefined ? '' : await readSmallFile(chunks)
-      const bring = (): Promise<BroughtAs> => saveEditedPage(this.#blog.posts, text)
-      this.#edited[await retryWhileBusy(this.#clock, bring)] += 1
+      const bring = (): Promise<BroughtAs> => saveEditedPage(this.#blog, this.#entry, text)
+      this.#edited[this.#isDryRun ? 'updated' : await retryWhileBusy(this.#clock, bring)] += 1
     } catch (error) {
       if (isAboutOne(error)) {
         this.#edited.failed += 1
@@ -262,29 +273,23 @@ function reasonOf(error: Error): string {
  *
  * @param text - of `index.md`. @throws ArchiveError where it cannot be read; InvalidInputError; OperationError.
  */
-async function saveEditedPage(posts: Posts, text: string): Promise<BroughtAs> {
+async function saveEditedPage(
+  { posts, copies }: Blog,
+  entry: LogEntry,
+  text: string,
+): Promise<BroughtAs> {
   const read = readIndex(text)
   if (typeof read === 'string') throw new ArchiveError(read)
   const { id, revision } = read
-  const fields = await exportedFields(posts, id, revision)
+  const fields = await copies.fieldsAt(id, revision.split('.'))
   if (fields === undefined) throw new ArchiveError('the post it names is not among the records')
   const changed = changedFields(read, { ...fields, id, revision })
   if (Object.keys(changed).length === 0) return 'unchanged'
+  await entry.begin()
   const saved = await posts.save(id, changed, {
     ifMatch: revision.split('.'),
     mode: 'change',
     by: ownNames.importer,
   })
   return saved?.changed === true ? 'updated' : 'unchanged'
-}
-
-/** The merged fields of several heads, if the post still has the same heads. */
-async function exportedFields(
-  posts: Posts,
-  id: string,
-  revision: string,
-): Promise<Awaited<ReturnType<Posts['revision']>>> {
-  if (!revision.includes('.')) return posts.revision(id, revision)
-  const now = await posts.read(id)
-  return now?.revision === revision ? now : undefined
 }

@@ -2,10 +2,12 @@
 
 import { digitsOf, markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
 import { postFieldNames, type PostFields } from '../../../buckets/post-fields.ts'
-import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
+import { retryWhileBusy } from '../../kernel/async.ts'
+import { ignoreStoreError, InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
+import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, BroughtComments, CommentToBring } from '../../store/blog/blog.ts'
-import type { Posts, RevisionSummary } from '../../store/blog/blog.ts'
+import type { NoteSteps, Posts, RevisionSummary } from '../../store/blog/blog.ts'
 import type { ImportedFile, SourcePost } from '../source/import-source.ts'
 import { destinationsOf, withDestinations } from '../text/links.ts'
 
@@ -32,6 +34,32 @@ export interface ImportTarget {
   storedBody(postId: string): Promise<string | undefined>
   /** The run has reached its end. */
   end(): Promise<void>
+}
+
+/** The entry of one run in the list of imports. It is made before the first write, so a run without one has none. */
+export interface LogEntry {
+  readonly sinceMs: number
+  readonly begin: () => Promise<unknown>
+  readonly note: NoteSteps
+  /** Where the store refuses, the next import ends it. */
+  end(): Promise<void>
+}
+
+export function logEntry({ importLog }: Blog, clock: Clock, name = ''): LogEntry {
+  const sinceMs = clock.nowMs()
+  let begun: Promise<() => Promise<void>> | undefined
+  const begin = (): Promise<unknown> =>
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs)))
+  return {
+    sinceMs,
+    begin,
+    async note(steps) {
+      if (steps.length === 0) return
+      await begin()
+      await importLog.note(steps)
+    },
+    end: async () => begun?.then((end) => retryWhileBusy(clock, end)).catch(ignoreStoreError),
+  }
 }
 
 export function isSame(a: PostFields, b: PostFields): boolean {

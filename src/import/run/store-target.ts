@@ -17,7 +17,9 @@ import {
   isSame,
   keepGuesses,
   demandImported,
+  logEntry,
   outcomeOver,
+  type LogEntry,
   type SaveOutcome,
   type ImportTarget,
 } from './import-target.ts'
@@ -36,7 +38,8 @@ export function storeTarget(
   /** Files that are found at their former paths: many texts may show the same one. */
   const redirected = new Set<string>()
   const inTurn = atATime(1)
-  const runs = openRun(blog, clock, name, retried)
+  const entry = logEntry(blog, clock, name)
+  const runs = openRun(blog, entry, retried)
   return {
     async timeZone(timeZone) {
       const by = ownNames.importer
@@ -75,7 +78,7 @@ export function storeTarget(
       return done
     },
 
-    comments: (postId, comments) => blog.comments.bring(postId, comments),
+    comments: (postId, comments) => blog.comments.bring(postId, comments, entry.note),
 
     list: () => retried(() => blog.posts.listMany()),
 
@@ -94,30 +97,23 @@ interface Run {
   end(): Promise<void>
 }
 
-function openRun(
-  { importRuns, importLog }: Blog,
-  clock: Clock,
-  name: string,
-  retried: Retried,
-): Run {
-  const sinceMs = clock.nowMs()
-  let logEnd: (() => Promise<void>) | undefined
+function openRun({ importRuns }: Blog, entry: LogEntry, retried: Retried): Run {
   let isOpen: Promise<boolean> | undefined
   let begun: Promise<void> | undefined
   const isAfterDeath = (): Promise<boolean> => (isOpen ??= retried(() => importRuns.isOneOpen()))
   const begin = async (): Promise<void> => {
     await isAfterDeath()
     await retried(() => importRuns.begin())
-    logEnd = await retried(() => importLog.begin(name, sinceMs))
+    await entry.begin()
   }
   return {
-    sinceMs,
+    sinceMs: entry.sinceMs,
     isAfterDeath,
     begin: () => (begun ??= begin()),
     async end() {
       try {
         await retried(() => importRuns.end())
-        if (logEnd !== undefined) await retried(logEnd)
+        await entry.end()
       } catch (error) {
         // All posts are stored: the sweeper or the next run lists the rest.
         if (!(error instanceof StoreError)) throw error

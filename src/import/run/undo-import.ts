@@ -1,9 +1,10 @@
 /**
  * Takes an import back, by ordinary saves: nothing is erased, and an edit made at the same moment wins.
  *
- *     a post that it brought     is deleted, unless a reader has commented on it since
- *     a post that it changed     gets the fields that it had before
- *     changed since, by anybody  stays
+ *     a post that it brought       is deleted, unless a reader has commented on it since
+ *     a post that it changed       gets the fields that it had before
+ *     a comment on any other post  is deleted, unless somebody has answered it since
+ *     changed since, by anybody    stays
  *
  * The saves are the importer's, so the same file brings its posts again. It may be repeated, and killed at any moment.
  */
@@ -13,9 +14,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { typedFieldsOf, type PostFields } from '../../../buckets/post-fields.ts'
 import { batchesOf, eachBounded, retryWhileBusy } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Blog, LoggedImport, PostInput, RevisionSummary } from '../../store/blog/blog.ts'
+import type { Blog, ImportStep, LoggedImport, PostInput, PostStep } from '../../store/blog/blog.ts'
+import type { RevisionSummary, TakenBack } from '../../store/blog/blog.ts'
 import { revisionsOf } from './import-target.ts'
 
 /** What becomes of a post. `changed`, `commented`: why it stays. */
@@ -35,110 +38,173 @@ export interface UndoOptions {
 const postsAtOnce = 256
 /** New comments of a post among which one that is no spam is looked for; with more it stays. */
 const commentsLookedAt = 100
+const commentsAtOnce = 1_000
 
-/** @throws StoreError: some posts may be done. Repeat it. */
-export async function undoImport(logged: LoggedImport, options: UndoOptions): Promise<void> {
+/** @throws StoreError: some of it may be done. Repeat it. */
+export async function undoImport(logged: LoggedImport, options: UndoOptions): Promise<TakenBack> {
   const { blog, clock, isDryRun } = options
   // Else these saves would count as those of an import that was interrupted.
   if (!isDryRun) await blog.importLog.close()
-  const ids = new Set<string>()
+  const steps = await blog.importLog.steps(logged)
+  const copied = new Map<string, PostStep>()
+  for (const step of steps) {
+    if (step.kind !== 'post') continue
+    copied.set(step.id, { ...step, before: copied.get(step.id)?.before ?? step.before })
+  }
+  const ids = new Set(copied.keys())
   for await (const page of blog.walk.changedSince(logged.sinceMs)) {
     for (const { id } of page) ids.add(id)
   }
+  const newPosts = new Set<string>()
   let done = 0
   for (const batch of batchesOf([...ids], postsAtOnce)) {
     await eachBounded(batch, postsAtOnce, (id) =>
-      retryWhileBusy(clock, () => undoPost(logged, id, options)),
+      retryWhileBusy(clock, async () => {
+        const change = await changeOf(blog, logged, id, copied.get(id))
+        if (change?.isNew === true) newPosts.add(id)
+        if (change !== undefined) await undoPost(logged, change, options)
+      }),
     )
     await blog.posts.listMany()
     await blog.settle()
     options.onProgress?.((done += batch.length), ids.size)
   }
+  const others = await withoutAnswered(blog, logged, steps, newPosts)
+  const rest = await blog.copies.takeBack(others.steps, isDryRun)
+  await blog.settle()
   // While nodes are away the index may lack posts: then it stays in the list, to be repeated.
   if (!isDryRun && (await blog.health()).isSettled) await blog.importLog.remove(logged)
+  return { ...rest, comments: { ...rest.comments, kept: rest.comments.kept + others.answered } }
 }
 
-async function undoPost(logged: LoggedImport, id: string, options: UndoOptions): Promise<void> {
+async function undoPost(logged: LoggedImport, change: Change, options: UndoOptions): Promise<void> {
   const { blog, isDryRun, onPost } = options
-  const step = await stepFor(blog, logged, id)
+  const { id, title } = change
+  const plan = await planFor(blog, logged, change)
   // A run that was killed may have left it in the listings.
-  if (step === 'done' && !isDryRun) await blog.posts.complete(id)
-  if (step === undefined || step === 'done') return
-  const { title, save } = step
-  let { fate } = step
-  if (save !== undefined && !isDryRun) {
-    const how = { ifMatch: save.ifMatch, mode: 'change', by: ownNames.importer } as const
-    const saved = await blog.posts.save(id, save.input, how)
+  if (plan === 'done' && !isDryRun) await blog.posts.complete(id)
+  if (plan === 'done') return
+  let { fate } = plan
+  if (plan.save !== undefined && !isDryRun) {
+    const { input, ifMatch } = plan.save
+    const returnsTo = change.isCopy ? change.heads : undefined
+    const how = { ifMatch, returnsTo, mode: 'change', by: ownNames.importer } as const
+    const saved = await blog.posts.save(id, input, how)
     if (fate === 'deleted' && saved !== undefined && saved.post.status !== 'deleted')
       fate = 'changed'
   }
   onPost(fate, { id, title })
 }
 
-interface Step {
-  readonly fate: Fate
+/** What an import has done to a post. */
+interface Change {
+  readonly id: string
   readonly title: string
-  readonly save?: { readonly input: PostInput; readonly ifMatch: readonly string[] }
+  readonly latest: RevisionSummary
+  /** Its heads before the import, and its fields then. */
+  readonly heads: readonly string[]
+  readonly before: PostFields | undefined
+  /** Its heads after the import. */
+  readonly after: readonly string[]
+  readonly isNew: boolean
+  /** It came from an export of Ringpost. */
+  readonly isCopy: boolean
 }
 
-/** @returns undefined where the import has not written the post; `done` where nothing of that is left. */
-async function stepFor(
+/** @returns undefined where the import has not written the post. */
+async function changeOf(
   blog: Blog,
-  logged: LoggedImport,
+  { sinceMs, untilMs }: LoggedImport,
   id: string,
-): Promise<Step | 'done' | undefined> {
-  const { posts } = blog
-  const { latest, own } = await historyOf(blog, logged, id)
-  const [last, first] = [own[0], own.at(-1)]
-  if (latest === undefined || last === undefined || first === undefined) return undefined
-  const fieldsAt = async (revision: string): Promise<PostFields> => {
-    const fields = await posts.revision(id, revision)
-    if (fields !== undefined) return fields
-    throw new OperationError('BLOG_UNSETTLED', `revision ${revision} of ${id} cannot be read now`)
-  }
-  const [parent] = first.parents
-  const before = parent === undefined ? undefined : await fieldsAt(parent)
-  const isNew = before === undefined || before.status === 'deleted'
-  const { title } = latest
-  let ifMatch = [latest.id]
-  // Most posts have the one revision of their import, and need no further read.
-  if (latest !== last || parent !== undefined) {
-    const post = await posts.read(id)
-    if (post === undefined) return undefined
-    if (post.status === 'deleted') return 'done'
-    // The store gives a post another slug where its own is taken.
-    const isOwnSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
-    const isLike = (fields: PostFields): boolean =>
-      isDeepStrictEqual(
-        typedFieldsOf(isOwnSlug ? { ...fields, slug: post.slug } : fields),
-        typedFieldsOf(post),
-      )
-    if (!isLike(await fieldsAt(last.id))) {
-      return before !== undefined && isLike(before) ? 'done' : { fate: 'changed', title }
-    }
-    ifMatch = post.revision.split('.')
-  }
-  if (!isNew) {
-    const { revisedAt } = before
-    const input = { ...typedFieldsOf(before), ...(revisedAt === undefined ? {} : { revisedAt }) }
-    return { fate: 'restored', title, save: { input, ifMatch } }
-  }
-  if (await hasCommentSince(blog, id, logged.sinceMs)) return { fate: 'commented', title }
-  return { fate: 'deleted', title, save: { input: { status: 'deleted' }, ifMatch } }
-}
-
-/** The newest revision of a post, and those of the import, newest first. */
-async function historyOf({ posts }: Blog, { sinceMs, untilMs }: LoggedImport, id: string) {
+  step: PostStep | undefined,
+): Promise<Change | undefined> {
   let latest: RevisionSummary | undefined
   const own: RevisionSummary[] = []
-  for await (const revision of revisionsOf(posts, id)) {
+  for await (const revision of revisionsOf(blog.posts, id)) {
     latest ??= revision
     const savedMs = Date.parse(revision.savedAt)
     if (revision.by !== ownNames.importer || savedMs > untilMs) continue
     if (savedMs < sinceMs) break
     own.push(revision)
   }
-  return { latest, own }
+  const heads = step?.before ?? own.at(-1)?.parents
+  const after = own[0] === undefined ? step?.after : [own[0].id]
+  if (latest === undefined || heads === undefined || after === undefined) return undefined
+  const before = heads.length === 0 ? undefined : await blog.copies.fieldsAt(id, heads)
+  if (heads.length > 0 && before === undefined) {
+    throw new OperationError('BLOG_UNSETTLED', `an earlier revision of ${id} cannot be read now`)
+  }
+  const isNew = before === undefined || before.status === 'deleted'
+  const isCopy = step !== undefined
+  return { id, title: latest.title, latest, heads, before, after, isNew, isCopy }
+}
+
+interface Plan {
+  readonly fate: Fate
+  readonly save?: { readonly input: PostInput; readonly ifMatch: readonly string[] }
+}
+
+/** @returns `done` where nothing of the import is left. */
+async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promise<Plan | 'done'> {
+  const { id, latest, before, after, isNew } = change
+  let ifMatch = after
+  // Most posts have the one revision of their import, and need no further read.
+  if (change.isCopy || latest.id !== after[0] || before !== undefined) {
+    const post = await blog.posts.read(id)
+    if (post === undefined) return 'done'
+    // The store gives a post another slug where its own is taken.
+    const isOwnSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
+    const isLike = (fields: PostFields | undefined, isAnySlug: boolean): boolean =>
+      fields !== undefined &&
+      isDeepStrictEqual(
+        typedFieldsOf(isAnySlug ? { ...fields, slug: post.slug } : fields),
+        typedFieldsOf(post),
+      )
+    const isDeleted = post.status === 'deleted'
+    if (isNew ? isDeleted : isLike(before, false)) return 'done'
+    if (!isLike(await blog.copies.fieldsAt(id, after), isOwnSlug)) {
+      return isDeleted || isLike(before, isOwnSlug) ? 'done' : { fate: 'changed' }
+    }
+    ifMatch = post.revision.split('.')
+  }
+  if (before !== undefined && !isNew) {
+    const { revisedAt } = before
+    const input = { ...typedFieldsOf(before), ...(revisedAt === undefined ? {} : { revisedAt }) }
+    return { fate: 'restored', save: { input, ifMatch } }
+  }
+  if (await hasCommentSince(blog, id, logged.sinceMs)) return { fate: 'commented' }
+  return { fate: 'deleted', save: { input: { status: 'deleted' }, ifMatch } }
+}
+
+/** Leaves out the comments of new posts, which go or stay with them, and those that somebody has answered since. */
+async function withoutAnswered(
+  { comments }: Blog,
+  { sinceMs }: LoggedImport,
+  all: readonly ImportStep[],
+  newPosts: ReadonlySet<string>,
+): Promise<{ readonly steps: readonly ImportStep[]; readonly answered: number }> {
+  const postOf = (key: string): string => key.slice(0, key.indexOf('/'))
+  const steps = all.filter((step) => step.kind !== 'comment' || !newPosts.has(postOf(step.key)))
+  const posts = new Set(steps.flatMap((step) => (step.kind === 'comment' ? postOf(step.key) : [])))
+  const answered = new Set<string>()
+  await eachBounded([...posts], limits.storeConcurrency, async (postId) => {
+    const parents = new Map<string, string | null>()
+    const toKeep = new Set<string | null | undefined>()
+    for (let cursor: string | null | undefined; cursor !== null;) {
+      const page = await comments.ofPost(postId, { limit: commentsAtOnce, all: true, cursor })
+      for (const { id, parent, status, createdAt } of page.comments) {
+        parents.set(id, parent)
+        if (status !== 'spam' && Date.parse(createdAt) >= sinceMs) toKeep.add(parent)
+      }
+      cursor = page.next
+    }
+    for (const id of toKeep) {
+      answered.add(`${postId}/${id}`)
+      toKeep.add(parents.get(id ?? ''))
+    }
+  })
+  const rest = steps.filter((step) => step.kind !== 'comment' || !answered.has(step.key))
+  return { steps: rest, answered: steps.length - rest.length }
 }
 
 /** Imported comments have their old dates. */

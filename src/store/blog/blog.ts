@@ -75,6 +75,8 @@ export interface SaveOptions extends WriteTuning {
   readonly resolves?: readonly string[]
   /** Given where the body comes from a shared text. */
   readonly together?: WrittenTogether | undefined
+  /** It takes a restored export back (`Revision.returnsTo`). */
+  readonly returnsTo?: readonly string[] | undefined
 }
 
 export interface CreateOptions extends WriteTuning {

@@ -8,6 +8,7 @@ import type {
 } from '../../../buckets/comments/schema.ts'
 import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { NewsProgress } from '../../../buckets/sites/reader.ts'
+import type { NoteSteps } from './copy-verbs.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
@@ -97,7 +98,11 @@ export interface Comments {
    *
    * @throws StoreError where not all were stored: call it again with the same comments.
    */
-  bring(postId: string, comments: readonly CommentToBring[]): Promise<BroughtComments>
+  bring(
+    postId: string,
+    comments: readonly CommentToBring[],
+    note?: NoteSteps,
+  ): Promise<BroughtComments>
   /** Counts a comment that the spam check threw away; nothing else of it is stored. */
   discard(): void
   /**

@@ -1,7 +1,21 @@
 /** Reading the whole blog for an export, and writing an export back: a part of `Blog` (`blog.ts`). */
 
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
+import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { ImportStep, PostStep } from '../../../buckets/sites/import-steps.ts'
 import type { PostView } from './post-view.ts'
+
+export type { ImportStep, PostStep }
+
+/** Awaited before the steps are written, so that a killed import can be taken back, too. */
+export type NoteSteps = (steps: readonly ImportStep[]) => Promise<void>
+
+/** How much of an import is taken back, beside its posts. */
+export interface TakenBack {
+  readonly comments: Readonly<Record<'deleted' | 'restored' | 'kept', number>>
+  readonly settings: number
+  readonly subscribers: number
+}
 
 /** Bucket types that are exported: all that is not derived, but for accounts, tokens and sessions. */
 export type CopyType =
@@ -68,7 +82,13 @@ export interface Copies {
    *
    * @throws InvalidInputError where it cannot be read, or does not belong to its key; OperationError.
    */
-  bring(copy: Copy): Promise<BroughtAs>
+  bring(copy: Copy, note?: NoteSteps): Promise<BroughtAs>
+  /** What `bring` or `bringMedia` would do. Writes nothing. */
+  compare(copy: Copy): Promise<BroughtAs>
+  /** Takes back all steps but those of posts, unless they were changed since. */
+  takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<TakenBack>
+  /** The fields of a post while it had these heads. @returns undefined where one of them is not there. */
+  fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
   /** @throws InvalidInputError where the bytes are not those that the copy names. */
   bringMedia(copy: Copy, bytes: Uint8Array): Promise<BroughtAs>
   /** When the last complete export was begun, on any machine, epoch ms; undefined: none is known. */
@@ -76,7 +96,7 @@ export interface Copies {
   noteExport(begunMs: number): Promise<void>
 }
 
-/** An import that wrote posts. */
+/** An import that wrote something. */
 export interface LoggedImport {
   readonly id: string
   /** Name of its file or folder. */
@@ -90,6 +110,10 @@ export interface LoggedImport {
 export interface ImportLog {
   /** Before the first write. @returns what records its end. */
   begin(name: string, sinceMs: number): Promise<() => Promise<void>>
+  /** After `begin`. While nodes are away, nothing is noted as new: it may have been on them. */
+  readonly note: NoteSteps
+  /** What was noted in its time, the earliest first. */
+  steps(logged: LoggedImport): Promise<readonly ImportStep[]>
   /** The latest ones, newest first. */
   list(): Promise<readonly LoggedImport[]>
   /** Records that those which were interrupted write no more. */

@@ -9,13 +9,19 @@
  * The clock of an imported comment is its own date, not the time of the import. So a repeated import makes
  * the same bytes, and later edits and decisions win over it, even if the stored comment is wrongly not found.
  *
- * Invariant: a comment that exists is not written, but its thread entry is derived again. So an import that
+ * Invariant: a comment that exists is not written, unless its import was taken back; but its thread entry is derived again. So an import that
  * was killed between a comment and its thread is completed by the next one.
  */
 
-import { effectiveStatus, newComment } from '../../../buckets/comments/bucket.ts'
+import {
+  commentClock,
+  effectiveStatus,
+  mergeComments,
+  newComment,
+} from '../../../buckets/comments/bucket.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
-import { nextClock } from '../../../buckets/lattice.ts'
+import { countingClock, importedAgain, nextClock } from '../../../buckets/lattice.ts'
+import type { CommentStep } from '../../../buckets/sites/import-steps.ts'
 import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
@@ -23,7 +29,7 @@ import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isId } from '../../kernel/ulid.ts'
-import type { BroughtComments, CommentToBring, StoreChange } from '../blog/blog.ts'
+import type { BroughtComments, CommentToBring, NoteSteps, StoreChange } from '../blog/blog.ts'
 import { checkCommentInput } from '../blog/comment-input.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
@@ -42,6 +48,7 @@ export async function bringComments(
   options: BringOptions,
   postId: string,
   comments: readonly CommentToBring[],
+  note?: NoteSteps,
 ): Promise<BroughtComments> {
   const refused: { id: string; reason: string }[] = []
   const values = comments.flatMap((comment) => {
@@ -58,7 +65,7 @@ export async function bringComments(
   const isNewPost = await newThreads.takeNew(postId)
   let isThreadWritten = false
   try {
-    const created = await store(options, postId, values, isNewPost)
+    const created = await store(options, postId, values, isNewPost, note)
     isThreadWritten = values.some((value) => effectiveStatus(value) === 'approved')
     if (created > 0) options.emit({ kind: 'comment', postId })
     return { created, unchanged: values.length - created, refused }
@@ -73,23 +80,58 @@ async function store(
   postId: string,
   values: readonly CommentValue[],
   isNewPost: boolean,
+  note: NoteSteps | undefined,
 ): Promise<number> {
-  const written = await eachBounded(values, limits.storeConcurrency, async (value) => {
-    let tries = 0
-    const made = await retryWhileBusy(clock, () => {
-      tries += 1
-      const isNew = isNewPost && tries === 1
-      return source.create(`${postId}/${value.id}`, value, { isNew })
-    })
-    // After a lost answer, the comment may exist because of our own first try.
-    return { value: made.value, isWritten: made.isWritten || tries > 1 }
+  const planned = await eachBounded(values, limits.storeConcurrency, async (value) => {
+    const key = `${postId}/${value.id}`
+    const read = (): Promise<CommentValue | undefined> => source.read(key, 'expectAbsent')
+    const known = isNewPost ? undefined : await retryWhileBusy(clock, read)
+    if (known === undefined) return { key, known, next: value }
+    const isTakenBack = known.moderation.returnsTo === 0
+    return { key, known, next: isTakenBack ? withImported(known, value, clock.nowMs()) : known }
   })
+  // Those of a new post go with it.
+  if (!isNewPost) await note?.(planned.flatMap(({ known, next }) => commentSteps(known, next)))
+  const written = await eachBounded(
+    planned,
+    limits.storeConcurrency,
+    async ({ key, known, next }) => {
+      if (next === known) return { value: known, isWritten: false }
+      let tries = 0
+      const made = await retryWhileBusy(clock, () => {
+        tries += 1
+        if (known === undefined) return source.create(key, next, { isNew: tries === 1 })
+        return source.bring(key, (now = known) => mergeComments(now, next))
+      })
+      // After a lost answer, the comment may exist because of our own first try.
+      return { value: made.value, isWritten: made.isWritten || tries > 1 }
+    },
+  )
   if (isNewPost) deriver.begin(postId)
   // In one turn of the event loop, so that the thread is written once.
   await retryWhileBusy(clock, () =>
     Promise.all(written.map(({ value }) => deriver.derive(value, 'cached', { isSeen: false }))),
   )
   return written.filter(({ isWritten }) => isWritten).length
+}
+
+/** Merges an imported comment into the stored one. */
+export function withImported(
+  known: CommentValue,
+  value: CommentValue,
+  nowMs: number,
+): CommentValue {
+  const moderation = importedAgain(known.moderation, value.moderation, nowMs)
+  return mergeComments(known, { ...value, moderation })
+}
+
+/** The step from one to the other, if the status changes. */
+export function commentSteps(known: CommentValue | undefined, next: CommentValue): CommentStep[] {
+  const status = known?.moderation.status ?? 'deleted'
+  if (status === next.moderation.status) return []
+  const clock = known === undefined ? 0 : countingClock(known.moderation)
+  const before = clock === 0 ? null : { status, clock }
+  return [{ kind: 'comment', key: `${next.postId}/${next.id}`, before, after: commentClock(next) }]
 }
 
 /** @throws InvalidInputError */

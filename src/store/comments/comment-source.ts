@@ -107,11 +107,11 @@ export class CommentSource {
   /** Stores a comment from an export. @param make - merges it with the stored comment, if there is one. */
   bring(
     key: string,
-    make: (known: CommentValue | undefined) => CommentValue,
+    make: (known: CommentValue | undefined) => CommentValue | Promise<CommentValue>,
   ): Promise<WrittenComment & { readonly isFresh: boolean }> {
     return this.#core.queue.run(`comments/${key}`, async () => {
       const found = await this.#read(key, 'edit')
-      const next = make(found?.value)
+      const next = await make(found?.value)
       if (found?.value !== undefined && isAsFound(commentBucket, next, found)) {
         return { value: found.value, isWritten: false, isFresh: false }
       }

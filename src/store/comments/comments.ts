@@ -151,7 +151,7 @@ export function openComments(options: CommentsOptions): Comments {
       return change({ id }, (value, nowMs) => decideEdit(value, body, checked, nowMs))
     },
 
-    bring: (postId, comments) => bringComments(options, postId, comments),
+    bring: (...comments) => bringComments(options, ...comments),
 
     discard: () => options.counter.add(1),
 

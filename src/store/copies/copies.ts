@@ -11,7 +11,9 @@ import type { Erasures } from '../blog/erasure-verbs.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { sha256 } from '../../kernel/sha256.ts'
 import { comments as commentBucket, effectiveStatus } from '../../../buckets/comments/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
 import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { isGenuine, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
@@ -26,24 +28,27 @@ import {
   subscribers,
   subscribersPrefix,
 } from '../../../buckets/sites/subscriber.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
+import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { isId } from '../../kernel/ulid.ts'
-import type { BroughtAs, Copies, Copy, CopyType } from '../blog/copy-verbs.ts'
+import type { BroughtAs, Copies, Copy, CopyType, NoteSteps } from '../blog/copy-verbs.ts'
 import type { PostView } from '../blog/post-view.ts'
+import { commentSteps, withImported } from '../comments/bring-comments.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { HighMark } from '../objects/high-mark.ts'
+import { isSame } from '../objects/merged-object.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import type { PostWriter } from '../posts/post-writer.ts'
-import type { StoredSite } from '../site/sites.ts'
+import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
+import { mergeSettings, type StoredSite } from '../site/sites.ts'
 import { readCounterCopy, readQuarantineCopy, withKnownAddresses } from './copy-values.ts'
 import { CopyWalk } from './copy-walk.ts'
+import { subscriptionHash, takeBack } from './take-back.ts'
 
 export interface CopiesOptions extends StoreCore {
   readonly history: History
@@ -82,9 +87,19 @@ export function openCopies(options: CopiesOptions): Copies {
 
     mediaChunks: (value) => options.media.chunks(value),
 
-    async bring(copy) {
+    async bring(copy, note) {
       if (copy.type === 'media') throw refused(copy, 'media are brought with their bytes')
-      return bringers[copy.type](options, copy)
+      return bringers[copy.type](options, copy, note)
+    },
+
+    compare: (copy) => compare(options, copy),
+
+    takeBack: (steps, isDryRun) => takeBack(options, steps, isDryRun),
+
+    async fieldsAt(id, heads) {
+      const value = (await options.source.read(id, 'edit'))?.merged?.value
+      const view = value && (await options.writer.viewAt(value, heads).catch(ignoreUnsettled))
+      return view?.fields
     },
 
     async bringMedia(copy, bytes) {
@@ -112,20 +127,59 @@ function broughtAs(isNew: boolean, isWritten: boolean): BroughtAs {
   return isWritten ? 'updated' : 'unchanged'
 }
 
-type Bring = (options: CopiesOptions, copy: Copy) => Promise<BroughtAs>
+type Bring = (options: CopiesOptions, copy: Copy, note?: NoteSteps) => Promise<BroughtAs>
 
 const bringers: Readonly<Record<Exclude<CopyType, 'media'>, Bring>> = {
   posts: bringPost,
   revisions: bringRevision,
   comments: bringComment,
   drafts: bringDraft,
-  sites: (options, copy) =>
-    (copy.key.startsWith(`${subscribersPrefix}/`) ? bringSubscriber : bringSettings)(options, copy),
+  sites: (options, copy, note) =>
+    (isSubscriber(copy) ? bringSubscriber : bringSettings)(options, copy, note),
   counters: bringCounter,
   quarantine: bringQuarantine,
 }
 
-async function bringPost(options: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+const isSubscriber = ({ key }: Copy): boolean => key.startsWith(`${subscribersPrefix}/`)
+
+async function compare(options: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+  const { objects, clock } = options
+  const merging = async <T>(
+    bucket: Bucket<T>,
+    merge: (known: T, value: T, nowMs: number) => T = (a, b) => bucket.merge(a, b),
+    again?: (known: T, value: T) => BroughtAs | undefined,
+  ): Promise<BroughtAs> => {
+    const value = parse(bucket, copy)
+    const known = (await objects.read(bucket, copy.key, 'edit'))?.value
+    if (known === undefined) return 'created'
+    const isKept = isSame(bucket, known, merge(known, value, clock.nowMs()))
+    return again?.(known, value) ?? broughtAs(false, !isKept)
+  }
+  switch (copy.type) {
+    case 'posts':
+      return merging(postBucket, undefined, (known, value) => {
+        const earlier = headsBeforeUndone(known, value)
+        return earlier && broughtAs(earlier.length === 0, true)
+      })
+    case 'comments':
+      return merging(commentBucket, mergeComment)
+    case 'sites':
+      if (isSubscriber(copy)) return merging(subscribers)
+      return copy.key === othersKey ? merging(otherSites) : merging(siteBucket, mergeSettings)
+    case 'revisions':
+      return merging(revisionBucket)
+    case 'drafts':
+      return merging(draftBucket)
+    case 'media':
+      return merging(mediaBucket)
+    case 'counters':
+      return broughtAs(false, (await spamBeforeOf(options, copy)) !== undefined)
+    case 'quarantine':
+      return 'unchanged'
+  }
+}
+
+async function bringPost(options: CopiesOptions, copy: Copy, note?: NoteSteps): Promise<BroughtAs> {
   const { source, writer, deriver, erasures } = options
   const value = parse(postBucket, copy)
   if (value.id !== copy.key || !isId(value.id)) throw refused(copy, 'it is the post of another id')
@@ -137,7 +191,7 @@ async function bringPost(options: CopiesOptions, copy: Copy): Promise<BroughtAs>
   }
   const heads = value.heads.filter((head) => 'fields' in head)
   if (!heads.every(isGenuine)) throw refused(copy, 'a revision is not what its hash says')
-  const written = await writer.bring(value)
+  const written = await writer.bring(value, note)
   if (written.isFresh) await options.passOver(written.merged.post)
   await deriver.derive(written.merged, written.isFresh)
   return broughtAs(written.isFresh, written.changed)
@@ -152,18 +206,25 @@ async function bringRevision({ history, source }: CopiesOptions, copy: Copy): Pr
   return (await history.bring(postId, value)) ? 'created' : 'unchanged'
 }
 
+function mergeComment(known: CommentValue, value: CommentValue, nowMs: number): CommentValue {
+  return withImported(known, withKnownAddresses(value, known), nowMs)
+}
+
 async function bringComment(
-  { commentSource, commentDeriver }: CopiesOptions,
+  { commentSource, commentDeriver, clock }: CopiesOptions,
   copy: Copy,
+  note?: NoteSteps,
 ): Promise<BroughtAs> {
   const value = parse(commentBucket, copy)
   const isOfKey = copy.key === `${value.postId}/${value.id}`
   if (!isOfKey || !isId(value.postId) || !isId(value.id)) {
     throw refused(copy, 'it is the comment of another key')
   }
-  const { isFresh, isWritten, ...written } = await commentSource.bring(copy.key, (known) =>
-    known === undefined ? value : commentBucket.merge(known, withKnownAddresses(value, known)),
-  )
+  const { isFresh, isWritten, ...written } = await commentSource.bring(copy.key, async (known) => {
+    const next = known === undefined ? value : mergeComment(known, value, clock.nowMs())
+    await note?.(commentSteps(known, next))
+    return next
+  })
   const isSeen = effectiveStatus(written.value) === 'approved' || !isFresh
   await commentDeriver.derive(written.value, 'cached', { isSeen })
   return broughtAs(isFresh, isWritten)
@@ -177,32 +238,54 @@ async function bringDraft({ objects, source }: CopiesOptions, copy: Copy): Promi
   return outcome(await objects.mergeInto(draftBucket, copy.key, value))
 }
 
-async function bringSettings({ settings, objects }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+async function bringSettings(
+  { settings, objects }: CopiesOptions,
+  copy: Copy,
+  note?: NoteSteps,
+): Promise<BroughtAs> {
   if (copy.key === othersKey) {
     return outcome(await objects.mergeInto(otherSites, othersKey, parse(otherSites, copy)))
   }
   if (copy.key !== 'settings') throw refused(copy, 'these are not the settings')
-  return (await settings.bring(parse(siteBucket, copy))) ? 'updated' : 'unchanged'
+  return (await settings.bring(parse(siteBucket, copy), note)) ? 'updated' : 'unchanged'
 }
 
-async function bringSubscriber({ objects }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+async function bringSubscriber(
+  { objects }: CopiesOptions,
+  copy: Copy,
+  note?: NoteSteps,
+): Promise<BroughtAs> {
   const value = parse(subscribers, copy)
   if (copy.key !== subscriberObject(readerOf(value.email))) {
     throw refused(copy, 'it is the subscriber of another key')
   }
+  if (note && (await objects.read(subscribers, copy.key, 'edit'))?.value === undefined) {
+    await note([{ kind: 'subscriber', hash: subscriptionHash(value) }])
+  }
   return outcome(await objects.mergeInto(subscribers, copy.key, value))
 }
 
-/** Raises `spamBefore` to the export's total. Nothing is added up: the same copy brought again changes nothing. */
-async function bringCounter({ counter, settings }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+/** What `spamBefore` must be raised to for the export's total. Nothing is added up: a copy may be brought again. */
+async function spamBeforeOf(
+  { counter, settings }: CopiesOptions,
+  copy: Copy,
+): Promise<number | undefined> {
   const total = readCounterCopy(copy)
   if (total === undefined || copy.key !== spamKilled) throw refused(copy, 'it is no count')
   const here = await counter.read()
   const { spamBefore } = await settings.settings()
-  const killed = here?.killed ?? 0
-  if (here === undefined || killed + spamBefore >= total) return 'unchanged'
-  await settings.changeSettings({ spamBefore: total - killed }, ownNames.importer)
-  return 'updated'
+  return here === undefined || here.killed + spamBefore >= total ? undefined : total - here.killed
+}
+
+async function bringCounter(
+  options: CopiesOptions,
+  copy: Copy,
+  note?: NoteSteps,
+): Promise<BroughtAs> {
+  const value = await spamBeforeOf(options, copy)
+  if (value === undefined) return 'unchanged'
+  const spamBefore = { value, clock: nextClock(options.clock.nowMs(), []), by: ownNames.importer }
+  return broughtAs(false, await options.settings.bring({ schema: 1, spamBefore }, note))
 }
 
 async function bringQuarantine({ objects, clock }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
@@ -223,7 +306,10 @@ function refused(copy: Copy, message: string): InvalidInputError {
   return new InvalidInputError([{ field: `${copy.type}/${copy.key}`, message }])
 }
 
-function outcome(merged: { readonly isWritten: boolean; readonly before: unknown }): BroughtAs {
+function outcome(merged: {
+  readonly isWritten: boolean
+  readonly before: { readonly value: unknown } | undefined
+}): BroughtAs {
   if (!merged.isWritten) return 'unchanged'
-  return merged.before === undefined ? 'created' : 'updated'
+  return merged.before?.value === undefined ? 'created' : 'updated'
 }

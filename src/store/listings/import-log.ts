@@ -1,5 +1,6 @@
 /**
- * Which imports have written posts, and from when until when: revisions that the importer saved in that time are theirs.
+ * Which imports have written, and from when until when: revisions that the importer saved in that time are theirs, and so
+ * are the steps that were noted in it (`buckets/sites/import-steps.ts`).
  *
  * Each is an entry of a catalog that no page shows. Its sort key has the beginning, its clock the end.
  * Imports that ran at the same time cannot be told apart, and count as one.
@@ -8,23 +9,39 @@
 import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listing.ts'
+import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/sites/import-steps.ts'
+import { batchesOf, eachBounded } from '../../kernel/async.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import { freshId } from '../../kernel/ulid.ts'
-import type { ImportLog, LoggedImport } from '../blog/copy-verbs.ts'
+import type { ImportLog, ImportStep, LoggedImport, NoteSteps } from '../blog/copy-verbs.ts'
 import type { ListingAccess } from './listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { idOfKey } from '../objects/keys.ts'
+import { keysUnder, removeObjects } from '../objects/remove.ts'
 
 type Logged = Entry<CatalogRow>
 
 const logKey = 'import/log'
 /** Older ones are not offered any more. */
 const importsListed = 20
+/** In one object: some 100 kB. */
+const stepsAtOnce = 1_000
 /** The version of an entry whose import runs, or was interrupted. */
 const open = 'open'
 
 export function openImportLog(
-  { clock, random }: Pick<StoreCore, 'clock' | 'random'>,
+  core: StoreCore,
   { reader, writer }: ListingAccess<CatalogRow>,
 ): ImportLog {
+  const { clock, random, objects } = core
+  const stepKeys = async (sinceMs: number, untilMs: number): Promise<readonly string[]> =>
+    (await keysUnder(core, importSteps.type, importStepsPrefix)).toSorted().filter((key) => {
+      const atMs = sortTime(idOfKey(key))
+      return atMs >= sinceMs && atMs <= untilMs
+    })
+  const removeSteps = async (sinceMs: number, untilMs: number): Promise<void> =>
+    removeObjects(core, importSteps.type, await stepKeys(sinceMs, untilMs))
   const newest = async (): Promise<readonly Logged[]> => {
     const request = { order: 'descending', limit: importsListed } as const
     return (await reader.page(logKey, request, { r: 'quorum' }, 'expectAbsent')).page.entries
@@ -44,12 +61,24 @@ export function openImportLog(
       // The same file goes on where it was interrupted.
       if (last?.version === open && last.data?.name === name) return () => end(last, clock.nowMs())
       await endOpen(entries, sinceMs - 1)
+      const oldest = entries[importsListed - 1]
+      if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const id = freshId(clock, random)
       const sort = sortKey(sinceMs, id)
       const data = { count: 0, name }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
       await writer.put(logKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())
+    },
+
+    note: stepWriter(core),
+
+    async steps({ sinceMs, untilMs }) {
+      const keys = await stepKeys(sinceMs, untilMs)
+      const found = await eachBounded(keys, limits.storeConcurrency, (key) =>
+        objects.read(importSteps, key, 'edit'),
+      )
+      return found.flatMap((each) => each?.value?.steps ?? [])
     },
 
     list: async () => together(await newest(), clock.nowMs()),
@@ -63,7 +92,29 @@ export function openImportLog(
         const removed = { ...entry, clock: untilMs + 1, present: false, data: null }
         await writer.put(logKey, removed, 'fresh')
       }
+      await removeSteps(sinceMs, untilMs)
     },
+  }
+}
+
+/** Steps that come while a put is under way share the next one. */
+function stepWriter({ clock, random, objects, cluster }: StoreCore): NoteSteps {
+  let waiting: ImportStep[] = []
+  let last: Promise<void> = Promise.resolve()
+  const put = async (): Promise<void> => {
+    const all = waiting
+    waiting = []
+    const isAbsenceProof = await cluster.assertAbsent('').then(() => true, ignoreUnsettled)
+    const sure = all.filter((step) => isAbsenceProof === true || !isCreation(step))
+    for (const steps of batchesOf(sure, stepsAtOnce)) {
+      const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`
+      await objects.putUnion(importSteps, key, { schema: 1, steps }, undefined)
+    }
+  }
+  return async (steps) => {
+    if (waiting.length === 0) last = last.then(put, put)
+    waiting.push(...steps)
+    await last
   }
 }
 

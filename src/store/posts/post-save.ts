@@ -90,6 +90,7 @@ export async function planSave(
       clock: nextClock(context.nowMs, [view.clock, current.view.clock]),
       savedAtMs: context.nowMs,
       ...(options.together && { together: options.together }),
+      ...(options.returnsTo && { returnsTo: options.returnsTo }),
     })
   const saved = make(fields.publishedAt)
   const isTimeOurs =

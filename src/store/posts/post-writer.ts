@@ -7,17 +7,25 @@
 import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import { isErased, type PostSource, type MergedPost } from './post-source.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
 import {
+  addRevision,
   droppedHeads,
+  knows,
   mergePosts,
   newPost,
   posts as postBucket,
 } from '../../../buckets/posts/bucket.ts'
-import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import { graphOf, reach } from '../../../buckets/posts/graph.ts'
+import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
+import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import type { View } from '../../../buckets/posts/view.ts'
+import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ulid.ts'
-import type { MergeOutcome, WriteTuning } from '../blog/blog.ts'
+import type { MergeOutcome, NoteSteps, WriteTuning } from '../blog/blog.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import { isIndexed, isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
@@ -119,14 +127,17 @@ export class PostWriter {
   }
 
   /** Merges a post from an export into the stored one, as a sibling. @throws ErasedPostError */
-  bring(brought: PostValue): Promise<Written> {
+  bring(brought: PostValue, note?: NoteSteps): Promise<Written> {
     const { id } = brought
     return this.#queue.run(`posts/${id}`, async () => {
       const read = await this.#source.read(id, 'edit')
       if (isErased(read)) throw new ErasedPostError(id)
       const known = read?.found.value
       const united = known === undefined ? brought : mergePosts(known, brought)
-      const next = this.#source.complete(await this.#source.merged(united))
+      const earlier = headsBeforeUndone(known, brought)
+      const again = earlier && (await this.#revisionAgain(united, earlier, brought))
+      const value = again === undefined ? united : addRevision(united, again)
+      const next = this.#source.complete(await this.#source.merged(value))
       const { found } = read ?? {}
       const isWhole = found?.isUniform === true && found.unreadable.length === 0
       if (known !== undefined && isWhole && isSame(postBucket, known, next.value)) {
@@ -134,10 +145,47 @@ export class PostWriter {
       }
       // Heads that the stored post has replaced may not be among this store's revisions yet.
       await this.#history.acknowledgeAll(id, droppedHeads([brought], next.value))
-      const planned = { kind: 'put', next, fresh: [], merge: 'none' } as const
+      const [before, after] = [headIds(known), headIds(next.value)]
+      if (before.join() !== after.join()) {
+        await note?.([{ kind: 'post', id, before: earlier ?? before, after }])
+      }
+      const planned = { kind: 'put', next, fresh: again ? [again] : [], merge: 'none' } as const
       const written = await this.#put(id, planned, found, undefined)
-      return { ...written, isFresh: known === undefined }
+      return { ...written, isFresh: known === undefined || earlier?.length === 0 }
     })
+  }
+
+  /** What the export would have made of the post, had no import been taken back: the merge alone cannot undo that. */
+  async #revisionAgain(
+    united: PostValue,
+    earlier: readonly string[],
+    brought: PostValue,
+  ): Promise<Revision> {
+    const heads = [...new Set([...earlier, ...headIds(brought)])]
+    const { fields, conflicts } = await this.viewAt(united, heads, brought.heads)
+    const savedAtMs = this.#clock.nowMs()
+    const clocks = united.heads.map(({ clock }) => clock)
+    const times = { savedAtMs, clock: nextClock(savedAtMs, clocks) }
+    const parents = headIds(united)
+    return makeRevision({ parents, fields, conflicts, author: ownNames.importer, ...times })
+  }
+
+  /** The post as it is with these heads. @param atHand - need not be stored. @throws OperationError `BLOG_UNSETTLED` */
+  async viewAt(
+    value: PostValue,
+    ids: readonly string[],
+    atHand: readonly Head[] = [],
+  ): Promise<View> {
+    const read = await Promise.all(
+      ids.map(
+        async (id) => atHand.find((head) => head.id === id) ?? this.#history.snapshot(value, id),
+      ),
+    )
+    const heads = read.filter((head) => head !== undefined)
+    const view =
+      heads.length < ids.length ? undefined : (await this.#source.merged({ ...value, heads })).view
+    if (view === undefined || view.isPending) throw unsettled(`a revision of post ${value.id}`)
+    return view
   }
 
   /** Merges siblings, adds missing slugs and places, puts what changed. @returns undefined where there is no post. */
@@ -188,6 +236,22 @@ export class PostWriter {
       .reduce<PostValue[]>((merged, each) => [merged[0] ? mergePosts(merged[0], each) : each], [])
     return value === undefined ? undefined : this.#source.merged(value)
   }
+}
+
+const headIds = (value: PostValue | undefined): readonly string[] =>
+  value?.heads.map(({ id }) => id) ?? []
+
+/** @returns the heads from before an import, if taking it back was the last save, and `brought` has more than they. */
+export function headsBeforeUndone(
+  known: PostValue | undefined,
+  brought: PostValue,
+): readonly string[] | undefined {
+  const [head, other] = known?.heads ?? []
+  if (known === undefined || head === undefined || other !== undefined) return undefined
+  if (isReference(head) || head.returnsTo === undefined) return undefined
+  if (knows(brought, head.id) !== undefined) return undefined
+  const had = reach(graphOf(known, new Map()), head.returnsTo)
+  return brought.heads.every(({ id }) => had.has(id)) ? undefined : head.returnsTo
 }
 
 function unchanged(merged: MergedPost): Written {

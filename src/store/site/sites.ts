@@ -1,9 +1,10 @@
 /** Reads and changes the settings of the blog, with defaults for those that nobody has set. */
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
-import { nextClock } from '../../../buckets/lattice.ts'
+import { countingClock, importedAgain, nextClock, type Register } from '../../../buckets/lattice.ts'
 import { mergeSites, sites, storedSettings } from '../../../buckets/sites/bucket.ts'
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
+import type { SettingsStep } from '../../../buckets/sites/import-steps.ts'
 import {
   kindsOf,
   storedSchemaOf,
@@ -17,6 +18,7 @@ import { unnamedSite } from '../../kernel/site-names.ts'
 import { emptySettings, unnamedColophon, unnamedTagline, unnamedTitle } from '../blog/blog.ts'
 import type {
   Blog,
+  NoteSteps,
   SettingsChange,
   SettingsOptions,
   SiteSettings,
@@ -39,7 +41,9 @@ export interface StoredSite extends Pick<
   'settings' | 'changeSettings' | 'tagAddresses' | 'leadToTags'
 > {
   /** Merges settings from an export. @returns whether anything changed. */
-  bring(value: SiteValue): Promise<boolean>
+  bring(value: SiteValue, note?: NoteSteps): Promise<boolean>
+  /** @returns how many settings are as before the step again. */
+  takeBack(step: SettingsStep, isDryRun: boolean): Promise<number>
 }
 
 /**
@@ -79,9 +83,16 @@ export function openSite(
     return learn(value)
   }
 
-  const bring = (brought: SiteValue): Promise<boolean> =>
+  const bring = (brought: SiteValue, note?: NoteSteps): Promise<boolean> =>
     queue.run(`${sites.type}/${settingsKey}`, async () => {
-      const { value, isWritten } = await objects.mergeInto(sites, settingsKey, brought)
+      learn((await objects.read(sites, settingsKey, 'edit'))?.value)
+      const merged = mergeSettings(last, brought, clock.nowMs())
+      const after = mapRegisters(merged, last, (next, known) =>
+        next.clock === known?.clock ? undefined : next,
+      )
+      const before = mapRegisters(after, last, (_next, known) => known)
+      if (registerCount(after) > 0) await note?.([{ kind: 'settings', before, after }])
+      const { value, isWritten } = await objects.mergeInto(sites, settingsKey, merged)
       learn(value)
       return isWritten
     })
@@ -103,8 +114,50 @@ export function openSite(
       if (added.length > 0) await bring({ schema: 1, tagAddresses: added })
     },
     bring,
+    async takeBack({ before, after }, isDryRun) {
+      learn((await objects.readSource(sites, settingsKey, 'edit'))?.value)
+      const untouched = mapRegisters(after, last, (written, known) =>
+        known && countingClock(known) === written.clock ? known : undefined,
+      )
+      const returned = mapRegisters(untouched, before, (written, earlier, name) => ({
+        value: earlier === undefined ? name && defaults[name] : earlier.value,
+        clock: nextClock(clock.nowMs(), [written.clock]),
+        by: ownNames.importer,
+        returnsTo: earlier === undefined ? 0 : countingClock(earlier),
+      }))
+      if (!isDryRun) await bring(returned)
+      return registerCount(returned)
+    },
   }
 }
+
+/** Merges the settings of an export into the stored ones. */
+export function mergeSettings(known: SiteValue, brought: SiteValue, nowMs: number): SiteValue {
+  const again = mapRegisters(brought, known, (write, there) => importedAgain(there, write, nowMs))
+  return mergeSites(known, mergeSites(brought, again))
+}
+
+type Setting = Register<unknown>
+
+/** Each setting and kind of `value`, as `map` makes it of itself and the same one in `other`. `name`: null for a kind. */
+function mapRegisters(
+  value: SiteValue,
+  other: SiteValue,
+  map: (own: Setting, same: Setting | undefined, name: StoredSetting | null) => Setting | undefined,
+): SiteValue {
+  const settings = storedSettings.flatMap((name) => {
+    const mapped = value[name] && map(value[name], other[name], name)
+    return mapped === undefined ? [] : [[name, mapped] as const]
+  })
+  const kinds = (value.kinds ?? []).flatMap(({ name, schema }) => {
+    const mapped = map(schema, other.kinds?.find((kind) => kind.name === name)?.schema, null)
+    return mapped === undefined ? [] : [{ name, schema: mapped as StoredKind['schema'] }]
+  })
+  return { schema: 1, ...Object.fromEntries(settings), ...(kinds.length === 0 ? {} : { kinds }) }
+}
+
+const registerCount = (value: SiteValue): number =>
+  storedSettings.filter((name) => name in value).length + (value.kinds?.length ?? 0)
 
 /** Without the settings that nobody has set. */
 function show(value: SiteValue): Partial<SiteSettings> {

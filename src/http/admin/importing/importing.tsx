@@ -25,7 +25,7 @@ import {
 import { Field, Select } from '../common/field.tsx'
 import { InEnglish, Notice } from '../common/parts.tsx'
 import { openSentFile } from './sent-file.ts'
-import { Confirm, EarlierImports, nextStepPath, Undone } from './undoing.tsx'
+import { Confirm, EarlierImports, nextStepPath, noteCount, Undone } from './undoing.tsx'
 
 /** Programs, and where each gives out its file. */
 const sources = {
@@ -159,9 +159,6 @@ const missing =
   /^(?:pictures (?:that are not there|too large|outside the folder)|files that (?:could not be fetched: their links stay|are too large)): (\d+)$/
 
 const closed = /^posts that take no comments, as in the old blog: (\d+)$/
-
-const noteCount = (lines: readonly string[], note: RegExp): number =>
-  lines.reduce((all, line) => all + Number(note.exec(line)?.[1] ?? 0), 0)
 
 const missingIn = (lines: readonly string[]): number => noteCount(lines, missing)
 

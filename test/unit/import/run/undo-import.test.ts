@@ -1,16 +1,21 @@
 /** An import can be taken back: what it brought goes, what it changed returns, and what others did since stays. */
 
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import { undoImport } from '../../../../src/import/run/undo-import.ts'
+import { restoreExport } from '../../../../src/import/own/own-run.ts'
+import { openOwnArchive } from '../../../../src/import/own/own-archive.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import type { Blog } from '../../../../src/store/blog/blog.ts'
+import type { Blog, TakenBack } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
+import { brought, exported, newBlog } from '../../../support/round-trip.ts'
 
 let root: string
 let blog: Blog
+/** What the last `undo` did beside posts. */
+let rest: TakenBack
 
 emptyForEach((...empty) => ([root, blog] = empty))
 
@@ -27,7 +32,7 @@ function bring(texts: Readonly<Record<string, string>>, folder = 'a'): Promise<s
 async function undo(isDryRun = false, into = blog): Promise<Record<string, string>> {
   const fates: Record<string, string> = {}
   const [last] = await blog.importLog.list()
-  await undoImport(last!, {
+  rest = await undoImport(last!, {
     blog: into,
     clock: realClock(),
     isDryRun,
@@ -103,4 +108,145 @@ test('an import that was interrupted is taken back, also in two tries', async ()
   expect(await undo()).toEqual({ two: 'deleted' })
   expect(completed.mock.calls, 'the first try may not have unlisted it').toEqual([[one.id]])
   expect(await listed()).toEqual([])
+})
+
+const change = { ifMatch: '*', mode: 'change', by: 'ed' } as const
+
+async function write(into: Blog, title: string): Promise<string> {
+  const input = { title, body: `${title}.`, status: 'published' } as const
+  return (await into.posts.create(input, { by: 'ed' })).post.id
+}
+
+async function comment(into: Blog, postId: string, body: string, parent?: string): Promise<string> {
+  const input = { author: 'Ola', body, parent: parent ?? null }
+  return (await into.comments.add(postId, input, { verdict: 'approved' }))!.comment.id
+}
+
+async function thread(postId: string): Promise<readonly string[]> {
+  await blog.settle()
+  const { comments } = await blog.comments.ofPost(postId, { limit: 20 })
+  return comments.map(({ body }) => body).sort()
+}
+
+test('comments of Disqus go, but for those that were there, moderated or answered, and come again', async () => {
+  const id = await write(blog, 'one')
+  await comment(blog, id, 'mine')
+  const posts = ['plain', 'judged', 'asked', 'answered'].map(
+    (text, at) =>
+      `<post dsq:id="${at + 1}"><message>${text}</message><createdAt>2020-01-01T00:00:0${at}Z</createdAt>
+      <author><name>Ana</name></author><thread dsq:id="9"/>${at === 3 ? '<parent dsq:id="3"/>' : ''}</post>`,
+  )
+  writeInto(root, {
+    'disqus.xml': `<disqus xmlns="http://disqus.com" xmlns:dsq="http://disqus.com/disqus-internals">
+      <thread dsq:id="9"><link>https://blog.example/one</link></thread>${posts.join('')}</disqus>`,
+  })
+  const again = (): Promise<string> => importInto(blog, join(root, 'disqus.xml'))
+  await again()
+  const [, judged, , answered] = (await blog.comments.ofPost(id, { limit: 4 })).comments
+  await blog.comments.moderate(judged!.id, 'pending', 'ed')
+  await blog.comments.moderate(judged!.id, 'approved', 'ed')
+  await comment(blog, id, 'reply', answered!.id)
+  const all = await thread(id)
+  await undo(true)
+  expect([rest.comments, await thread(id)]).toEqual([{ deleted: 1, restored: 0, kept: 3 }, all])
+  for (let round = 0; round < 2; round++) {
+    await undo()
+    expect(await thread(id)).toEqual(['answered', 'asked', 'judged', 'mine', 'reply'])
+    expect(await again()).toBe('created 1, updated 0, unchanged 3, failed 0')
+    expect(await thread(id)).toEqual(all)
+  }
+  expect(await blog.jobs.verify()).toEqual([])
+})
+
+describe('an export of Ringpost', () => {
+  /** A copy of the blog, in which work goes on; `older` is from before that, `newer` from after. */
+  async function copyWithNews() {
+    const { blog: copy } = await newBlog()
+    const [older, newer] = [join(root, 'older'), join(root, 'newer')]
+    const shared = await write(blog, 'shared')
+    const judged = await comment(blog, shared, 'judged')
+    await blog.changeSettings({ title: 'Mine' }, 'ed')
+    await blog.subscribers.bring({ email: 'own@example.org', state: 'each', createdMs: 1 })
+    await exported(blog, older)
+    await brought(copy, older)
+    await copy.posts.save(shared, { body: 'Theirs.' }, change)
+    await copy.comments.moderate(judged, 'spam', 'ed')
+    await comment(copy, shared, 'new')
+    const fresh = await write(copy, 'fresh')
+    await comment(copy, fresh, 'with its post')
+    await copy.changeSettings({ title: 'Theirs', tagline: 'Theirs, too' }, 'ed')
+    await copy.subscribers.bring({ email: 'new@example.org', state: 'each', createdMs: 1 })
+    await exported(copy, newer)
+    await copy.stop()
+    const state = async () => ({
+      posts: await listed(),
+      body: (await blog.posts.read(shared))?.body,
+      comments: await thread(shared),
+      settings: await blog.settings(),
+      subscribers: await blog.subscribers.count('each'),
+    })
+    return { older, newer, shared, fresh, state }
+  }
+
+  test('is taken back whole, comes again whole, and an older one does not bring it again', async () => {
+    const { older, newer, fresh, state } = await copyWithNews()
+    const before = await state()
+    await brought(blog, newer)
+    const after = await state()
+    expect(after).toMatchObject({ body: 'Theirs.', comments: ['new'], subscribers: 2 })
+    await undo(true)
+    expect(await state()).toEqual(after)
+    for (let round = 0; round < 2; round++) {
+      expect(await undo()).toEqual({ shared: 'restored', fresh: 'deleted' })
+      const comments = { deleted: 1, restored: 1, kept: 0 }
+      expect(rest).toEqual({ comments, settings: 3, subscribers: 1 })
+      await brought(blog, older)
+      expect([await state(), await blog.importLog.list()]).toEqual([before, []])
+      await brought(blog, newer)
+      expect([await state(), await thread(fresh)]).toEqual([after, ['with its post']])
+    }
+    expect(await blog.jobs.verify()).toEqual([])
+  })
+
+  test('leaves what was written beside it, or changed since', async () => {
+    const { newer, shared, fresh, state } = await copyWithNews()
+    await blog.posts.save(shared, { title: 'beside' }, change)
+    await brought(blog, newer)
+    await blog.posts.save(fresh, { body: 'Mine now.' }, change)
+    await blog.changeSettings({ title: 'Since' }, 'ed')
+    for await (const { reader, email } of blog.subscribers.list('each')) {
+      if (email.startsWith('new')) await blog.subscribers.choose(reader, 'each', '')
+    }
+    expect(await undo()).toEqual({ beside: 'restored', fresh: 'changed' })
+    const kept = { posts: ['beside', 'fresh'], settings: { title: 'Since' }, subscribers: 2 }
+    expect(await state()).toMatchObject({ ...kept, body: 'shared.' })
+    expect(await thread(fresh)).toEqual(['with its post'])
+  })
+
+  test('whose post got another address is taken back, and the post that had it stays', async () => {
+    const { newer } = await copyWithNews()
+    const id = await write(blog, 'fresh')
+    await brought(blog, newer)
+    expect(await undo()).toMatchObject({ fresh: 'deleted' })
+    expect((await postAt(blog, 'fresh')).id).toBe(id)
+  })
+
+  test('a dry run counts as the import does, also after taking back, and writes nothing', async () => {
+    const { newer, state } = await copyWithNews()
+    const archive = (await openOwnArchive(newer))!
+    const listener = { found: vi.fn(), done: vi.fn(), failed: vi.fn() }
+    for (let round = 0; round < 2; round++) {
+      const before = await state()
+      const dry = await restoreExport(archive, {
+        blog,
+        clock: realClock(),
+        listener,
+        isDryRun: true,
+      })
+      expect([await state(), await blog.importLog.list()]).toEqual([before, []])
+      expect(dry.of).toEqual((await brought(blog, newer)).report.of)
+      await undo()
+    }
+    await archive.close()
+  })
 })

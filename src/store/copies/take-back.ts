@@ -1,0 +1,110 @@
+/**
+ * Takes back the comments, settings and subscribers of an import. What was changed since stays. It may be repeated.
+ *
+ * Not here: posts, which are taken back by ordinary saves (`src/import/run/undo-import.ts`).
+ */
+
+import { hashId } from '../../../buckets/canonical-json.ts'
+import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { countingClock, nextClock } from '../../../buckets/lattice.ts'
+import type { CommentStep, ImportStep } from '../../../buckets/sites/import-steps.ts'
+import {
+  subscribers,
+  subscribersPrefix,
+  type SubscriberValue,
+} from '../../../buckets/sites/subscriber.ts'
+import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { limits } from '../../kernel/limits.ts'
+import { ownNames } from '../../kernel/own-names.ts'
+import type { TakenBack } from '../blog/copy-verbs.ts'
+import type { CommentDeriver } from '../comments/comment-deriver.ts'
+import type { CommentSource } from '../comments/comment-source.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { keysUnder, removeObjects } from '../objects/remove.ts'
+import type { StoredSite } from '../site/sites.ts'
+
+interface Options extends StoreCore {
+  readonly commentSource: CommentSource
+  readonly commentDeriver: CommentDeriver
+  readonly settings: StoredSite
+}
+
+/** Their threads are written together. */
+const commentsAtOnce = 256
+
+export async function takeBack(
+  options: Options,
+  steps: readonly ImportStep[],
+  isDryRun: boolean,
+): Promise<TakenBack> {
+  const fates = await eachBounded(
+    steps.filter((step) => step.kind === 'comment'),
+    commentsAtOnce,
+    (step) => retryWhileBusy(options.clock, () => takeComment(options, step, isDryRun)),
+  )
+  const count = (fate: string): number => fates.filter((each) => each === fate).length
+  let settings = 0
+  for (const step of steps.toReversed()) {
+    if (step.kind === 'settings') settings += await options.settings.takeBack(step, isDryRun)
+  }
+  const hashes = new Set(steps.flatMap((step) => (step.kind === 'subscriber' ? [step.hash] : [])))
+  return {
+    comments: { deleted: count('deleted'), restored: count('restored'), kept: count('kept') },
+    settings,
+    subscribers: hashes.size === 0 ? 0 : await removeSubscribers(options, hashes, isDryRun),
+  }
+}
+
+async function takeComment(
+  { commentSource, commentDeriver }: Options,
+  { key, before, after }: CommentStep,
+  isDryRun: boolean,
+): Promise<keyof TakenBack['comments'] | undefined> {
+  const status = before?.status ?? 'deleted'
+  const found = await commentSource.read(key, 'edit')
+  if (found === undefined) return undefined
+  if (found.moderation.status === status) {
+    // A run that was killed may have left it in its thread.
+    if (!isDryRun) await commentDeriver.derive(found)
+    return undefined
+  }
+  const isUntouched = ({ text, moderation }: CommentValue): boolean =>
+    Math.max(text.clock, countingClock(moderation)) === after
+  if (!isUntouched(found)) return 'kept'
+  if (!isDryRun) {
+    const decision = { status, by: ownNames.importer, returnsTo: before?.clock ?? 0 }
+    const written = await commentSource.update(key, (value, nowMs) => {
+      const [judged, clock] = [textHash(value.text), nextClock(nowMs, [commentClock(value)])]
+      return isUntouched(value) ? moderate(value, { ...decision, judged, clock }) : value
+    })
+    if (written !== undefined) await commentDeriver.derive(written.value)
+  }
+  return before === null ? 'deleted' : 'restored'
+}
+
+/** Changes when its owner chooses anything, but not with a letter. */
+export function subscriptionHash({
+  email,
+  createdMs = 0,
+  askedMs,
+  subscription,
+}: SubscriberValue): string {
+  return hashId([email, createdMs, askedMs, subscription ?? null])
+}
+
+/** No address is kept that nobody gave to this blog. */
+async function removeSubscribers(
+  core: StoreCore,
+  hashes: ReadonlySet<string>,
+  isDryRun: boolean,
+): Promise<number> {
+  const keys = await keysUnder(core, subscribers.type, subscribersPrefix)
+  const removed = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+    const value = (await core.objects.read(subscribers, key, 'edit'))?.value
+    if (value === undefined || !hashes.has(subscriptionHash(value))) return false
+    if (!isDryRun) await removeObjects(core, subscribers.type, [key])
+    return true
+  })
+  return removed.filter(Boolean).length
+}
