@@ -7,6 +7,7 @@
 import { join } from 'node:path'
 
 import { createApp, inviteFirst, type AppDeps, type BlogApp, type Library } from '../http/app.tsx'
+import { journalsIn } from '../runtime/journals.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
 import { createReportWorker } from '../spam/report-worker.ts'
 import type { Search } from '../search/search.ts'
@@ -72,6 +73,7 @@ export function openSite(options: SiteOptions): RunningSite {
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
   const file = wholeFile(join(environment.dataFolder, 'pages', `${environment.site}.json`))
+  blog.views.keepIn(journalsIn(join(environment.dataFolder, 'views', environment.site), log))
   const app = createApp({
     blog,
     clock,

@@ -74,6 +74,21 @@ export interface WholeFile {
   replace(bytes: Uint8Array): Promise<void>
 }
 
+/** A file that is only added to. What it has taken outlasts the process, but not a power cut. */
+export interface Journal {
+  append(text: string): void
+  close(): void
+  remove(): void
+}
+
+/** Nothing here throws: a disk that fails is logged. */
+export interface Journals {
+  /** Makes it, or goes on with it. */
+  begin(name: string): Journal
+  /** Those that were not removed. */
+  left(): readonly { readonly name: string; readonly text: string }[]
+}
+
 /** What a TLS server shows to its clients, and whose certificates it takes from them. All in PEM. */
 export interface TlsIdentity {
   readonly cert: string

@@ -1,6 +1,7 @@
 /** How often pages were read: a part of `Blog` (`blog.ts`). */
 
 import type { Ranking } from '../../../buckets/sites/views.ts'
+import type { Journals } from '../../kernel/ports.ts'
 
 export interface ViewReport {
   /** The oldest first; `day` is `yyyy-mm-dd`. */
@@ -19,6 +20,8 @@ export interface Views {
    * @param referrer - a host.
    */
   count(timeZone: string, postId?: string, referrer?: string): void
+  /** From now on views outlast this process. Those that an earlier one has left there are stored. */
+  keepIn(journals: Journals): void
   /** The last days up to today, of all servers. One read for each day. */
   report(timeZone: string, days: number): Promise<ViewReport>
 }

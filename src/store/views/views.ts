@@ -1,7 +1,10 @@
 /**
  * Counts views in memory, and stores this process's tally of the day a few seconds later (`buckets/sites/views.ts`).
- * A server that nobody reads writes nothing.
+ * A server that nobody reads writes nothing. Until a view is stored it is also in a journal:
  *
+ *     <day>   <the tally so far>   <post> <referrer>   <post> <referrer>   …       a line each
+ *
+ * The next server counts that tally again under the same id, so it does not matter how often, or how much of it was stored.
  * Not here: which request is a view (`src/http/views`).
  */
 
@@ -9,15 +12,19 @@ import { dayKey, mergeDays, viewDays } from '../../../buckets/sites/views.ts'
 import type { DayValue, Ranking, Tally } from '../../../buckets/sites/views.ts'
 import { atATime, eachBounded, jittered, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Timer } from '../../kernel/ports.ts'
+import type { Journal, Journals, Timer } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import { wallMs } from '../../kernel/time-zone.ts'
 import { freshId } from '../../kernel/ulid.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** A view waits this long at most for its put: a killed server loses no more. */
+/** A view waits this long at most for its put. */
 const storeAfterMs = 10_000
+/** So many views a second are in the journal before their page is sent. A write for each would cost 3 % at full load … */
+const singleWritesMax = 1_000
+/** … so further ones wait this long, and are written together. */
+const writeAfterMs = 10
 /** A server that stops waits this long for its last put. */
 const lastPutMs = 3_000
 /** Posts and referrers in one tally: some 20 kB. */
@@ -28,7 +35,6 @@ const rankedDayBytesMax = 262_144
 /** Days that wait in memory while the store is away. */
 const waitingDaysMax = 31
 
-const minuteMs = 60_000
 const dayMs = 86_400_000
 
 /** A tally that is being counted. */
@@ -40,6 +46,10 @@ interface OpenTally {
   storedTotal: number
   readonly posts: Map<string, number>
   readonly referrers: Map<string, number>
+  /** Has all its views but `unwritten`. Absent: they are stored. */
+  journal: Journal | undefined
+  /** Lines. */
+  unwritten: string
 }
 
 function ranked(counts: ReadonlyMap<string, number>, max: number): Ranking {
@@ -54,6 +64,12 @@ function addOne(counts: Map<string, number>, name: string, max: number): void {
   }
 }
 
+function addView(open: OpenTally, postId: string, referrer: string): void {
+  open.total += 1
+  if (postId !== '') addOne(open.posts, postId, postsMax)
+  if (referrer !== '') addOne(open.referrers, referrer, referrersMax)
+}
+
 function summed(rankings: readonly Ranking[], max: number): Ranking {
   const sums = new Map<string, number>()
   for (const [name, views] of rankings.flat()) sums.set(name, (sums.get(name) ?? 0) + views)
@@ -65,6 +81,30 @@ function snapshot({ id, total, posts, referrers }: OpenTally): Tally {
 }
 
 const dayValue = (tallies: readonly Tally[]): DayValue => ({ schema: 1, tallies })
+
+function opened(day: string, { id, total, posts, referrers }: Tally): OpenTally {
+  const counts = { total, storedTotal: 0, posts: new Map(posts), referrers: new Map(referrers) }
+  return { id, day, ...counts, journal: undefined, unwritten: '' }
+}
+
+/** @returns undefined where not even its beginning was written. */
+function readJournal(text: string): OpenTally | undefined {
+  const [day = '', json, ...views] = text.split('\n').slice(0, -1)
+  const parsed = viewDays.parse(new TextEncoder().encode(json))
+  const [tally] = parsed.kind === 'unreadable' ? [] : parsed.value.tallies
+  if (tally === undefined) return undefined
+  const open = opened(day, tally)
+  for (const view of views) {
+    const [postId = '', referrer = ''] = view.split(' ')
+    addView(open, postId, referrer)
+  }
+  return open
+}
+
+function writeLines(open: OpenTally): void {
+  if (open.unwritten !== '') open.journal?.append(open.unwritten)
+  open.unwritten = ''
+}
 
 /** @param wall - ms whose UTC fields hold a local time. */
 const dayAt = (wall: number): string => new Date(wall).toISOString().slice(0, 10)
@@ -87,45 +127,71 @@ export function openViews(
   settings: Blog['settings'],
 ): Views & { stop(): Promise<void> } {
   const { clock, random, log, objects } = core
-  /** Today's last. A day that comes again, as after a change of the time zone, gets a new one. */
   let tallies: readonly OpenTally[] = []
-  let minute = Number.NaN
+  /** A day that comes again, as after a change of the time zone, gets a new one. */
+  let current: OpenTally | undefined
+  let journals: Journals | undefined
+  let second = Number.NaN
+  let viewsInSecond = 0
   let timer: Timer | undefined
   let isStopped = false
 
   const unstored = (): readonly OpenTally[] =>
     tallies.filter(({ total, storedTotal }) => total > storedTotal)
 
-  /** Days begin with a minute in every time zone, so the calendar is asked only once a minute. */
+  function keepOnly(kept: readonly OpenTally[]): void {
+    for (const open of tallies) if (!kept.includes(open)) open.journal?.remove()
+    tallies = kept
+  }
+
+  /** The calendar is asked only once a second. */
   function today(timeZone: string): OpenTally {
     const nowMs = clock.nowMs()
-    const last = tallies.at(-1)
-    if (last !== undefined && Math.floor(nowMs / minuteMs) === minute) return last
-    minute = Math.floor(nowMs / minuteMs)
+    if (current !== undefined && Math.floor(nowMs / 1_000) === second) return current
+    second = Math.floor(nowMs / 1_000)
+    viewsInSecond = 0
     const day = dayAt(wallMs(nowMs, timeZone))
-    if (last?.day === day) return last
-    const counts = { total: 0, storedTotal: 0, posts: new Map(), referrers: new Map() }
-    const open: OpenTally = { id: freshId(clock, random), day, ...counts }
-    tallies = [...unstored(), open].slice(-waitingDaysMax)
-    return open
+    if (current?.day === day) return current
+    current = opened(day, { id: freshId(clock, random), total: 0, posts: [], referrers: [] })
+    keepOnly([...unstored(), current].slice(-waitingDaysMax))
+    return current
+  }
+
+  /** Replaces its journal by one that begins with the tally as it is now, or by none where that is stored. */
+  function renewJournal(open: OpenTally): void {
+    const old = open.journal
+    const isStored = open.total === open.storedTotal
+    open.journal = isStored ? undefined : journals?.begin(freshId(clock, random))
+    open.journal?.append(`${open.day}\n${JSON.stringify(dayValue([snapshot(open)]))}\n`)
+    open.unwritten = ''
+    old?.remove()
   }
 
   /** Not in the queue of the store: whoever waits for that must not wait for views. */
   const inTurn = atATime(1)
   const putAll = (): Promise<void> =>
     inTurn(async () => {
-      // A server that starts without its store counts before it knows whether it may.
-      if ((await settings()).views === 'off') tallies = []
-      for (const open of unstored()) await putTally(core, open)
+      try {
+        // A server that starts without its store counts before it knows whether it may.
+        if ((await settings()).views === 'off') {
+          keepOnly([])
+          current = undefined
+        }
+        for (const open of unstored()) await putTally(core, open)
+      } finally {
+        // Also while the store is away, so that no journal grows.
+        for (const open of tallies) if (open.journal !== undefined) renewJournal(open)
+        if (isStopped) for (const open of tallies) open.journal?.close()
+      }
     })
 
   const warn = (error: unknown): void => {
     log.write('warn', 'views could not be stored yet', { error: String(error) })
   }
 
-  function putSoon(): void {
+  function putSoon(withinMs = storeAfterMs): void {
     if (timer !== undefined || isStopped) return
-    timer = clock.after(jittered(random, storeAfterMs), () => {
+    timer = clock.after(jittered(random, withinMs), () => {
       void putAll()
         .catch(warn)
         .then(() => {
@@ -136,12 +202,29 @@ export function openViews(
   }
 
   return {
-    count(timeZone, postId, referrer) {
+    count(timeZone, postId = '', referrer = '') {
       const open = today(timeZone)
-      open.total += 1
-      if (postId !== undefined) addOne(open.posts, postId, postsMax)
-      if (referrer !== undefined) addOne(open.referrers, referrer, referrersMax)
+      addView(open, postId, referrer)
       putSoon()
+      if (journals === undefined) return
+      if (open.journal === undefined) {
+        renewJournal(open)
+        return
+      }
+      const isFirst = open.unwritten === ''
+      open.unwritten += `${postId} ${referrer}\n`
+      if (++viewsInSecond <= singleWritesMax) writeLines(open)
+      else if (isFirst) clock.after(writeAfterMs, () => writeLines(open))
+    },
+
+    keepIn(own) {
+      journals = own
+      for (const { name, text } of own.left()) {
+        const [open, journal] = [readJournal(text), own.begin(name)]
+        if (open === undefined) journal.remove()
+        else tallies = [{ ...open, journal }, ...tallies]
+      }
+      if (tallies.length > 0) putSoon(0)
     },
 
     async report(timeZone, count) {
@@ -149,8 +232,10 @@ export function openViews(
       const names = Array.from({ length: count }, (_, at) => dayAt(wall - (count - 1 - at) * dayMs))
       const days = await eachBounded(names, limits.storeConcurrency, async (day) => {
         const stored = (await objects.read(viewDays, dayKey(day), 'merge'))?.value ?? dayValue([])
-        const own = dayValue(tallies.filter((open) => open.day === day).map(snapshot))
-        return { day, tallies: mergeDays(stored, own).tallies }
+        const own = tallies
+          .filter((open) => open.day === day)
+          .map((open) => dayValue([snapshot(open)]))
+        return { day, tallies: own.reduce(mergeDays, stored).tallies }
       })
       const all = days.flatMap((day) => day.tallies)
       return {
@@ -172,6 +257,7 @@ export function openViews(
     async stop() {
       isStopped = true
       timer?.cancel()
+      for (const open of tallies) writeLines(open)
       if (unstored().length > 0) await waitAtMost(clock, lastPutMs, putAll(), warn)
     },
   }

@@ -1,12 +1,16 @@
+import { appendFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import fc from 'fast-check'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { mergeDays, type DayValue } from '../../../buckets/sites/views.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
+import { journalsIn } from '../../../src/runtime/journals.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { freshFolder } from '../../support/program.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 describe('days of views', () => {
@@ -98,6 +102,69 @@ test.each(['refused', 'unanswered'] as const)(
     expect(await totals()).toEqual([7])
   },
 )
+
+describe('a server that is killed', () => {
+  const log = { write: vi.fn() }
+  let folder: string
+  beforeEach(() => {
+    const { path, remove } = freshFolder('views')
+    folder = path
+    return remove
+  })
+  /** It has a clock of its own, which stands still when it is dead. */
+  async function keeping(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
+    const own = createVirtualClock()
+    const blog = await blogOn(riak, { clock: own })
+    blog.views.keepIn(journalsIn(path, log))
+    return { blog, own }
+  }
+
+  test('leaves its views to the next, which stores each once, whatever was stored before', async () => {
+    const first = await keeping(folder)
+    read(first.blog, 3, 'boats', 'a.example')
+    first.own.advance(10_000)
+    await eventually(() => readdirSync(folder)).toEqual([])
+    read(first.blog, 2, 'tea')
+    read(first.blog, 1, undefined, 'b.example')
+    appendFileSync(join(folder, readdirSync(folder)[0]!), 'half a li')
+    writeFileSync(join(folder, 'empty'), '')
+    fate = 'unanswered'
+    const second = await keeping(folder)
+    read(second.blog, 1, 'tea')
+    await second.blog.stop()
+    fate = 'acknowledged'
+    await (await keeping(folder)).blog.stop()
+    expect(await stored()).toMatchObject({
+      days: [{ views: 7 }],
+      posts: [
+        ['boats', 3],
+        ['tea', 3],
+      ],
+      referrers: [
+        ['a.example', 3],
+        ['b.example', 1],
+      ],
+    })
+    expect(readdirSync(folder)).toEqual([])
+  })
+
+  test('at full load leaves all but those of its last 10 ms', async () => {
+    const { blog, own } = await keeping(folder)
+    read(blog, 5_000)
+    own.advance(10)
+    await (await keeping(folder)).blog.stop()
+    expect(await totals()).toEqual([5_000])
+  })
+
+  test('counts on where its disk fails, and says so once', async () => {
+    const file = join(folder, 'file')
+    writeFileSync(file, '')
+    const { blog } = await keeping(file)
+    read(blog, 3)
+    await blog.stop()
+    expect([await totals(), log.write.mock.calls.length]).toEqual([[3], 1])
+  })
+})
 
 test('each site has its own views', async () => {
   const garden = await blogOn(riak, { clock, site: 'garden' })
