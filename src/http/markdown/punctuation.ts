@@ -62,7 +62,9 @@ function quoteOf(
   const next = after[0] ?? ''
   const isSingle = kind === 'isInSingle'
   const isGap = /[\s([{—–/“‘„‚«»‹›”]/.test(last) || withoutBlanks.test(last)
-  const mayOpen = isGap && !/\s/.test(next)
+  // Corner brackets do not suit an English sentence in a Japanese text.
+  const isSuited = !withoutBlanks.test(marks) || withoutBlanks.test(last + next)
+  const mayOpen = isGap && isSuited && !/\s/.test(next)
   if (isSingle && (mayOpen ? elided.test(after) : isInWord(next) && /[\p{L}\d]/u.test(last))) {
     return '’'
   }

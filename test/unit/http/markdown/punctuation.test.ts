@@ -39,6 +39,7 @@ test.each([
   ['en', '`"a" -- b...` and\n\n    say "it\'s" -- ...'],
   ['en', "See https://a.example/it's--so...long and $f'(x) -- g'(x)$."],
   ['en', '[a](/b "it\'s -- so") ![it\'s "so"](/c.png)'],
+  ['ja', 'File "a.txt" not found と出た'],
   ['he', 'צה"ל ו"שלום"'],
 ])('%s: stays as it was typed: %s', (language, typed) => {
   const html = renderPostMarkdown(typed)
