@@ -3,13 +3,10 @@
  *
  *     style.css ─▶ colours ─▶ fonts ─▶ rules of the preset, the front page and the logo ─▶ own rules
  *
- * Made once for each theme; a blog that has none gets `style.css` alone. Its hash is in the page's policy, so whatever
+ * A blog without a theme gets `style.css` alone. Its hash is in the page's policy, so whatever
  * the rules say, nothing runs and no other stylesheet or font is loaded.
  */
 
-import { LRUCache } from 'lru-cache'
-
-import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import {
   deviceFonts,
   fontNames,
@@ -211,20 +208,7 @@ export interface LookStyle {
   readonly papers: { readonly light: string; readonly dark: string }
 }
 
-const kept = new LRUCache<string, LookStyle>({ max: 32 })
-
 export function styleOf(assets: Assets, look: Look): LookStyle {
-  const { preset, accent, fonts, home, logo, css } = look
-  const given = [assets.fontDisplay, preset, accent, fonts, home, (logo ?? '') !== '', css]
-  const key = canonicalJson(given.map((each) => each ?? ''))
-  const known = kept.get(key)
-  if (known !== undefined) return known
-  const made = makeStyle(assets, look)
-  kept.set(key, made)
-  return made
-}
-
-function makeStyle(assets: Assets, look: Look): LookStyle {
   const { looks, fonts, stylesheet, inlineStyle } = assets
   const name = knownOf(presetNames, look.preset)
   const pair = pairOf(look)

@@ -8,7 +8,7 @@
 import { ownAddress } from '../../kernel/text.ts'
 import { appLinks } from '../common/app-addresses.ts'
 import { webmentionPath } from '../common/links.ts'
-import { styleOf, type LookStyle } from '../common/looks.ts'
+import type { LookStyle } from '../common/looks.ts'
 import { escapeHtml } from '../markdown/html-cuts.ts'
 import type { Web } from '../common/web.ts'
 import type { Frame } from '../common/frame.ts'
@@ -149,9 +149,14 @@ function cards(web: Web, frame: Frame, head: Head, description: string): readonl
 }
 
 /** @param jsonLd - of the page, as it stands in the script element. */
-export function headTags(web: Web, frame: Frame, head: Head, jsonLd: string | undefined): string {
+export function headTags(
+  web: Web,
+  frame: Frame,
+  head: Head,
+  style: LookStyle,
+  jsonLd: string | undefined,
+): string {
   const site = frame.settings.title
-  const style = styleOf(web.assets, frame.settings.look)
   const title = head.title === undefined ? site : `${head.title} : ${site}`
   const description = head.description ?? frame.settings.tagline
   return [

@@ -14,7 +14,7 @@ import { withPunctuation } from '../markdown/punctuation.ts'
 import { contentHash, contentSecurityPolicy } from '../request/security.ts'
 import type { Web } from '../common/web.ts'
 import type { Frame } from '../common/frame.ts'
-import { styleOf } from '../common/looks.ts'
+import { styleOf, type LookStyle } from '../common/looks.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import { headTags, scriptJson, type Head } from './head.ts'
 import { isRightToLeft } from '../words/languages.ts'
@@ -146,15 +146,21 @@ function Foot({ frame }: { frame: Frame }): Child {
   )
 }
 
-/** The sidebar is rendered once for all pages: with its tags it is most of the HTML around a text. */
-const sidebars = new WeakMap<Frame, string>()
+interface RenderedFrame {
+  readonly sidebar: string
+  readonly style: LookStyle
+}
 
-function sidebarOf(frame: Frame): string {
-  const known = sidebars.get(frame)
-  if (known !== undefined) return known
-  const html = renderToText(<Sidebar frame={frame} />, frame.speech)
-  sidebars.set(frame, html)
-  return html
+/** Rendered once for all pages: sidebar and stylesheet are most of the HTML around a text. */
+const renderedFrames = new WeakMap<Frame, RenderedFrame>()
+
+function renderFrame(web: Web, frame: Frame): RenderedFrame {
+  const rendered = renderedFrames.get(frame) ?? {
+    sidebar: renderToText(<Sidebar frame={frame} />, frame.speech),
+    style: styleOf(web.assets, frame.settings.look),
+  }
+  renderedFrames.set(frame, rendered)
+  return rendered
 }
 
 export function documentLanguage(language: string): {
@@ -181,9 +187,10 @@ function renderDocument(
     readonly aside: Child
   },
 ): string {
+  const { sidebar, style } = renderFrame(web, frame)
   const document = (
     <html {...documentLanguage(frame.settings.language)}>
-      {raw(headTags(web, frame, head, around.jsonLd))}
+      {raw(headTags(web, frame, head, style, around.jsonLd))}
       <body data-words={head.script === undefined ? undefined : scriptWords(frame.speech)}>
         <a class="skip" href="#main">
           {frame.speech.words.frame.skip}
@@ -196,7 +203,7 @@ function renderDocument(
             {children}
           </main>
           {around.aside}
-          {raw(sidebarOf(frame))}
+          {raw(sidebar)}
         </div>
         <Foot frame={frame} />
       </body>
@@ -247,7 +254,7 @@ export function htmlPage(
     'cache-control': cacheControl(options.isKept !== false, isBrief, staleSeconds),
     'content-security-policy': contentSecurityPolicy({
       scripts: jsonLd === undefined ? [] : [contentHash(jsonLd)],
-      style: styleOf(web.assets, frame.settings.look).hash,
+      style: renderFrame(web, frame).style.hash,
       hasOwnScript: head.script !== undefined,
       frames: framesIn(body),
       played: playedFrom(body),
