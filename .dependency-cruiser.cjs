@@ -15,7 +15,16 @@ const mayImport = {
   'src/search': ['src/kernel', 'src/store', 'buckets'],
   'src/mail': ['src/kernel', 'src/store'],
   // The editor takes HTML from the clipboard as an import takes it from a file. Formulas are escaped as imports do it.
-  'src/http': ['src/kernel', 'src/store', 'src/spam', 'src/search', 'src/import', 'buckets'],
+  // It writes the letters to readers that `src/mail/letters.ts` asks for.
+  'src/http': [
+    'src/kernel',
+    'src/store',
+    'src/spam',
+    'src/search',
+    'src/import',
+    'src/mail',
+    'buckets',
+  ],
   // An export is defined by who writes it; who reads it back asks there what it is.
   'src/export': ['src/kernel', 'src/store', 'buckets'],
   'src/import': ['src/kernel', 'src/store', 'src/export', 'buckets'],
@@ -50,6 +59,7 @@ const folders = {
   'src/store/site': ['blog', 'objects'],
   'src/store/posts': ['blog', 'objects', 'listings'],
   'src/store/together': ['blog', 'objects', 'posts'],
+  'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
   'src/store/copies': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
@@ -82,9 +92,16 @@ const folders = {
   'src/http/feeds': ['words', 'markdown', 'cache', 'common', 'comments', 'pages'],
   'src/http/routes': ['request', 'words', 'cache', 'files', 'common', 'comments', 'pages', 'feeds'],
   'src/http/admin': ['request', 'words', 'markdown', 'files', 'common', 'comments', 'pages'],
+  'src/http/subscribers': ['words', 'markdown', 'common', 'comments', 'pages'],
+  'src/http/apps': ['request', 'markdown', 'files', 'common', 'comments', 'admin'],
   'src/http/api': [
     ...['request', 'markdown', 'cache', 'files', 'common', 'comments', 'pages', 'admin'],
   ],
+
+  'src/http/apps/common': [],
+  'src/http/apps/indieauth': ['common'],
+  'src/http/apps/metaweblog': ['common'],
+  'src/http/apps/micropub': ['common'],
 
   'src/http/admin/common': [],
   'src/http/admin/differences': [],
@@ -99,6 +116,8 @@ const folders = {
   'src/http/admin/passkeys': ['common'],
   'src/http/admin/login': ['common', 'passkeys'],
   'src/http/admin/people': ['common', 'login'],
+  'src/http/admin/apps': ['common', 'people'],
+  'src/http/admin/subscribers': ['common'],
   'src/http/admin/relations': ['common'],
   'src/http/admin/sites': ['common'],
   'src/http/admin/editor': ['common', 'differences'],
@@ -274,6 +293,12 @@ module.exports = {
       severity: 'error',
       from: { path: pure, pathNot: '^src/kernel/sha256.ts$' },
       to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'pages know of mail only what a letter is',
+      severity: 'error',
+      from: { path: '^src/http/' },
+      to: { path: '^src/mail/(?!letters\\.ts)' },
     },
     { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'everything resolves', severity: 'error', from: {}, to: { couldNotResolve: true } },
