@@ -11,6 +11,7 @@ import { z } from 'zod'
 import { siteType } from '../bucket-types.ts'
 import { inOrderOf, jsonCodec, newestFirst, registerSchema, timeMsSchema } from '../bucket.ts'
 import type { Bucket } from '../bucket.ts'
+import { hashId } from '../canonical-json.ts'
 import { firstTime, largerJson, later, withUnknown, type Register } from '../lattice.ts'
 
 export type Frequency = 'each' | 'weekly'
@@ -136,6 +137,16 @@ export const subscribers: Bucket<SubscriberValue> = {
   merge: mergeSubscribers,
   tombstone: 'deletion',
   indexes: indexTerms,
+}
+
+/** Changes when its owner chooses anything, but not with a letter. */
+export function subscriptionHash({
+  email,
+  createdMs = 0,
+  askedMs,
+  subscription,
+}: SubscriberValue): string {
+  return hashId([email, createdMs, askedMs, subscription ?? null])
 }
 
 export const subscribersPrefix = 'subscribers'

@@ -36,6 +36,7 @@ import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
 import { lastImported, isAboutOnePost, dryTarget, type ImportTarget } from './import-target.ts'
 import { storeTarget } from './store-target.ts'
 
+export { logEntry } from './import-target.ts'
 export { undoImport, type Fate } from './undo-import.ts'
 
 export interface ImportCounts {

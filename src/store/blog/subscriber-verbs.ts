@@ -9,6 +9,7 @@ import type {
   Subscription,
 } from '../../../buckets/sites/subscriber.ts'
 import type { SharedWork } from './comment-verbs.ts'
+import type { NoteSteps } from './copy-verbs.ts'
 import type { PostView } from './post-view.ts'
 
 export type { Announcement, Frequency, LetterShelf, Subscription }
@@ -55,7 +56,10 @@ export interface Subscribers {
   /** @returns undefined where the address is not known. */
   choose(reader: string, subscription: Subscription, by: string): Promise<Subscriber | undefined>
   /** What was chosen here stays; of two files, the one that says less mail counts. @returns whether anything changed. */
-  bring(row: SubscriberRow): Promise<boolean>
+  bring(
+    row: SubscriberRow,
+    how?: { readonly note?: NoteSteps; readonly isDryRun?: boolean },
+  ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
   /** The newest first. */
   list(state: SubscriberState, part?: { skip: number; limit: number }): AsyncIterable<Subscriber>

@@ -27,6 +27,7 @@ import {
   subscriberObject,
   subscribers,
   subscribersPrefix,
+  subscriptionHash,
 } from '../../../buckets/sites/subscriber.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
@@ -48,7 +49,7 @@ import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
 import { mergeSettings, type StoredSite } from '../site/sites.ts'
 import { readCounterCopy, readQuarantineCopy, withKnownAddresses } from './copy-values.ts'
 import { CopyWalk } from './copy-walk.ts'
-import { subscriptionHash, takeBack } from './take-back.ts'
+import { takeBack } from './take-back.ts'
 
 export interface CopiesOptions extends StoreCore {
   readonly history: History

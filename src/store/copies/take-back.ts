@@ -4,7 +4,6 @@
  * Not here: posts, which are taken back by ordinary saves (`src/import/run/undo-import.ts`).
  */
 
-import { hashId } from '../../../buckets/canonical-json.ts'
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { countingClock, nextClock } from '../../../buckets/lattice.ts'
@@ -12,7 +11,7 @@ import type { CommentStep, ImportStep } from '../../../buckets/sites/import-step
 import {
   subscribers,
   subscribersPrefix,
-  type SubscriberValue,
+  subscriptionHash,
 } from '../../../buckets/sites/subscriber.ts'
 import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -81,16 +80,6 @@ async function takeComment(
     if (written !== undefined) await commentDeriver.derive(written.value)
   }
   return before === null ? 'deleted' : 'restored'
-}
-
-/** Changes when its owner chooses anything, but not with a letter. */
-export function subscriptionHash({
-  email,
-  createdMs = 0,
-  askedMs,
-  subscription,
-}: SubscriberValue): string {
-  return hashId([email, createdMs, askedMs, subscription ?? null])
 }
 
 /** No address is kept that nobody gave to this blog. */

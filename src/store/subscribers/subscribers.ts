@@ -14,6 +14,7 @@ import {
   subscriberField,
   subscriberObject,
   subscribers,
+  subscriptionHash,
   type SubscriberValue,
 } from '../../../buckets/sites/subscriber.ts'
 import { ahead, Listeners } from '../../kernel/async.ts'
@@ -21,6 +22,7 @@ import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
+import type { NoteSteps } from '../blog/copy-verbs.ts'
 import type { LetterShelf, Subscriber, Subscribers } from '../blog/subscriber-verbs.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
@@ -53,6 +55,7 @@ export function openSubscribers(core: StoreCore): Subscribers {
     reader: string,
     ifAbsent: 'create' | 'skip',
     make: Change,
+    note?: NoteSteps,
   ): Promise<SubscriberValue | undefined> => {
     const key = subscriberObject(reader)
     return queue.run(`${subscribers.type}/${key}`, async () => {
@@ -67,6 +70,7 @@ export function openSubscribers(core: StoreCore): Subscribers {
       const delta = make(known, (value, by = '') => ({ value, clock: now, by }))
       if (delta === undefined) return undefined
       const next = subscribers.merge(known, { ...nobody, ...delta })
+      if (known === nobody) await note?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
       return (await objects.putUnion(subscribers, key, next, before)).value
     })
   }
@@ -112,10 +116,10 @@ export function openSubscribers(core: StoreCore): Subscribers {
       return showSubscriber(reader, written)
     },
 
-    async bring({ email, state, createdMs = clock.nowMs() }) {
+    async bring({ email, state, createdMs = clock.nowMs() }, { note, isDryRun } = {}) {
       // The earliest clock: any choice wins over it, also one that is not found just now.
       const subscription = { value: state, clock: 0, by: ownNames.importer }
-      const written = await change(readerOf(email), 'create', (known) => {
+      const make = (known: SubscriberValue): ReturnType<Change> => {
         if (known.subscription === undefined) {
           return { email, createdMs, subscription, toldMs: clock.nowMs() }
         }
@@ -123,8 +127,9 @@ export function openSubscribers(core: StoreCore): Subscribers {
         return merged.subscription?.value === known.subscription.value
           ? undefined
           : { subscription }
-      })
-      return written !== undefined
+      }
+      if (isDryRun === true) return make((await readValue(readerOf(email))) ?? nobody) !== undefined
+      return (await change(readerOf(email), 'create', make, note)) !== undefined
     },
 
     async count(state) {

@@ -17,11 +17,15 @@ const open = async (address: string, headers = {}): Promise<string> =>
 const stateOfAna = async () => (await app.blog.subscribers.read(readerOf(ana)))?.state
 const subscribe = (email: string, from = '192.0.2.1', more = {}): Promise<Response> =>
   app.form('/subscribe', { email, ...more }, { 'x-forwarded-for': from })
-async function upload(files: Record<string, string>): Promise<Response> {
+async function upload(files: Record<string, string>, query = ''): Promise<Response> {
   const body = new FormData()
   for (const [name, text] of Object.entries(files)) body.append('file', new Blob([text]), name)
   return app.fetch(
-    new Request(`https://blog.example${path}/csv`, { method: 'POST', headers: admin, body }),
+    new Request(`https://blog.example${path}/csv${query}`, {
+      method: 'POST',
+      headers: admin,
+      body,
+    }),
   )
 }
 
@@ -116,6 +120,18 @@ describe('files of subscribers', () => {
     expect(again).toContain('<code>nobody</code>')
     expect(await htmlFaults(again)).toEqual([])
     expect(await app.blog.subscribers.count('left')).toBe(2)
+  })
+
+  test('are counted by a dry run, and taken back but for those who were there', async () => {
+    await app.blog.subscribers.bring({ email: ana, state: 'each', createdMs: 1 })
+    const files = { 'a.csv': `${ana}\nben@example.org` }
+    expect(await (await upload(files, '?dry-run')).text()).toContain('New or changed: 1.')
+    expect(await app.blog.subscribers.count('each')).toBe(1)
+    await upload(files)
+    const [logged] = await app.blog.importLog.list()
+    const steps = await app.blog.importLog.steps(logged!)
+    expect(await app.blog.copies.takeBack(steps, false)).toMatchObject({ subscribers: 1 })
+    expect([await app.blog.subscribers.count('each'), await stateOfAna()]).toEqual([1, 'each'])
   })
 
   test('go out with formulas as text, and come back the same', async () => {

@@ -1,6 +1,7 @@
 /** Subscribers from files of other programs, and as a file. */
 
 import { readSubscribers, subscriberColumns, subscriberLine } from '../../../import/open-import.ts'
+import { logEntry } from '../../../import/run/import-run.ts'
 import { eachBounded, retryWhileBusy, waitAtMost } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow, SubscriberState } from '../../../store/blog/blog.ts'
@@ -20,6 +21,8 @@ export interface SubscriberImport {
   readonly rows: number
   /** Rows that changed something; undefined: it goes on. */
   readonly changed: number | undefined
+  /** Names of the files, where nothing was written. */
+  readonly tried?: string
 }
 
 export async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImport> {
@@ -35,11 +38,15 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
   const unread = tables.flatMap(({ table }) => table?.unread ?? [])
   // Those who have left come first: an import that ends early must not leave them subscribed.
   const rank = ({ state }: SubscriberRow): number => Number(state === 'each' || state === 'weekly')
+  const files = tables.map(({ name }) => name).join(', ')
+  const isDryRun = c.req.query('dry-run') !== undefined
+  const entry = logEntry(blog, clock, files)
   const storing = eachBounded(
     rows.toSorted((a, b) => rank(a) - rank(b)),
     limits.storeConcurrency,
-    (row) => retryWhileBusy(clock, () => blog.subscribers.bring(row)),
-  )
+    (row) =>
+      retryWhileBusy(clock, () => blog.subscribers.bring(row, { note: entry.note, isDryRun })),
+  ).finally(() => entry.end())
   const failures: unknown[] = []
   const waited = await waitAtMost(clock, answerMsMax, storing, (error) => {
     failures.push(error)
@@ -47,7 +54,7 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
   })
   if (failures.length > 0) throw failures[0]
   const changed = waited.kind === 'done' ? waited.value.filter(Boolean).length : undefined
-  return { refused, unread, rows: rows.length, changed }
+  return { refused, unread, rows: rows.length, changed, ...(isDryRun && { tried: files }) }
 }
 
 /** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */

@@ -9,7 +9,7 @@ import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage } from '../common/admin-page.tsx'
 import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Button, Labelled, Submit } from '../common/field.tsx'
+import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs } from '../common/parts.tsx'
 import { exportSubscribers, importSubscribers, type SubscriberImport } from './subscriber-files.ts'
 
@@ -178,12 +178,15 @@ function Files(): Child {
           aria-describedby="file-hint"
         />
       </Labelled>
-      <Submit label={importing.import} />
+      <p class="acts">
+        <Button class="strong" label={importing.import} />{' '}
+        <Button formaction={`${filePath}?dry-run`} label={importing.dryRun} />
+      </p>
     </form>
   )
 }
 
-function Imported({ refused, unread, rows, changed }: SubscriberImport): Child {
+function Imported({ refused, unread, rows, changed, tried }: SubscriberImport): Child {
   const speech = useSpeech()
   const words = speech.admin.subscribers
   if (refused.length > 0)
@@ -191,6 +194,7 @@ function Imported({ refused, unread, rows, changed }: SubscriberImport): Child {
   return (
     <>
       <Notice>
+        {tried === undefined ? '' : `${fill(speech.admin.importing.wouldBring, { file: tried })} `}
         {changed === undefined
           ? words.goesOn
           : fill(words.imported, { rows: speech.number(rows), changed: speech.number(changed) })}
