@@ -1,6 +1,6 @@
 /** Mail of a server to the moderators and readers of a site. */
 
-import { createSubscriberLetters } from '../http/app.tsx'
+import { createSubscriberLetters, type RenderedPosts } from '../http/app.tsx'
 import { createAnswerLetters } from '../http/comments/answer-letters.ts'
 import { sleep } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
@@ -31,13 +31,14 @@ export function openMail(
     readonly url: string
     /** Signs the links in mails. */
     readonly secret: string
+    readonly rendered: RenderedPosts
   },
 ): MailRounds | undefined {
   if (mail === undefined) return undefined
   const { blog, url } = site
   const { answers } = blog
   const shared = { mailer: openMailer(mail), clock, random, log }
-  const letters = createSubscriberLetters({ ...site, clock, log })
+  const letters = createSubscriberLetters(site)
   const bulk = { blog, letters, openMailer: () => openBulkMailer(mail), clock, random, log }
   const all = [
     createCommentMail({ ...shared, blog, url }),

@@ -3,7 +3,7 @@
 import { isIP } from 'node:net'
 
 import { isPublic } from '../../buckets/post-fields.ts'
-import { outwardLinks } from '../http/app.tsx'
+import { outwardLinks, type RenderedPosts } from '../http/app.tsx'
 import type { MailRounds } from '../mail/rounds.ts'
 import { createMentionSender } from '../mail/mentions/sender.ts'
 import { isPublicAddress } from '../runtime/public-downloads.ts'
@@ -16,8 +16,11 @@ const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|e
 /** @returns undefined for a blog that other sites cannot reach: they could not check what they are told. */
 export function openMentions(
   machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
-  blog: Blog,
-  url: string,
+  {
+    blog,
+    url,
+    rendered,
+  }: { readonly blog: Blog; readonly url: string; readonly rendered: RenderedPosts },
 ): MailRounds | undefined {
   const host = new URL(url).hostname.replace(/^\[|[\].]$/g, '')
   if (isIP(host) === 0 ? privateName.test(host) : !isPublicAddress(host)) return undefined
@@ -26,7 +29,7 @@ export function openMentions(
     blog,
     web,
     isPublic,
-    linksOf: (post) => outwardLinks({ blog, clock, log }, url, post),
+    linksOf: (post) => outwardLinks(rendered, url, post),
     clock,
     random,
     log,

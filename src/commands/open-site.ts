@@ -1,12 +1,20 @@
 /**
  * One site of a server, over its open blog: pages, spam check, search, imports.
  *
- *     blog ─▶ spam, mail, search, imports ─▶ app        closed in the opposite order
+ *     blog ─▶ spam, search, imports ─▶ app ─▶ mail        closed in the opposite order
  */
 
 import { join } from 'node:path'
 
-import { createApp, inviteFirst, type AppDeps, type BlogApp, type Library } from '../http/app.tsx'
+import {
+  createApp,
+  createRenderedPosts,
+  inviteFirst,
+  rendererOf,
+  type AppDeps,
+  type BlogApp,
+  type Library,
+} from '../http/app.tsx'
 import { journalsIn } from '../runtime/journals.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
 import { createReportWorker } from '../spam/report-worker.ts'
@@ -62,14 +70,6 @@ export function openSite(options: SiteOptions): RunningSite {
     url: config.publicUrl,
     tell,
   })
-  const mail = openMail(environment, machine, {
-    blog,
-    url: config.publicUrl,
-    secret: config.secret,
-  })
-  mail?.start()
-  const mentions = openMentions(machine, blog, config.publicUrl)
-  mentions?.start()
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
   const file = wholeFile(join(environment.dataFolder, 'pages', `${environment.site}.json`))
@@ -78,7 +78,7 @@ export function openSite(options: SiteOptions): RunningSite {
     blog,
     clock,
     log,
-    config: { ...config, sendsMail: mail !== undefined },
+    config: { ...config, sendsMail: sender !== undefined },
     search,
     pictures,
     downloads,
@@ -88,16 +88,21 @@ export function openSite(options: SiteOptions): RunningSite {
     spam: spam.use,
     copies: { file, version },
   })
+  const site = { blog, url: config.publicUrl, secret: config.secret, rendered: rendererOf(app) }
+  const mail = openMail(environment, machine, site)
+  mail?.start()
+  const mentions = openMentions(machine, site)
+  mentions?.start()
   return {
     app,
     isBusy: () => ['arriving', 'running'].includes(imports.last()?.state ?? ''),
     close: () =>
       closeAll([
+        () => mail?.stop(),
+        () => mentions?.stop(),
         () => app.close(),
         () => imports.stop(),
         () => search.stop(),
-        () => mail?.stop(),
-        () => mentions?.stop(),
         () => sender?.stop(),
         () => spam.stop(),
       ]),
@@ -195,13 +200,14 @@ async function lookAfter(shared: SharedParts, site: OtherSite, stop: AbortSignal
   const blog = await openBlogOn(riak, environment, machine, { firstBlog: first.blog })
   const check = openSpamCheck(environment, machine, site.url)
   const { reports } = blog
+  const rendered = createRenderedPosts({ blog, clock, log })
   try {
     await createReportWorker({ reports, check, clock, random, log }).once()
     const secret = siteSecret(shared.secret, site.name)
-    const mail = openMail(environment, machine, { blog, url: site.url, secret })
+    const mail = openMail(environment, machine, { blog, url: site.url, secret, rendered })
     stop.addEventListener('abort', () => void mail?.stop())
     await mail?.once()
-    const mentions = openMentions(machine, blog, site.url)
+    const mentions = openMentions(machine, { blog, url: site.url, rendered })
     stop.addEventListener('abort', () => void mentions?.stop())
     if (!stop.aborted) await mentions?.once()
     // This finishes what a server that died left undone since the round before.
@@ -211,6 +217,7 @@ async function lookAfter(shared: SharedParts, site: OtherSite, stop: AbortSignal
       () => {
         check.stop()
       },
+      () => rendered.close(),
       () => blog.stop(),
     ])
   }

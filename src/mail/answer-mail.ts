@@ -13,7 +13,7 @@ import { StoreError } from '../kernel/errors.ts'
 import { latestEntries } from '../kernel/kept-answers.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Answers, MailedComment, PublishedComment, ReaderChoices } from '../store/blog/blog.ts'
-import type { Letter } from './comment-letter.ts'
+import type { AnswerLetters, Letter } from './letters.ts'
 import { LetterDeferred, LetterRefused, type Mailer } from './mailer.ts'
 import {
   createRounds,
@@ -29,14 +29,6 @@ const answerReadersMax = 2_000
 /** Mails to one address in an hour; more of them wait. */
 export const answerMailsAnHour = 10
 export const answerMailHourMs = 3_600_000
-
-/** What readers are written, in the language of the blog. */
-export interface AnswerLetters {
-  /** Asks the writer of a comment whether they want mail. */
-  question(published: PublishedComment): Promise<Letter>
-  /** Shows the answer to whoever is answered. */
-  answer(published: PublishedComment): Promise<Letter>
-}
 
 export interface AnswerMailOptions extends RoundsOptions {
   readonly answers: Answers

@@ -4,22 +4,10 @@ import { counted } from '../kernel/counted.ts'
 import { sha256 } from '../kernel/sha256.ts'
 import { compareText, quoted } from '../kernel/text.ts'
 import type { QueuedComment } from '../store/blog/blog.ts'
+import type { Letter } from './letters.ts'
 
 /** Characters of a comment in a mail. */
 const mailTextCharsMax = 600
-
-export interface Letter {
-  /** The same when it is sent again, so that mail programs recognise it. */
-  readonly id: string
-  /** Title of the blog. */
-  readonly blog: string
-  readonly subject: string
-  readonly text: string
-  /** The same for programs that show HTML. */
-  readonly html?: string
-  /** The address that ends such mail: mail programs offer it as a button. Mail to moderators has none. */
-  readonly leave?: string
-}
 
 /** @param news - one comment at least. @param url - public address of the blog. */
 export function commentLetter(

@@ -3,7 +3,7 @@
 import type { Transporter } from 'nodemailer'
 
 import { isLoopback } from '../kernel/text.ts'
-import type { Letter } from './comment-letter.ts'
+import type { Letter } from './letters.ts'
 
 /** For the greeting of the mail server (RFC 5321 §4.5.3.2.1). */
 const mailGreetingMs = 300_000

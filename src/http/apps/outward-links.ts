@@ -6,17 +6,16 @@ import type { PostView } from '../../store/blog/blog.ts'
 import { bareHost } from '../comments/mention.ts'
 import { createLinks, postPath } from '../common/links.ts'
 import { unescapeHtml } from '../markdown/html-cuts.ts'
-import { createRenderedPosts } from '../markdown/rendered-posts.ts'
+import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 
 /** @param url - the public address of the blog. */
 export async function outwardLinks(
-  deps: Parameters<typeof createRenderedPosts>[0],
+  rendered: RenderedPosts,
   url: string,
   post: PostView,
 ): Promise<{ readonly source: string; readonly links: readonly string[] }> {
   const source = createLinks(url).absolute(postPath(post))
-  const renderer = createRenderedPosts(deps)
-  const { html } = await renderer.preview(post).finally(() => renderer.close())
+  const { html } = await rendered.render(post)
   const home = bareHost(new URL(url))
   const written = html.matchAll(/<a\b[^>]*?\shref="(https?:[^"]+)"/gi)
   const links = Array.from(written, ([, href = '']) => unescapeHtml(href)).filter((href) => {

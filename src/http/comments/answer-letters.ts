@@ -1,7 +1,8 @@
 /** What readers are written about answers to their comments. Plain text: what others wrote stays text. */
 
 import { quoted } from '../../kernel/text.ts'
-import type { Blog, MailedComment, PublishedComment } from '../../store/blog/blog.ts'
+import type { AnswerLetters } from '../../mail/letters.ts'
+import type { Blog, MailedComment } from '../../store/blog/blog.ts'
 import { commentPath } from '../common/links.ts'
 import { speechFor } from '../words/speech.ts'
 import { fill, type Words } from '../words/words.ts'
@@ -10,23 +11,6 @@ import { mailKeyOf, mailPath } from './mail-link.ts'
 
 /** Characters of the answer in a mail. */
 const answerTextCharsMax = 2_000
-
-/** A letter as `src/mail` sends it. */
-export interface ReaderLetter {
-  readonly id: string
-  readonly blog: string
-  readonly subject: string
-  readonly text: string
-  readonly html?: string
-  readonly leave: string
-}
-
-export interface AnswerLetters {
-  /** Asks the writer of a comment to confirm the address. It has no word of theirs: they may be somebody else's. */
-  question(published: PublishedComment): Promise<ReaderLetter>
-  /** Shows the answer to whoever is answered. */
-  answer(published: PublishedComment): Promise<ReaderLetter>
-}
 
 export function createAnswerLetters(options: {
   readonly blog: Pick<Blog, 'settings'>

@@ -1,14 +1,13 @@
 /** What subscribers are written, as HTML and as plain text. Nothing in a letter tells whether it is read. */
 
-import type { Clock, Log } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/sha256.ts'
-import type { Blog, PostView, SiteSettings, Subscriber } from '../../store/blog/blog.ts'
-import type { ReaderLetter } from '../comments/answer-letters.ts'
+import type { SubscriberLetters } from '../../mail/letters.ts'
+import type { Blog, PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../common/links.ts'
 import { descriptionIn } from '../common/rendered-words.ts'
 import { escapeHtml, rebase } from '../markdown/html-cuts.ts'
-import { createRenderedPosts } from '../markdown/rendered-posts.ts'
+import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withKindFields } from '../pages/kind-fields.tsx'
 import { counted, speechFor, type Speech } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
@@ -16,13 +15,6 @@ import { letterFont, letterHtml, letterText, letterWidth } from './letter-markup
 
 /** Gmail cuts a letter off at about 100 kB, and with it the link to leave: a longer post comes as its first words. */
 const postBytesMax = 80_000
-
-export interface SubscriberLetters {
-  /** Asks for the confirmation. It has no word that somebody typed: the address may be a stranger's. */
-  question(subscriber: Subscriber): Promise<ReaderLetter>
-  /** One post in full, or a list of several. @returns what makes the letter of each reader. */
-  posts(posts: readonly PostView[]): Promise<(reader: string) => ReaderLetter>
-}
 
 interface Voice {
   readonly settings: SiteSettings
@@ -49,9 +41,8 @@ ${table} align="center" width="100%" style="max-width:${letterWidth}px;table-lay
 }
 
 export function createSubscriberLetters(options: {
-  readonly blog: Pick<Blog, 'settings' | 'media'>
-  readonly clock: Clock
-  readonly log: Log
+  readonly blog: Pick<Blog, 'settings'>
+  readonly rendered: RenderedPosts
   /** Public address of the blog. */
   readonly url: string
   /** Signs the links. */
@@ -64,28 +55,22 @@ export function createSubscriberLetters(options: {
     return { settings, speech: await speechFor(settings.language, settings.timeZone) }
   }
 
-  /** The HTML of each post. A site that sleeps has no app, whose renderer could be used. */
   const renderAll = async (posts: readonly PostView[], voice: Voice): Promise<string> => {
     const { settings, speech } = voice
-    const renderer = createRenderedPosts(options)
     const parts: string[] = []
-    try {
-      for (const post of posts) {
-        const address = url + postPath(post)
-        const rendered = await renderer.render(post)
-        const whole = rebase(withKindFields(rendered.html, post, settings, speech), address)
-        const isWhole = posts.length === 1 && Buffer.byteLength(letterHtml(whole)) <= postBytesMax
-        const day = speech.dates.longDate(post.publishedAt ?? post.updatedAt)
-        const by = post.author === '' ? [] : [fill(speech.words.post.by, { author: post.author })]
-        parts.push(
-          `<h2>${link(address, post.title || day)}</h2>`,
-          `<p><small>${escapeHtml([day, ...by].join(speech.comma))}</small></p>`,
-          isWhole ? whole : `<p>${escapeHtml(descriptionIn(speech, rendered))}</p>`,
-          isWhole ? '' : `<p>${link(address, speech.words.list.readOn)}</p>`,
-        )
-      }
-    } finally {
-      await renderer.close()
+    for (const post of posts) {
+      const address = url + postPath(post)
+      const rendered = await options.rendered.render(post)
+      const whole = rebase(withKindFields(rendered.html, post, settings, speech), address)
+      const isWhole = posts.length === 1 && Buffer.byteLength(letterHtml(whole)) <= postBytesMax
+      const day = speech.dates.longDate(post.publishedAt ?? post.updatedAt)
+      const by = post.author === '' ? [] : [fill(speech.words.post.by, { author: post.author })]
+      parts.push(
+        `<h2>${link(address, post.title || day)}</h2>`,
+        `<p><small>${escapeHtml([day, ...by].join(speech.comma))}</small></p>`,
+        isWhole ? whole : `<p>${escapeHtml(descriptionIn(speech, rendered))}</p>`,
+        isWhole ? '' : `<p>${link(address, speech.words.list.readOn)}</p>`,
+      )
     }
     return letterHtml(parts.join('\n'))
   }

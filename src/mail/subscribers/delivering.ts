@@ -2,8 +2,8 @@
 
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Blog, PostView, SharedWork, Subscriber } from '../../store/blog/blog.ts'
-import type { Letter } from '../comment-letter.ts'
+import type { Blog, SharedWork, Subscriber } from '../../store/blog/blog.ts'
+import type { Letter, SubscriberLetters } from '../letters.ts'
 import { AddressRefused, LetterDeferred, LetterRefused, type BulkMailer } from '../mailer.ts'
 import { withLease, type Round, type RoundsOptions } from '../rounds.ts'
 import { sendSideBySide } from '../side-by-side.ts'
@@ -13,13 +13,6 @@ const lettersAtOnce = 4
 const failuresMax = 8
 /** So much of a mail server's reply is stored. */
 const replyCharsMax = 300
-
-/** What subscribers are written, in the language of the blog. */
-export interface SubscriberLetters {
-  question(subscriber: Subscriber): Promise<Letter>
-  /** One post in full, or a list of several. @returns what makes the letter of each reader. */
-  posts(posts: readonly PostView[]): Promise<(reader: string) => Letter>
-}
 
 export interface SubscriberMailOptions extends RoundsOptions {
   readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'settings'>

@@ -25,7 +25,7 @@ const anyToken = /^ringpost_(?:app_)?[\w-]{43}$/
 /** @returns undefined where the account was closed, or has ended its sessions since. */
 export async function accountOfApp(
   { accounts }: AppsOptions,
-  value: TokenValue,
+  value: Pick<TokenValue, 'name' | 'account' | 'generation'>,
 ): Promise<AuthorView | undefined> {
   const stored = await accounts.read(value.name)
   if (stored === undefined || stored.role.value === 'none') return undefined
@@ -40,6 +40,8 @@ export function openApps(options: AppsOptions): Apps {
     (await readStored(options, 'token', id))?.value
 
   return {
+    accountOf: (held) => accountOfApp(options, held),
+
     async grant({ name, account, generation }, { client, grants }, secret = freshSecret(random)) {
       const token = prefix + secret
       const id = secretHash(token)

@@ -23,6 +23,10 @@ export interface TokenHolder {
 }
 
 export interface Apps {
+  /** @returns undefined where the account was closed, or has ended its sessions since. */
+  accountOf(
+    held: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+  ): Promise<AuthorView | undefined>
   /**
    * Makes a token that ends with the sessions of the account. `Tokens` lists and ends it; the JSON API does not take it.
    *

@@ -8,7 +8,7 @@ import {
   answerMailsAnHour,
   answerMailHourMs,
 } from '../../../src/mail/answer-mail.ts'
-import type { Letter } from '../../../src/mail/comment-letter.ts'
+import type { Letter } from '../../../src/mail/letters.ts'
 import { LetterDeferred, LetterRefused, mailAnswerMs } from '../../../src/mail/mailer.ts'
 import { mailStopMs, type MailRounds } from '../../../src/mail/rounds.ts'
 import type { Blog, ReaderChoice } from '../../../src/store/blog/blog.ts'

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import type { Letter } from '../../../src/mail/comment-letter.ts'
+import type { Letter } from '../../../src/mail/letters.ts'
 import { createCommentMail, mailRestMs } from '../../../src/mail/comment-mail.ts'
 import { LetterDeferred, LetterRefused } from '../../../src/mail/mailer.ts'
 import type { MailRounds } from '../../../src/mail/rounds.ts'

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { openMentions } from '../../../src/commands/mentions.ts'
+import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { ownNames } from '../../../src/kernel/own-names.ts'
 import type { Clock, NotFetched, PublicWeb } from '../../../src/kernel/ports.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
@@ -29,6 +30,8 @@ const downloads: PublicWeb = {
   },
 }
 const machine = { clock, random: seededRandom(1), log: recordingLog(), downloads }
+const sender = (of: Blog, url = home) =>
+  openMentions(machine, { blog: of, url, rendered: createRenderedPosts({ ...machine, blog: of }) })
 
 beforeEach(async () => {
   aheadMs = 0
@@ -45,7 +48,7 @@ afterEach(() => Promise.all(blogs.map((each) => each.stop())))
 /** A round of each server, so much later. @returns what they sent. */
 async function rounds(laterMs = 1_000): Promise<readonly string[]> {
   aheadMs += laterMs
-  for (const each of blogs) await openMentions(machine, each, home)!.once()
+  for (const each of blogs) await sender(each)!.once()
   return sent.splice(0).sort()
 }
 
@@ -110,10 +113,10 @@ test('a site that is away is tried four times, one that refuses once', async () 
 test('no server sends while another does, and one takes over from a server that has died', async () => {
   await create()
   expect(await blog.mentions.work.take()).toBe(true)
-  await openMentions(machine, blogs[1]!, home)!.once()
+  await sender(blogs[1]!)!.once()
   expect(sent).toEqual([])
   aheadMs += hourMs
-  await openMentions(machine, blogs[1]!, home)!.once()
+  await sender(blogs[1]!)!.once()
   expect(sent).toHaveLength(1)
 })
 
@@ -133,5 +136,5 @@ test.each([
   'pi.local',
   'blog.example',
 ])('a blog at %s sends none', (host) => {
-  expect(openMentions(machine, blog, `http://${host}`)).toBeUndefined()
+  expect(sender(blog, `http://${host}`)).toBeUndefined()
 })

@@ -1,9 +1,10 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { readerOf } from '../../../buckets/sites/reader.ts'
+import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { createSubscriberLetters } from '../../../src/http/subscribers/letters.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import type { Letter } from '../../../src/mail/comment-letter.ts'
+import type { Letter } from '../../../src/mail/letters.ts'
 import { AddressRefused, LetterDeferred, LetterRefused } from '../../../src/mail/mailer.ts'
 import type { MailRounds } from '../../../src/mail/rounds.ts'
 import type { SubscriberMailOptions } from '../../../src/mail/subscribers/delivering.ts'
@@ -34,7 +35,12 @@ function optionsFor(of: Blog): SubscriberMailOptions {
   return {
     ...shared,
     random: seededRandom(7),
-    letters: createSubscriberLetters({ ...shared, url: 'https://blog.example', secret: 'secret' }),
+    letters: createSubscriberLetters({
+      blog: of,
+      rendered: createRenderedPosts(shared),
+      url: 'https://blog.example',
+      secret: 'secret',
+    }),
     openMailer: () => ({
       async send(letter, to) {
         await receive(to)

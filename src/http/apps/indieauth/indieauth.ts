@@ -58,9 +58,8 @@ async function redeem(web: Web, form: Form, isForToken: boolean): Promise<Respon
   const challenge = verifier && createHash('sha256').update(verifier).digest('base64url')
   if (challenge !== code.challenge) throw refusal('code_verifier does not match code_challenge.')
   if (isForToken && code.grants.length === 0) throw refusal('The code has no scope.')
-  const account = await web.blog.authors.read(code.name)
-  const isSame = account?.account === code.account && account.generation === code.generation
-  if (!isSame || account.role === 'none') throw refusal('The account has changed.')
+  const account = await web.blog.apps.accountOf(code)
+  if (account === undefined) throw refusal('The account has changed.')
   const secret = createHmac('sha256', web.config.secret).update(`app token ${text}`)
   const granted = await web.blog.apps.grant(account, code, secret.digest('base64url'))
   if (granted === undefined) throw refusal('The code was used before, and its token has ended.')
