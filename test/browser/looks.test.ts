@@ -97,7 +97,8 @@ describe.skipIf(!hasBrowser)('a theme', () => {
       const contact = { name: 'Contact', url: '/pages/contact' }
       await sample.blog.changeSettings({ tagline: '', menu: [contact] }, 'ann')
       await page.goto(sample.url)
-      const places = ['.site-title', '.masthead nav']
+      await page.getByText('Menu', { exact: true }).click()
+      const places = ['.site-title', '.masthead ul']
       const boxes = () => Promise.all(places.map((each) => page.locator(each).boundingBox()))
       const [name, menu] = await boxes()
       expect(menu!.y - name!.y - name!.height, 'room below the name').toBeGreaterThan(10)
