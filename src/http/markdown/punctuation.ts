@@ -125,15 +125,28 @@ interface Scope {
   depth: number
 }
 
-const tagsAndTexts = /<(\/?)([a-z][a-z0-9]*)[^>]*>|[^<]+/g
 /** Where authors' words stand: posts, lists of them, and the links below a post. */
-const ofAuthors = /^<(?:article class="(?:post|entry)|ol class="entries|nav )/
-const asTyped = /^(?:code|pre|kbd|samp|var|tt|textarea|script|style)$/
-const withinLine =
-  /^(?:a|abbr|b|bdi|cite|code|del|em|i|ins|kbd|mark|s|small|span|strong|sub|sup|u)$/
-const withoutEnd = /^(?:br|col|hr|img|input|source|track|wbr)$/
+const ofAuthors = /<(?:article class="(?:post|entry)|ol class="entries|nav )/g
+const tagName = /\/?[a-z0-9]*/y
+const hasSign = /["']|&quot;|&#39;|--|\.\.\./
+const names = (list: string): ReadonlySet<string> => new Set(list.split(' '))
+const asTyped = names('code pre kbd samp var tt textarea script style')
+const withinLine = names(
+  'a abbr b bdi cite code del em i ins kbd mark s small span strong sub sup u',
+)
+const withoutEnd = names('br col hr img input source track wbr')
 
-/** @param html - safe and well-formed, and so is the answer. */
+/** @returns the index after the match; -1: there is none. */
+function endOf(pattern: RegExp, text: string, from: number): number {
+  pattern.lastIndex = from
+  return pattern.test(text) ? pattern.lastIndex : -1
+}
+
+/**
+ * A loop, not `replace`: a long text has 20,000 tags and few signs, and nobody else is answered meanwhile.
+ *
+ * @param html - safe and well-formed, and so is the answer.
+ */
 export function withPunctuation(
   html: string,
   { language: ofBlog, look }: Pick<SiteSettings, 'language' | 'look'>,
@@ -141,31 +154,36 @@ export function withPunctuation(
   if (look.punctuation === 'typed') return html
   const scopes: Scope[] = []
   let paragraph = newParagraph()
-  return html.replace(tagsAndTexts, (whole, slash: string | undefined, name = '') => {
+  let done = ''
+  let doneUpTo = 0
+  for (let at = 0; ;) {
     const scope = scopes.at(-1)
-    if (slash === undefined) {
-      if (scope?.language !== undefined) return inText(whole, paragraph, scope.language)
-      paragraph.last = 'x'
-      return whole
+    const next = scope ? html.indexOf('<', at) : endOf(ofAuthors, html, at)
+    if (next === -1) return done + html.slice(doneUpTo)
+    const start = html.lastIndexOf('<', scope ? next : next - 1)
+    if (scope && start > at) {
+      const text = html.slice(at, start)
+      if (scope.language === undefined) paragraph.last = 'x'
+      else if (!hasSign.test(text)) paragraph.last = text.slice(-1)
+      else {
+        done += html.slice(doneUpTo, at) + inText(text, paragraph, scope.language)
+        doneUpTo = start
+      }
     }
-    const element = name as string
-    if (!withinLine.test(element)) {
-      paragraph = element === 'br' ? { ...paragraph, last: ' ' } : newParagraph()
+    at = html.indexOf('>', start) + 1 || html.length
+    const isEnd = html[start + 1] === '/'
+    const nameEnd = endOf(tagName, html, start + 1)
+    const name = html.slice(start + (isEnd ? 2 : 1), nameEnd)
+    if (name === 'br') paragraph.last = ' '
+    else if (!withinLine.has(name)) paragraph = newParagraph()
+    if (isEnd) {
+      if (scope?.name === name && --scope.depth === 0) scopes.pop()
+      continue
     }
-    if (slash === '/') {
-      if (scope?.name === element && --scope.depth === 0) scopes.pop()
-      return whole
-    }
-    const own = / lang="([^"]+)"/.exec(whole)?.[1]
-    const isSet = scope === undefined ? ofAuthors.test(whole) : scope.language !== undefined
-    const language = asTyped.test(element) ? undefined : (own ?? scope?.language ?? ofBlog)
-    if (
-      isSet &&
-      !withoutEnd.test(element) &&
-      (scope === undefined || language !== scope.language)
-    ) {
-      scopes.push({ name: element, language, depth: 1 })
-    } else if (scope?.name === element) scope.depth++
-    return whole
-  })
+    const own = / lang="([^"]+)"/.exec(html.slice(nameEnd, at))?.[1]
+    const language = asTyped.has(name) ? undefined : (own ?? scope?.language ?? ofBlog)
+    const isOther = !scope || (scope.language !== undefined && language !== scope.language)
+    if (isOther && !withoutEnd.has(name)) scopes.push({ name, language, depth: 1 })
+    else if (scope?.name === name) scope.depth++
+  }
 }
