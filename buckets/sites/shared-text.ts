@@ -1,7 +1,8 @@
 /**
  * The body of a post while several write it: what was typed since one revision, as an update of Yjs.
  *
- *     sites/<site>/together/<post id>/<revision id>   SharedTextValue
+ *     sites/<site>/together/<post id>/<revision id>         SharedTextValue
+ *     sites/<site>/together/<post id>/<revision id>-older   the same: most keystrokes, where there are many
  *
  * The revision's own text is not stored: every server makes the same first state of it (`seedOf`). Siblings merge by
  * `Y.mergeUpdates`. Loaded only where somebody writes together with others.
@@ -25,6 +26,14 @@ export interface SharedTextValue {
   /** The account that typed under each client id of Yjs. */
   readonly writers: Readonly<Record<string, string>>
   readonly atMs: number
+  /** What `update` leaves out, because the older value has it. */
+  readonly older?: Older | undefined
+}
+
+export interface Older {
+  /** How many characters of each client id. */
+  readonly clocks: Readonly<Record<string, number>>
+  readonly bytes: number
 }
 
 export const bytesIn = (base64: string): Uint8Array => Buffer.from(base64, 'base64')
@@ -64,13 +73,24 @@ export function isTyping(update: string): boolean {
   }
 }
 
+const clientId = z.string().regex(/^\d+$/)
+
 const schema: z.ZodType<SharedTextValue> = z.looseObject({
   schema: z.literal(1),
   update: z.string().refine(isTyping, 'is no update of a text'),
   stamp: z.string(),
-  writers: z.record(z.string().regex(/^\d+$/), z.string()),
+  writers: z.record(clientId, z.string()),
   atMs: timeMsSchema,
+  older: z.object({ clocks: z.record(clientId, z.int().min(0)), bytes: z.int().min(0) }).optional(),
 })
+
+export function mergeOlder(a: Older | undefined, b: Older): Older {
+  const clocks = { ...a?.clocks }
+  for (const [client, clock] of Object.entries(b.clocks)) {
+    clocks[client] = Math.max(clock, clocks[client] ?? 0)
+  }
+  return { clocks, bytes: Math.max(a?.bytes ?? 0, b.bytes) }
+}
 
 export function mergeSharedTexts(a: SharedTextValue, b: SharedTextValue): SharedTextValue {
   const writers = { ...a.writers }
@@ -84,6 +104,7 @@ export function mergeSharedTexts(a: SharedTextValue, b: SharedTextValue): Shared
     stamp: a.stamp === b.stamp ? a.stamp : '',
     writers,
     atMs: Math.max(a.atMs, b.atMs),
+    ...(b.older === undefined ? {} : { older: mergeOlder(a.older, b.older) }),
   })
 }
 

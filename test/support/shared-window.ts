@@ -3,7 +3,14 @@
 import * as Y from 'yjs'
 
 import { asBase64, bodyIn, bytesIn, newDoc } from '../../buckets/sites/shared-text.ts'
-import type { Blog, Meeting, PostView } from '../../src/store/blog/blog.ts'
+import type {
+  Blog,
+  Meeting,
+  PostView,
+  SharedNews,
+  SharedReport,
+  WindowReport,
+} from '../../src/store/blog/blog.ts'
 
 let opened = 0
 
@@ -17,24 +24,40 @@ export class SharedWindow {
   #count = 0
   #stamp = ''
   #stored = Y.emptySnapshot
+  readonly #typed: Uint8Array[] = []
+  #sent: Uint8Array | undefined
 
   /** @param post - as it was when the shared text began. */
   constructor(account: string, post: PostView) {
     this.#account = account
     this.#post = post
     this.#was = post.revision
+    this.doc.on('update', (update, _origin, _doc, { local }) => {
+      if (local) this.#typed.push(update)
+    })
   }
 
   /** One report, and its answer. */
   async exchange({ together }: Blog): Promise<Meeting | undefined> {
+    const meeting = await together.meet(this.#post.id, this.report(), () => undefined)
+    this.take(meeting?.shared)
+    return meeting
+  }
+
+  report(): WindowReport & { readonly shared: SharedReport } {
     const since = Y.encodeStateVector(this.#stored.sv)
-    const update = Y.encodeStateAsUpdate(this.doc, since)
-    const typed = Y.snapshotContainsUpdate(this.#stored, update)
+    const isInStep = this.#sent && Y.snapshotContainsUpdate(this.#stored, this.#sent)
+    const keys = this.#typed.splice(0)
+    const isShort = isInStep === true && keys.length > 0
+    const update = isShort ? Y.mergeUpdates(keys) : Y.encodeStateAsUpdate(this.doc, since)
+    const isStored = Y.snapshotContainsUpdate(this.#stored, update)
+    if (!isStored) this.#sent = update
+    const typed = isStored
       ? undefined
       : { update: asBase64(update), since: asBase64(since), client: this.doc.clientID }
     const has = asBase64(Y.encodeStateVector(this.doc))
     const seen = { has, stamp: this.#stamp, basis: this.#was, caret: '' }
-    const report = {
+    return {
       window: this.#window,
       count: ++this.#count,
       account: this.#account,
@@ -42,15 +65,20 @@ export class SharedWindow {
       was: this.#was.split('.'),
       shared: { text: this.#post.revision, ...seen, typed },
     }
-    const meeting = await together.meet(this.#post.id, report, () => undefined)
-    const { change, stamp = '', basis } = meeting?.shared ?? {}
+  }
+
+  take(news: SharedNews | undefined): void {
+    const { change, stamp = '', basis } = news ?? {}
     if (change !== undefined) {
       Y.applyUpdate(this.doc, bytesIn(change.update))
       this.#stored = Y.decodeSnapshot(bytesIn(change.snapshot))
       this.#stamp = stamp
     }
     if (basis?.isIncluded === true) this.#was = basis.post.revision
-    return meeting
+  }
+
+  mark(): string {
+    return `${this.#post.revision}.${asBase64(Y.encodeSnapshot(Y.snapshot(this.doc)))}`
   }
 
   typeBehind(words: string, typed: string): void {
@@ -58,8 +86,8 @@ export class SharedWindow {
   }
 
   async save({ posts, together }: Blog): Promise<PostView | undefined> {
-    const { id, revision } = this.#post
-    const mark = `${revision}.${asBase64(Y.encodeSnapshot(Y.snapshot(this.doc)))}`
+    const { id } = this.#post
+    const mark = this.mark()
     const ifMatch = this.#was.split('.')
     const { writers, resolves } = await together.aboutSave(id, mark, ifMatch)
     const how = {

@@ -5,6 +5,9 @@
  *
  * Invariant: an answer is made only while the store has everything that the document has. A window sends again whatever
  * an answer lacks, so it does not matter which server it reaches, or what a read has missed.
+ *
+ * A round reads and puts only the latest keystrokes; the others are moved to a second value now and then. With one value,
+ * ten writers behind 20,000 keystrokes kept a processor busy.
  */
 
 import * as Y from 'yjs'
@@ -19,23 +22,34 @@ import {
   bodyIn,
   bytesIn,
   isTyping,
+  mergeOlder,
   noUpdate,
   seedOf,
   sharedTexts,
+  type Older,
+  type SharedTextValue,
 } from '../../../buckets/sites/shared-text.ts'
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
+import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { SharedNews, SharedReport, SharedSave, WindowReport } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost, PostSource } from '../posts/post-source.ts'
-import { hasAll, SavedStates, stateOf } from './saved-states.ts'
+import { hasAll, SavedStates, stateOf, type State } from './saved-states.ts'
 
 /** What other servers have stored is read so often. */
 const readEveryMs = 250
 /** Keystrokes that come within this time of a put share the next one. */
 const putEveryMs = 100
+/** Keystrokes are moved to the older value when they take more than this. */
+const latestBytesMax = 8_000
+/** And so often: a server on the other side of a cut may have dropped that value. */
+const moveEveryMs = 60_000
+/** What has changed is remembered for so many stamps. To work it out, Yjs walks the whole text and repeats all deletions. */
+const stampsMax = 16
 
 type Core = Pick<StoreCore, 'objects' | 'clock'> & {
   readonly history: History
@@ -52,26 +66,31 @@ interface Waiter {
 /** The stored state. */
 interface Summary {
   readonly stamp: string
-  readonly snapshot: string
+  readonly state: State
+  /** Without what the older value has. */
   readonly update: Uint8Array
 }
 
 export class OpenText {
   readonly #core: Core
   readonly #key: string
+  readonly #olderKey: string
   readonly #doc: Y.Doc
-  readonly #seedVector: Uint8Array
+  readonly #seedVector: ReadonlyMap<number, number>
   readonly #seedStamp: string
   readonly #saves: SavedStates
+  readonly #changesSince = latestEntries<Uint8Array[]>(stampsMax)
   #post: MergedPost
   #writers: Readonly<Record<string, string>> = {}
+  #older: Older | undefined
   #summary: Summary | undefined
   #isSaved = true
   /** The heads and the stamp of which that is said. */
   #followed = ''
-  /** Monotonic ms: when the last round began that ended well, and the last put. */
+  /** Monotonic ms: when the last round began that ended well, the last put, and the last one of the older value. */
   #readAtMs = -Infinity
   #putAtMs = -Infinity
+  #movedAtMs = -Infinity
   #isBusy = false
   #waiters: Waiter[] = []
 
@@ -79,11 +98,15 @@ export class OpenText {
     this.#core = core
     this.#post = post
     this.#key = `${togetherPrefix(post.value.id)}/${first.id}`
+    this.#olderKey = `${this.#key}-older`
     this.#doc = seedOf(first.fields.body)
-    this.#seedVector = Y.encodeStateVector(this.#doc)
+    this.#seedVector = Y.snapshot(this.#doc).sv
     this.#seedStamp = this.#summarise().stamp
     this.#saves = new SavedStates(this.#doc, first)
-    this.#doc.on('update', () => (this.#summary = undefined))
+    this.#doc.on('update', (update: Uint8Array) => {
+      this.#summary = undefined
+      for (const changes of this.#changesSince.values()) changes.push(update)
+    })
   }
 
   /** @throws InvalidInputError where the report holds something that Yjs did not make of a text. */
@@ -97,7 +120,7 @@ export class OpenText {
     return this.#ask(post, undefined, () => ({
       isCurrent: this.#saves.includes(this.#post.view.heads) && !this.#isFull(),
       isSaved: this.#isSaved,
-      isLarge: this.#summarise().update.length > limits.sharedTextBytesMax / 8,
+      isLarge: this.#bytes() > limits.sharedTextBytesMax / 8,
     }))
   }
 
@@ -114,12 +137,15 @@ export class OpenText {
     const { objects, clock } = this.#core
     const found = await objects.readSource(sharedTexts, this.#key, 'edit')
     if (found?.value === undefined || found.value.update === noUpdate) return
+    const older = await this.#readOlder()
     Y.applyUpdate(this.#doc, bytesIn(found.value.update))
     this.#post = post
     await this.#follow()
     const atMs = clock.nowMs()
-    if (!this.#isSaved && atMs - found.value.atMs < limits.sharedUnsavedMs) return
+    const isSaved = this.#isSaved && hasAll(this.#doc, clocksIn(found.value.older))
+    if (!isSaved && atMs - found.value.atMs < limits.sharedUnsavedMs) return
     const empty = { schema: 1, update: noUpdate, stamp: '', writers: {}, atMs } as const
+    if (older !== undefined) await objects.put(sharedTexts, this.#olderKey, empty, older)
     await objects.put(sharedTexts, this.#key, empty, found)
   }
 
@@ -162,8 +188,13 @@ export class OpenText {
     const { objects, clock } = this.#core
     const found = await objects.readSource(sharedTexts, this.#key, 'merge')
     const stored = found?.value
+    this.#noteOlder(stored?.older)
+    if (!this.#hasOlder()) await this.#readOlder()
+    if (!this.#hasOlder()) this.#movedAtMs = -Infinity
     if (stored !== undefined && stored.stamp !== this.#summarise().stamp) {
       Y.applyUpdate(this.#doc, bytesIn(stored.update))
+      // Keystrokes that wait for older ones change nothing yet, and must be put again all the same.
+      this.#summary = undefined
     }
     this.#writers = { ...this.#writers, ...stored?.writers }
     for (const { shared, account } of reports) {
@@ -174,14 +205,52 @@ export class OpenText {
       if (hasTyped) this.#writers = { [typed.client]: account, ...this.#writers }
     }
     await this.#follow()
-    const { stamp, update } = this.#summarise()
+    const { stamp, state, update } = this.#summarise()
     const isEmpty = stored === undefined || stored.update === noUpdate
     if (this.#isFull() || stamp === (isEmpty ? this.#seedStamp : stored.stamp)) return
-    const value = { ...stored, schema: 1, update: asBase64(update), stamp } as const
-    const rest = { writers: this.#writers, atMs: clock.nowMs() }
     this.#putAtMs = clock.monotonicMs()
+    const isDue = this.#older !== undefined && this.#putAtMs - this.#movedAtMs > moveEveryMs
+    // Each update has all deletions, as the state has.
+    if (isDue || update.length - state.length > latestBytesMax) await this.#moveToOlder()
+    if (this.#isFull()) return
+    const value = { ...stored, ...this.#valueWith(this.#summarise().update) }
+    const older = this.#older === undefined ? {} : { older: this.#older }
     // Siblings are merged by the next round's read.
-    await objects.putUnseen(sharedTexts, this.#key, { ...value, ...rest }, found)
+    await objects.putUnseen(sharedTexts, this.#key, { ...value, ...older }, found)
+  }
+
+  #valueWith(update: Uint8Array): SharedTextValue {
+    const { stamp } = this.#summarise()
+    const atMs = this.#core.clock.nowMs()
+    return { schema: 1, update: asBase64(update), stamp, writers: this.#writers, atMs }
+  }
+
+  #noteOlder(older: Older | undefined): void {
+    if (JSON.stringify(older) !== JSON.stringify(this.#older)) this.#summary = undefined
+    this.#older = older
+  }
+
+  #hasOlder(): boolean {
+    return hasAll(this.#doc, clocksIn(this.#older))
+  }
+
+  async #readOlder(): Promise<MergedObject<SharedTextValue> | undefined> {
+    const found = await this.#core.objects.readSource(sharedTexts, this.#olderKey, 'merge')
+    if (found?.value !== undefined) Y.applyUpdate(this.#doc, bytesIn(found.value.update))
+    return found
+  }
+
+  async #moveToOlder(): Promise<void> {
+    const { objects, clock } = this.#core
+    const found = await this.#readOlder()
+    const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
+    if (all.length <= limits.sharedTextBytesMax) {
+      await objects.putUnseen(sharedTexts, this.#olderKey, this.#valueWith(all), found)
+    }
+    // What the read has missed is still there.
+    const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
+    this.#noteOlder(mergeOlder(this.#older, { clocks, bytes: all.length }))
+    this.#movedAtMs = clock.monotonicMs()
   }
 
   async #follow(): Promise<void> {
@@ -197,30 +266,38 @@ export class OpenText {
       return shown.isPending ? undefined : shown
     }
     await this.#saves.follow(view.heads, { revision, view: viewAt })
-    const isAsPost = bodyIn(this.#doc).toJSON() === view.fields.body
+    const text = bodyIn(this.#doc)
+    const isAsPost = text.length === view.fields.body.length && text.toJSON() === view.fields.body
     this.#followed = now
     this.#isSaved = isAsPost || this.#isNothingNew()
   }
 
   #isNothingNew(): boolean {
-    const { stamp, update } = this.#summarise()
-    return stamp === this.#seedStamp || this.#saves.hasSaved(update)
+    const { stamp, state } = this.#summarise()
+    return stamp === this.#seedStamp || this.#saves.hasSaved(state)
   }
 
   #summarise(): Summary {
     if (this.#summary !== undefined) return this.#summary
-    const snapshot = asBase64(stateOf(this.#doc))
-    const update = Y.encodeStateAsUpdate(this.#doc, this.#seedVector)
-    return (this.#summary = { stamp: hashId(snapshot).slice(0, 32), snapshot, update })
+    const state = stateOf(this.#doc)
+    const since = Y.encodeStateVector(new Map([...clocksIn(this.#older), ...this.#seedVector]))
+    const update = Y.encodeStateAsUpdate(this.#doc, since)
+    const stamp = hashId(asBase64(state)).slice(0, 32)
+    this.#changesSince.set(stamp, [])
+    return (this.#summary = { stamp, state, update })
+  }
+
+  #bytes(): number {
+    return (this.#older?.bytes ?? 0) + this.#summarise().update.length
   }
 
   #isFull(): boolean {
-    return this.#summarise().update.length > limits.sharedTextBytesMax
+    return this.#bytes() > limits.sharedTextBytesMax
   }
 
   #newsFor({ shared, was }: Report): SharedNews {
     if (this.#isFull()) return { stamp: '', isFull: true, isSaved: false }
-    const { stamp, snapshot } = this.#summarise()
+    const { stamp, state } = this.#summarise()
     const news = { stamp, isFull: false, isSaved: this.#isSaved }
     const start = shared.joining && this.#saves.startOf(was, shared.joining)
     if (shared.joining !== undefined && start === undefined) return news
@@ -231,14 +308,22 @@ export class OpenText {
     const isLater = was.every((id) => knows(this.#post.value, id) !== undefined)
     const isDue = isLater && (isIncluded ? shared.basis !== revision : this.#isSaved)
     const has = shared.has === '' ? undefined : bytesIn(shared.has)
-    const lacking = (): string => asBase64(Y.encodeStateAsUpdate(this.#doc, has))
+    const changes = this.#changesSince.peek(shared.stamp)
+    const lacking = (): string =>
+      asBase64(changes ? Y.mergeUpdates(changes) : Y.encodeStateAsUpdate(this.#doc, has))
     return {
       ...news,
-      ...(shared.stamp === stamp ? {} : { change: { update: lacking(), snapshot } }),
+      ...(shared.stamp === stamp
+        ? {}
+        : { change: { update: lacking(), snapshot: asBase64(state) } }),
       ...(isDue ? { basis: { post: this.#post.post, isIncluded } } : {}),
       ...(start === undefined ? {} : { start }),
     }
   }
+}
+
+function clocksIn(older: Older | undefined): ReadonlyMap<number, number> {
+  return new Map(Object.entries(older?.clocks ?? {}).map(([id, clock]) => [Number(id), clock]))
 }
 
 function vectorIn(base64: string): ReadonlyMap<number, number> {

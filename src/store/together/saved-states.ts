@@ -40,6 +40,10 @@ function union(states: readonly State[]): State {
   )
 }
 
+function isWithin(part: State, whole: State): boolean {
+  return Buffer.from(union([whole, part])).equals(union([whole]))
+}
+
 /** @returns undefined where the mark has no snapshot that can be read. */
 export function snapshotIn(mark: string): Y.Snapshot | undefined {
   try {
@@ -167,8 +171,7 @@ export class SavedStates {
     if (!isHere) return 'waiting'
     // What was deleted by then may not have arrived, either.
     const state = Y.encodeSnapshot(snapshot)
-    const now = stateOf(this.#doc)
-    return Buffer.from(union([now, state])).equals(union([now])) ? state : 'waiting'
+    return isWithin(state, stateOf(this.#doc)) ? state : 'waiting'
   }
 
   #at(state: State): Y.Doc {
@@ -195,11 +198,11 @@ export class SavedStates {
     }
   }
 
-  /** Whether a save has all of `update`. It may be one that waits: a window is back with a state that was dropped. */
-  hasSaved(update: Uint8Array): boolean {
+  /** Whether a save has all of `state`. It may be one that waits: a window is back with a state that was dropped. */
+  hasSaved(state: State): boolean {
     return [...this.#awaited, this.#lastMark].some((mark) => {
       const snapshot = snapshotIn(mark)
-      return snapshot !== undefined && Y.snapshotContainsUpdate(snapshot, update)
+      return snapshot !== undefined && isWithin(state, Y.encodeSnapshot(snapshot))
     })
   }
 

@@ -43,7 +43,8 @@ const siblings = fc
       else if (text.length > 0) text.delete(at % text.length, 1)
       const update = asBase64(Y.encodeStateAsUpdate(doc, seed))
       const writers = { [doc.clientID]: `writer ${side}` }
-      return { schema: 1, update, stamp: String(count), writers, atMs: count }
+      const older = heard === null ? {} : { older: { clocks: { [heard]: at }, bytes: at } }
+      return { schema: 1, update, stamp: String(count), writers, atMs: count, ...older }
     })
     type Three = [SharedTextValue, SharedTextValue, SharedTextValue]
     return picks.map((pick) => values[pick % values.length]) as Three

@@ -81,8 +81,8 @@ async function heal(...types: readonly string[]): Promise<void> {
   }
 }
 
-async function storedUpdate({ riak }: Side): Promise<unknown> {
-  const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}` }
+async function storedUpdate({ riak }: Side, part = ''): Promise<unknown> {
+  const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}${part}` }
   const [sibling] = (await riak.get(at, {}))?.siblings ?? []
   return sibling && (JSON.parse(Buffer.from(sibling.value).toString()) as { update: string }).update
 }
@@ -182,6 +182,34 @@ describe('a shared text', () => {
       body: 'The sky is blue and wide.\n\nGrass is green and tall.\n\nSnow is white and cold.\n',
       conflicts: [],
     })
+  })
+
+  test('with many keystrokes stores few for each new one, and loses none while the older ones are not found', async () => {
+    await meet([ann, left], [ben, left])
+    ann.typeBehind('blue', 'e'.repeat(20_000))
+    await meet([ann, left])
+    ann.typeBehind('eee', '!')
+    await meet([ann, left])
+    expect(await storedUpdate(left)).toMatch(/^.{1,99}$/)
+
+    const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}` }
+    const [latest] = (await left.riak.get(at, {}))?.siblings ?? []
+    if (latest)
+      await right.riak.put(at, { value: latest.value, contentType: latest.contentType }, {})
+    ben.typeBehind('white', '?')
+    await meet([ben, right])
+    const older = { ...at, key: `${at.key}-older` }
+    for (const { value, contentType } of (await left.riak.get(older, {}))?.siblings ?? []) {
+      await right.riak.put(older, { value, contentType }, {})
+    }
+    const cho = new SharedWindow('cho', post)
+    await cho.exchange(await blogOn(right.riak, { clock }))
+    expect(cho.text.toJSON()).toBe(ann.text.toJSON().replace('white', 'white?'))
+
+    await ann.save(left.blog)
+    aheadMs += limits.sharedQuietMs
+    for (const part of ['', '-older'])
+      await expect.poll(() => storedUpdate(left, part)).toBe(noUpdate)
   })
 
   test('that is full says so, and stores no more', async () => {
