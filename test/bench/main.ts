@@ -31,6 +31,7 @@ import { mailPart } from './mail-part.ts'
 import { peerPart } from './peer-part.ts'
 import { searchPart } from './search-part.ts'
 import { sizePart } from './size-part.ts'
+import { togetherPart } from './together-part.ts'
 import { wordpressPart } from './wordpress-part.ts'
 
 const parts: readonly Part[] = [
@@ -45,6 +46,7 @@ const parts: readonly Part[] = [
   sizePart,
   peerPart,
   mailPart,
+  togetherPart,
 ]
 const names = parts.flatMap((part) => part.names)
 

@@ -1,0 +1,26 @@
+/** Worker: asks for one page twenty times a second. */
+
+import { setTimeout as rest } from 'node:timers/promises'
+
+import { answerParent } from './worker.ts'
+
+export type CalmReader = {
+  /** @returns ms of each request. */
+  read: (what: { readonly url: string; readonly seconds: number }) => Promise<readonly number[]>
+}
+
+answerParent({
+  async read({ url, seconds }) {
+    const endMs = performance.now() + seconds * 1_000
+    const waits: number[] = []
+    while (performance.now() < endMs) {
+      const beganMs = performance.now()
+      const answer = await fetch(url)
+      await answer.arrayBuffer()
+      if (!answer.ok) throw new Error(`${url} answers ${answer.status}`)
+      waits.push(performance.now() - beganMs)
+      await rest(50)
+    }
+    return waits
+  },
+} satisfies CalmReader)
