@@ -1,6 +1,6 @@
 /** Writing one text together, in two browsers at two servers. */
 
-import type { Browser, BrowserContext, Page } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
 import type { PostView } from '../../src/store/blog/blog.ts'
@@ -21,6 +21,23 @@ async function typeBehind(page: Page, words: string, typed: string): Promise<voi
   await page.keyboard.type(typed)
 }
 
+async function inputMethodIn(page: Page): Promise<(letters: string) => Promise<unknown>> {
+  const keyboard = await page.context().newCDPSession(page)
+  return (letters) =>
+    keyboard.send('Input.imeSetComposition', {
+      text: letters,
+      selectionStart: letters.length,
+      selectionEnd: letters.length,
+    })
+}
+
+const select = (page: Page, words: string): Promise<unknown> =>
+  page.evaluate(`{
+    const at = body.value.indexOf(${JSON.stringify(words)})
+    body.focus()
+    body.setSelectionRange(at, at + ${words.length})
+  }`)
+
 describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
   let browser: Browser
   let desks: readonly [Desk, Desk]
@@ -40,18 +57,21 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     for (const desk of desks) await desk.stop()
   })
 
-  async function edit(name: 'ann' | 'ben'): Promise<Page> {
+  async function edit(name: 'ann' | 'ben', how: BrowserContextOptions = {}): Promise<Page> {
     const desk = desks[name === 'ann' ? 0 : 1]
-    const context = await desk.sitDown(browser, name, { width: 1000 })
+    const context = await desk.sitDown(browser, name, { width: 1000, ...how })
     contexts.push(context)
     const page = await context.newPage()
     await page.goto(`${desk.url}/admin/posts/${post.id}`)
     return page
   }
 
-  async function meet(): Promise<readonly [Page, Page]> {
-    post = await desks[0].post({ title: 'Together', body: text })
-    const pages = await Promise.all([edit('ann'), edit('ben')])
+  async function meet(
+    body = text,
+    hers: BrowserContextOptions = {},
+  ): Promise<readonly [Page, Page]> {
+    post = await desks[0].post({ title: 'Together', body })
+    const pages = await Promise.all([edit('ann', hers), edit('ben')])
     await Promise.all(pages.map(isTogether))
     return pages
   }
@@ -126,21 +146,81 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
 
   test('the words of others wait while an input method composes one', async () => {
     const [hers, his] = await meet()
-    const keyboard = await hers.context().newCDPSession(hers)
-    const compose = (letters: string) =>
-      keyboard.send('Input.imeSetComposition', {
-        text: letters,
-        selectionStart: letters.length,
-        selectionEnd: letters.length,
-      })
+    const compose = await inputMethodIn(hers)
     await caretBehind(hers, 'white')
     await compose('ゆ')
     await typeBehind(his, 'The', ' wide')
     await compose('ゆき')
     await shows(his, text.replace('The', 'The wide').replace('white', 'whiteゆき'))
     await shows(hers, text.replace('white', 'whiteゆき'))
-    await keyboard.send('Input.insertText', { text: '雪' })
+    await hers.keyboard.insertText('雪')
     const both = text.replace('The', 'The wide').replace('white', 'white雪')
     for (const page of [hers, his]) await shows(page, both)
+    await hers.keyboard.press('Control+z')
+    await shows(hers, text.replace('The', 'The wide'))
+  })
+
+  test('on Android, whose keyboards compose every word, they come when the writer pauses', async () => {
+    const [hers, his] = await meet(text, { userAgent: 'Mozilla/5.0 (Linux; Android 10; K)' })
+    await typeBehind(hers, 'white', ' ')
+    await inputMethodIn(hers).then((compose) => compose('now'))
+    await typeBehind(his, 'The', ' wide')
+    await shows(hers, text.replace('The', 'The wide').replace('white', 'white now'))
+  })
+
+  test('words that both delete and both bring back, or both make a list of, are there once', async () => {
+    const pages = await meet()
+    const apart = async (act: (page: Page, isHers: boolean) => Promise<void>): Promise<void> => {
+      for (const page of pages) await page.context().setOffline(true)
+      for (const page of pages) await act(page, page === pages[0])
+      for (const page of pages) await page.context().setOffline(false)
+    }
+    await apart(async (page, isHers) => {
+      await select(page, isHers ? 'sky is' : ' is blue')
+      await page.keyboard.press('Backspace')
+    })
+    for (const page of pages) await shows(page, text.replace('sky is blue', ''))
+    for (const page of pages) await page.keyboard.press('Control+z')
+    await typeBehind(pages[0], 'white', '!')
+    await typeBehind(pages[1], 'green', '?')
+    const restored = text.replace('white', 'white!').replace('green', 'green?')
+    for (const page of pages) await shows(page, restored)
+    await apart(async (page, isHers) => {
+      await select(page, isHers ? 'blue.\n\nGrass' : 'sky is blue')
+      await page.keyboard.press(isHers ? 'Control+Shift+8' : 'Control+b')
+    })
+    const marked = restored
+      .replace('The sky is blue', '- The **sky is blue**')
+      .replace('Grass', '- Grass')
+    for (const page of pages) await shows(page, marked)
+  })
+
+  test('the lines in sight stay where they are when another writes above them', async () => {
+    const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
+    const [hers, his] = await meet(long)
+    await hers.evaluate('body.scrollTop = 2000')
+    const toEnd = () => hers.evaluate<number>('body.scrollHeight - body.scrollTop')
+    const before = await toEnd()
+    await typeBehind(his, 'Line 3.', '\nand\nmore')
+    await shows(hers, long.replace('Line 3.', 'Line 3.\nand\nmore'))
+    expect(Math.abs((await toEnd()) - before)).toBeLessThan(2)
+  })
+
+  test('a caret in a line from right to left is drawn where its letters are', async () => {
+    const [hers, his] = await meet(`${text}مرحبا بالعالم\n`)
+    await caretBehind(his, 'مرحبا')
+    const left = async () => (await hers.locator('.carets [data-name=Ben]').boundingBox())?.x
+    const field = await hers.locator('#body').boundingBox()
+    await expect.poll(left, patient).toBeGreaterThan((field?.x ?? 0) + (field?.width ?? 0) / 2)
+  })
+
+  test('who is alone, and types nothing, gets the edit of a program, and has no unsaved text of it', async () => {
+    post = await desks[0].post({ title: 'Alone', body: text })
+    const hers = await edit('ann')
+    const changed = { body: text.replace('green', 'tall'), title: 'By a program' }
+    await desks[1].change(post, changed, 'a program')
+    await shows(hers, changed.body)
+    expect(await hers.locator('#title').inputValue()).toBe(changed.title)
+    expect((await desks[0].blog.drafts.read(post.id, 'ann'))?.versions ?? []).toEqual([])
   })
 })

@@ -18,7 +18,7 @@ export interface Modules {
 
 export const modulesPrefix = '/assets/together-'
 
-const imports = /^((?:import|export)\b[^'\n]*from )'([^']+)'/gm
+const imports = /^((?:(?:import|export)\b[^'\n]*|\} )from )'([^']+)'/gm
 
 function folderOf(name: string, from: string): string {
   return dirname(createRequire(from).resolve(`${name}/package.json`))

@@ -55,7 +55,7 @@ export async function keepTyped(
   const typed = readTyped(form)
   const { kinds } = (await web.frames.load()).settings
   const replaces = readVersions(form, 'held')
-  if (isAsStored(typed, post)) {
+  if (form.has('unchanged') || isAsStored(typed, post)) {
     await web.blog.drafts.settle(postIdOf(visit), signedIn.name, replaces)
     return undefined
   }

@@ -40,7 +40,8 @@ const later = (ms) => {
 }
 /** Starts the wait only once, so that the text is also stored while somebody types without a pause. */
 const soon = () => {
-  timer ??= setTimeout(work, draftMs)
+  // The server has the words of a shared text already: a long one is sent as a whole less often.
+  timer ??= setTimeout(work, draftMs + (sharing ? body.value.length / 20 : 0))
 }
 
 /** What the page tells, by place. The page itself may have other words: browsers translate it. */
@@ -212,7 +213,8 @@ function draftFields(typed) {
   const keeps = isSame(typed, opened) ? '' : earlier
   const fields = { was, held: without(held, [version]), version, keeps, ...sharedFields() }
   held = joined(held, version)
-  return fields
+  // The server cannot tell that where somebody has saved since.
+  return was && isSame(typed, saved) ? { ...fields, unchanged: '1' } : fields
 }
 
 async function saveDraft(typed) {

@@ -5,7 +5,7 @@ const togetherPath = form.action + '/together'
 const windowId = hex().slice(0, 16)
 /** Keystrokes that no server has yet: the next window of this browser sends them. */
 const unsentShelf = 'ringpost keys ' + writer + ' ' + postId + ' '
-const pausesMs = { typing: 60, together: 200, alone: 2000, hidden: 15000 }
+const pausesMs = { typing: 60, together: 200, alone: 2000, hidden: 15000, word: 1000 }
 
 let reportCount = 0
 /** What the server answered last. */
@@ -22,7 +22,9 @@ let caughtUpWith = ''
 let isReporting = true
 let reportTimer
 let failures = 0
-let isComposing = false
+/** Until then the field must not change under the writer's hands. */
+let heldUntilMs = 0
+const mustWait = () => Date.now() < heldUntilMs
 
 async function report(fields, isLast = false) {
   const known = [...displayNames.keys()].join(' ')
@@ -75,27 +77,28 @@ async function join(id) {
   const isDue = refusal.isPrivate ? sent === saved.body : Date.now() > refusal.untilMs
   if (refusal.key === key && !isDue) return
   const { script } = meeting
-  const { shared: news, revision } = await report({ text: id, body: sent, together: mark })
+  const { shared: news } = await report({ text: id, body: sent, together: mark })
   const isPrivate = news.start?.patches.length > 0 && !maySharePrivate && sent !== saved.body
   if (!news.start || isPrivate) {
     const pauseMs = refusal.key === key ? Math.min(300000, 2 * refusal.pauseMs) : 1000
     refusal = { key, isPrivate, pauseMs, untilMs: Date.now() + pauseMs }
-    if (isPrivate || revision === was || revision === caughtUpWith) return
-    // The shared text began after this one: merge what was saved since.
-    caughtUpWith = revision
-    drafted = {}
-    return work()
+    return
   }
   const { SharedText, replaceText } = await import(script)
   // A save, a merge or an input method has come between: the next round tries again.
-  if (isBusy || order || isComposing || was !== basis || markNow() !== mark) return
+  if (isBusy || order || mustWait() || was !== basis || markNow() !== mark) return
   const isSaved = body.value === sent && sent === saved.body
   const change = () => {
     // Who only looks on has no unsaved text.
     if (!sharing?.hasTyped) drafted = { ...drafted, body: body.value }
     form.dispatchEvent(new Event('input'))
   }
-  const on = { patch: () => movePlaces(), change }
+  const move = (to) => {
+    for (const place of places) place.at = to(place.at)
+    lastText = body.value
+    begunItem = begunItem?.map(to)
+  }
+  const on = { move, change }
   const text = new SharedText(body, news, isSaved ? undefined : sent, on)
   sharing = { id, text, replaceText, hasTyped: !isSaved }
   refusal = {}
@@ -138,12 +141,12 @@ async function exchange() {
   const { id, text } = sharing
   const { shared: news, offer } = await report({ text: id, basis: toldBasis, ...text.report() })
   if (news.isFull) return leaveShared(false)
-  const isTaken = text.take(news)
+  const isTaken = text.take(news, mustWait())
   keepUnsent()
   // While the form is being sent, its basis stays.
   if (!isTaken || order || was !== basis) return
   // With nothing unsaved it may leave: to go where the others are, or because they have gone.
-  const isFree = news.isSaved && !text.unsent() && !isBusy && !isComposing
+  const isFree = news.isSaved && !text.unsent() && !isBusy && !mustWait()
   if (news.basis?.isIncluded || (news.basis && isFree)) takeBasis(news.basis)
   if (sharing && isFree && offer !== id && body.value === saved.body) leaveShared(true)
 }
@@ -180,15 +183,24 @@ function showOthers() {
   byId('others').replaceChildren(make('div', { class: 'notice', role: 'status' }, line))
 }
 
+/** Merges what was saved since into a text of its own, as storing it does. */
+function catchUp(revision) {
+  if (revision === was || revision === caughtUpWith || isBusy || order || mustWait()) return
+  caughtUpWith = revision
+  drafted = {}
+  work()
+}
+
 async function meet() {
   if (sharing) return exchange()
-  const mark = markNow()
+  const [mark, basis] = [markNow(), was]
   await sendLeftKeys()
-  const { offer } = await report(mark ? { together: mark } : {})
+  const { offer, revision } = await report(mark ? { together: mark } : {})
   // A text with words of a shared one belongs to that until it is saved.
   const id = mark ? mark.split('.')[0] : offer
   if (!id) maySharePrivate = false
   if (id && !isBusy && !order) await join(id)
+  if (!sharing && was === basis && (!id || refusal.key)) catchUp(revision)
 }
 
 async function reportNow() {
@@ -204,7 +216,8 @@ async function reportNow() {
     failures++
     // `fetch` and `import` fail with a TypeError.
     if (fault.status === undefined && !(fault instanceof TypeError)) reportError(fault)
-    meeting = { others: [] }
+    // One lost request is no news for a screen reader.
+    if (failures > 2) meeting = { others: [] }
     if (sharing && [403, 404, 413, 422].includes(fault.status)) leaveShared(false)
   }
   isReporting = false
@@ -236,8 +249,18 @@ form.addEventListener('input', () => {
   keepUnsent()
   if (failures === 0) reportSoon(0)
 })
-body.addEventListener('compositionstart', () => (isComposing = true))
-body.addEventListener('compositionend', () => (isComposing = false))
+// A change of the field ends the word that an input method composes. Android's keyboards compose every word that the caret
+// touches, for as long as it stays; where the letters are the word already, a pause is enough.
+const isConverted = (word) =>
+  !navigator.userAgent.includes('Android') ||
+  navigator.languages.some((language) => language.startsWith('zh')) ||
+  /[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}\p{sc=Bopo}]/u.test(word)
+for (const name of ['compositionstart', 'compositionupdate']) {
+  body.addEventListener(name, ({ data }) => {
+    heldUntilMs = isConverted(data) ? Infinity : Date.now() + pausesMs.word
+  })
+}
+for (const name of ['compositionend', 'blur']) body.addEventListener(name, () => (heldUntilMs = 0))
 for (const name of ['online', 'focus', 'pageshow']) addEventListener(name, () => reportSoon(0))
 document.addEventListener('visibilitychange', () => reportSoon(0))
 addEventListener('pagehide', () => {

@@ -11,6 +11,7 @@ rules.replaceSync(`
   :has(> .carets) { position: relative }
   .carets { position: absolute; overflow: hidden; pointer-events: none }
   .carets > div { visibility: hidden; white-space: pre-wrap; overflow-wrap: break-word }
+  .carets > div > div { unicode-bidi: inherit }
   .carets span { position: relative; visibility: visible; outline: 1px solid hsl(var(--hue) 70% 45%) }
   .carets span::after {
     content: attr(data-name);
@@ -63,6 +64,7 @@ export class Carets {
     this.#frame.hidden = places.length === 0
     if (this.#frame.hidden) return
     const style = getComputedStyle(area)
+    this.#copy.lang = area.closest('[lang]')?.lang ?? ''
     for (const name of copied) this.#copy.style[name] = style[name]
     Object.assign(this.#frame.style, {
       top: area.offsetTop + area.clientTop + 'px',

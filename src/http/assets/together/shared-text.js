@@ -4,31 +4,22 @@
 import * as Y from 'yjs'
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import { Carets } from './carets.js'
+import {
+  firstInSight,
+  moved,
+  patchesBetween,
+  patchesIn,
+  replaceText,
+  writePatches,
+} from './patches.js'
+import { doublesIn, restoredIn, restoring } from './restored.js'
+
+export { replaceText }
+
+/** Keystrokes within this time are undone together. */
+const stepMs = 500
 
 const newDoc = () => new Y.Doc({ gc: false })
-const isLow = (text, at) => (text.charCodeAt(at) & 0xfc00) === 0xdc00
-
-/** What became of `before`, as one patch. Where letters repeat, it is the one that ends at the caret. */
-function patchBetween(before, after, caret = 0) {
-  const most = Math.min(before.length, after.length)
-  const tailMax = Math.min(most, after.length - caret)
-  let from = 0
-  let tail = 0
-  const isSameAtEnd = () => before[before.length - 1 - tail] === after[after.length - 1 - tail]
-  while (tail < tailMax && isSameAtEnd()) tail++
-  while (from < most - tail && before[from] === after[from]) from++
-  while (tail < most - from && isSameAtEnd()) tail++
-  // Half a character would be lost.
-  if (from > 0 && (isLow(before, from) || isLow(after, from))) from--
-  if (tail > 0 && isLow(after, after.length - tail)) tail--
-  return [from, before.length - tail, after.slice(from, after.length - tail)]
-}
-
-/** A caret before or behind what differs stays with its words. */
-export function replaceText(area, text) {
-  const [from, to, words] = patchBetween(area.value, text)
-  if (area.value !== text) area.setRangeText(words, from, to, 'preserve')
-}
 
 function applyPatches(text, patches) {
   for (const [from, to, words] of patches.toReversed()) {
@@ -44,26 +35,30 @@ export class SharedText {
   #undo
   #carets
   #ending = new AbortController()
-  /** The field's text as the document has it. */
+  /** The field's text as the document has it; undefined while it is written, at which a browser may send events. */
   #shown
   /** All that the server has stored, by its last answer. */
   #stored
   #stamp = ''
   #others = []
-  #isComposing = false
   /** What the server lacks; null: nothing; undefined: not worked out. */
   #unsent
-  #onPatch
+  /** Updates that were typed since the last report, and what that one sent. */
+  #typed = []
+  #sent
+  /** How much had been restored when `#dropDoubles` looked last. */
+  #restored = ''
+  #onMove
   #onChange
 
   /**
    * @param news - the answer to a joining window.
    * @param sent - the field's text when it asked; undefined: the field holds nothing to keep.
-   * @param on.patch - called after each change that is not the writer's own typing, `on.change` after several of them.
+   * @param on.move - called at each change that is not the writer's own typing, with what moves a place; `on.change` after it.
    */
   constructor(area, news, sent, on) {
     this.#area = area
-    this.#onPatch = on.patch
+    this.#onMove = on.move
     this.#onChange = on.change
     Y.applyUpdate(this.#doc, fromBase64(news.change.update))
     this.#note(news)
@@ -72,11 +67,17 @@ export class SharedText {
     const start = Y.decodeSnapshot(fromBase64(news.start.snapshot))
     this.#doc = Y.createDocFromSnapshot(all, start, newDoc())
     this.#text = this.#doc.getText('body')
-    this.#undo = new Y.UndoManager(this.#text, { trackedOrigins: new Set([this]) })
+    this.#undo = new Y.UndoManager(this.#text, {
+      trackedOrigins: new Set([this]),
+      captureTimeout: stepMs,
+    })
     this.#shown = sent ?? this.#text.toJSON()
     if (sent === undefined) replaceText(area, this.#shown)
     else this.#doc.transact(() => applyPatches(this.#text, news.start.patches), this)
-    this.#doc.on('update', () => (this.#unsent = undefined))
+    this.#doc.on('update', (update, origin, doc, { local }) => {
+      this.#unsent = undefined
+      if (local) this.#typed.push(update)
+    })
     this.#text.observe((event) => event.transaction.origin !== this && this.#show(event))
     const { signal } = this.#ending
     this.#carets = new Carets(area, () => this.#places(), signal)
@@ -88,13 +89,28 @@ export class SharedText {
   #listen(signal) {
     const on = (name, listener) => this.#area.addEventListener(name, listener, { signal })
     on('input', () => this.read())
-    on('compositionstart', () => (this.#isComposing = true))
-    for (const name of ['compositionend', 'blur']) on(name, () => (this.#isComposing = false))
+    // However long an input method takes for a word, it is undone as a whole.
+    on('compositionstart', () => {
+      if (Date.now() - this.#undo.lastChange > stepMs) this.endStep()
+      this.#undo.captureTimeout = Infinity
+    })
+    for (const name of ['compositionend', 'blur']) {
+      on(name, () => {
+        this.read()
+        this.#undo.captureTimeout = stepMs
+      })
+    }
     // The browser's own undo knows nothing of the others' words.
     const step = (event, name) => {
       event.preventDefault()
       this.read()
-      this.#undo[name]()
+      this.#doc.clientID += restoring
+      try {
+        this.#undo[name]()
+      } finally {
+        this.#doc.clientID -= restoring
+      }
+      this.#dropDoubles()
     }
     on('beforeinput', (event) => {
       if (event.inputType === 'historyUndo') step(event, 'undo')
@@ -117,36 +133,49 @@ export class SharedText {
   /** Takes what has changed in the field. */
   read() {
     const { value, selectionEnd } = this.#area
-    if (value === this.#shown) return
-    const patch = patchBetween(this.#shown, value, selectionEnd)
+    if (value === this.#shown || this.#shown === undefined) return
+    const patches = patchesBetween(this.#shown, value, selectionEnd)
     this.#shown = value
-    this.#doc.transact(() => applyPatches(this.#text, [patch]), this)
+    this.#doc.transact(() => applyPatches(this.#text, patches), this)
     this.#carets.draw()
   }
 
-  /** Writes a change of the document into the field. Caret and selection stay with their words; undo moves them. */
+  /** Writes a change of the document into the field. Caret, selection and view stay with their words; undo moves the caret. */
   #show({ delta, transaction }) {
     const area = this.#area
-    const { scrollTop } = area
-    const isUndo = transaction.origin === this.#undo
-    let at = 0
-    for (const { retain = 0, insert = '', delete: gone = 0 } of delta) {
-      at += retain
-      if (retain > 0) continue
-      const { selectionStart: from, selectionEnd: to, selectionDirection } = area
-      const moved = (place) => (place <= at ? place : Math.max(at, place - gone) + insert.length)
-      area.setRangeText(insert, at, at + gone, isUndo ? 'end' : 'preserve')
+    const { selectionStart: from, selectionEnd: to, selectionDirection, scrollTop } = area
+    const patches = patchesIn(delta)
+    const top = scrollTop > 0 ? firstInSight(area) : 0
+    const above = patches.filter(([, end]) => end < top)
+    this.#shown = undefined
+    writePatches(area, patches.slice(above.length))
+    const height = above.length > 0 ? area.scrollHeight : undefined
+    writePatches(area, above)
+    if (transaction.origin === this.#undo) {
+      const end = moved(patches, patches.at(-1)?.[1] ?? to, true)
+      area.setSelectionRange(end, end)
+    } else {
       // What others put right before a selection does not become a part of it.
-      const first = from === at && from < to ? at + insert.length : moved(from)
-      if (!isUndo) area.setSelectionRange(first, moved(to), selectionDirection)
-      at += insert.length
-      this.#onPatch?.()
+      area.setSelectionRange(
+        moved(patches, from, from < to),
+        moved(patches, to),
+        selectionDirection,
+      )
     }
+    if (scrollTop > 0) area.scrollTop = scrollTop + (height ? area.scrollHeight - height : 0)
     this.#shown = area.value
-    if (!isUndo) area.scrollTop = scrollTop
+    this.#onMove?.((place) => moved(patches, place))
     this.#carets.draw()
     // Not within the transaction.
     queueMicrotask(() => this.#onChange?.())
+  }
+
+  /** Where two have deleted the same words and both undo that, every window keeps the first copy. */
+  #dropDoubles() {
+    const counts = restoredIn(this.#doc).map((items) => items.at(-1).lastId.clock)
+    if (counts.length < 2 || counts.join() === this.#restored) return
+    this.#restored = counts.join()
+    this.#doc.transact(() => applyPatches(this.#text, doublesIn(this.#text)))
   }
 
   #note({ stamp, change }) {
@@ -171,24 +200,35 @@ export class SharedText {
 
   report() {
     const unsent = this.unsent()
+    // What the server lacks repeats all deletions ever made. As long as it takes each report, the new keystrokes will do.
+    const isInStep = this.#sent && Y.snapshotContainsUpdate(this.#stored, this.#sent)
+    const typed = this.#typed.splice(0)
+    const isShort = unsent && isInStep && typed.length > 0
+    if (unsent) this.#sent = isShort ? Y.mergeUpdates(typed) : fromBase64(unsent.update)
     const caret = Y.createRelativePositionFromTypeIndex(this.#text, this.#area.selectionEnd, -1)
     return {
       ...unsent,
+      ...(isShort && { update: toBase64(this.#sent) }),
       has: toBase64(Y.encodeStateVector(this.#doc)),
       stamp: this.#stamp,
       caret: toBase64(Y.encodeRelativePosition(caret)),
     }
   }
 
-  /** @returns false while an input method composes a word, which a change of the field would end: it is sent again. */
-  take(news) {
+  /**
+   * @param mustWait - the field must not change now; by default while an input method composes a word, which that would end.
+   * @returns false where the news have to wait: the server sends them again.
+   */
+  take(news, mustWait = this.#undo.captureTimeout !== stepMs) {
     if (news.change === undefined) return true
     this.read()
     const update = fromBase64(news.change.update)
-    const isHeld = this.#isComposing && !Y.snapshotContainsUpdate(Y.snapshot(this.#doc), update)
+    const isHeld = mustWait && !Y.snapshotContainsUpdate(Y.snapshot(this.#doc), update)
     this.#note(isHeld ? { ...news, stamp: '' } : news)
-    if (!isHeld) Y.applyUpdate(this.#doc, update)
-    return !isHeld
+    if (isHeld) return false
+    Y.applyUpdate(this.#doc, update)
+    this.#dropDoubles()
+    return true
   }
 
   /** The state that the field shows. */
