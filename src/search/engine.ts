@@ -8,12 +8,13 @@
  */
 
 import { LRUCache } from 'lru-cache'
-import { PreparedQuery, excerptOf, marked, type Piece } from './query/excerpt.ts'
-import { PreparedText, type SoughtWords } from './query/passages.ts'
+import { excerptOf, marked, type Piece } from './query/excerpt.ts'
+import { PreparedQuery, PreparedText, type SoughtWords } from './query/passages.ts'
 import { correctedQuery, planQuery, withoutQuotes, type Plan } from './query/plan.ts'
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotFacts } from './index/snapshot.ts'
+import type { Clock } from '../kernel/ports.ts'
 
 /** After so much cleaning of the index, waiting searches get a turn. */
 const searchSliceMs = 10
@@ -96,11 +97,7 @@ export interface Exchange {
     }
     answer: readonly VersionExcerpt[]
   }
-  /** @returns undefined on a big-endian machine, which cannot save the index. */
-  save: {
-    request: { readonly markMs: number; readonly isWhole: boolean }
-    answer: Uint8Array | undefined
-  }
+  save: { request: Omit<SnapshotFacts, 'site'>; answer: Uint8Array }
 }
 
 export type EngineRequest = {
@@ -115,7 +112,7 @@ export class SearchEngine {
   #index: SearchIndex
   #rewriting: Generator<void, SearchIndex> | undefined
   /** Texts that were shown lately, by the ids of their posts: a search that finds them again need not be sent them. */
-  readonly #texts = new LRUCache<string, KeptText>({
+  readonly #texts = new LRUCache<string, CachedText>({
     maxSize: searchTextsKeptChars,
     sizeCalculation: ({ text }) => text.markdown.length + 1,
   })
@@ -123,11 +120,7 @@ export class SearchEngine {
   #waiting: (() => void)[] = []
 
   /** @param options.elapsedMs - milliseconds from any origin, never going back. */
-  constructor(options: {
-    readonly site: string
-    readonly elapsedMs: () => number
-    readonly bytesMax?: number | undefined
-  }) {
+  constructor(options: WorkerSettings & { readonly elapsedMs: () => number }) {
     this.#site = options.site
     this.#bytesMax = options.bytesMax
     this.#elapsedMs = options.elapsedMs
@@ -140,27 +133,27 @@ export class SearchEngine {
   }
 
   /** @param answer - called once, before this returns; for a `put` or `save` while the index is rewritten, later. */
-  handle(asked: EngineRequest, answer: (value: EngineReply) => void): void {
-    switch (asked.kind) {
+  handle(request: EngineRequest, answer: (value: EngineReply) => void): void {
+    switch (request.kind) {
       case 'load':
-        answer(this.#load(asked.bytes))
+        answer(this.#load(request.bytes))
         break
       case 'put':
-        this.#afterRewriting(() => answer(this.#put(asked.posts)))
+        this.#afterRewriting(() => answer(this.#put(request.posts)))
         break
       case 'unknown':
-        answer(this.#unknown(asked.changes))
+        answer(this.#unknown(request.changes))
         break
       case 'find':
-        answer(this.#find(asked))
+        answer(this.#find(request))
         break
       case 'excerpts': {
-        const query = new PreparedQuery(asked.sought)
-        answer(asked.texts.map((each) => excerptFrom(this.#keep(each), query)))
+        const query = new PreparedQuery(request.sought)
+        answer(request.texts.map((each) => excerptFrom(this.#keep(each), query)))
         break
       }
       case 'save': {
-        const { markMs, isWhole } = asked
+        const { markMs, isWhole } = request
         this.#afterRewriting(() => {
           answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole }))
         })
@@ -169,7 +162,7 @@ export class SearchEngine {
     }
   }
 
-  #keep({ id, version, title, text }: ExcerptSource): KeptText {
+  #keep({ id, version, title, text }: ExcerptSource): CachedText {
     const kept = { version, title, text: new PreparedText(text) }
     this.#texts.set(id, kept)
     return kept
@@ -194,15 +187,15 @@ export class SearchEngine {
   }
 
   #state(): IndexState {
-    const { documents, bytes, isFull } = this.#index
-    return { posts: documents.shown, known: documents.known, bytes, isFull }
+    const { shown, known, bytes, isFull } = this.#index
+    return { posts: shown, known, bytes, isFull }
   }
 
   #load(bytes: Uint8Array): Exchange['load']['answer'] {
-    const loaded = decodeSnapshot(bytes, this.#site, this.#bytesMax)
-    if (loaded.kind === 'unusable') return { unusable: loaded.reason, state: this.#state() }
-    this.#index = loaded.index
-    return { facts: loaded.facts, state: this.#state() }
+    const snapshot = decodeSnapshot(bytes, this.#site)
+    if (typeof snapshot === 'string') return { unusable: snapshot, state: this.#state() }
+    this.#index = new SearchIndex(this.#bytesMax, snapshot)
+    return { facts: snapshot.facts, state: this.#state() }
   }
 
   #put(posts: readonly SearchPost[]): IndexState {
@@ -212,25 +205,23 @@ export class SearchEngine {
       isErased ||= isChanged && post.isErased === true
       if (isChanged) this.#texts.delete(post.id)
     }
-    this.#index.vocabulary.tidy()
     if (isErased || this.#index.isStale) this.#rewriting ??= this.#index.rewrite()
     return this.#state()
   }
 
   #unknown(changes: Exchange['unknown']['request']['changes']): readonly string[] {
-    const { documents } = this.#index
-    const isKnown = (id: string, changedMs: number): boolean =>
-      (documents.find(id)?.changedMs ?? -Infinity) >= changedMs
-    const unknown = changes.filter(({ id, changedMs }) => !isKnown(id, changedMs))
+    const unknown = changes.filter(
+      ({ id, changedMs }) => (this.#index.find(id)?.changedMs ?? -Infinity) < changedMs,
+    )
     return [...new Set(unknown.map(({ id }) => id))]
   }
 
   #find({ query, nowMs, offset, limit }: Exchange['find']['request']): FoundIds {
     const index = this.#index
     const plan = planQuery(index, query)
-    const { documents, total, isLoose } = rank(index, plan, nowMs)
+    const { best, total, isLoose } = rank(index, plan, nowMs)
     const sought = soughtOf(index, plan)
-    const ids = documents.slice(offset, offset + limit).map((each) => index.documents.id(each))
+    const ids = best.slice(offset, offset + limit)
     const prepared = new PreparedQuery(sought)
     return {
       ids,
@@ -248,13 +239,13 @@ export class SearchEngine {
   }
 }
 
-interface KeptText {
+interface CachedText {
   readonly version: number
   readonly title: string
   readonly text: PreparedText
 }
 
-function excerptFrom({ version, title, text }: KeptText, query: PreparedQuery): VersionExcerpt {
+function excerptFrom({ version, title, text }: CachedText, query: PreparedQuery): VersionExcerpt {
   return { version, title: marked(title, query), text: excerptOf(text, query) }
 }
 
@@ -271,13 +262,13 @@ function looser(index: SearchIndex, query: string, nowMs: number): string | unde
 function soughtOf(index: SearchIndex, { queryWords, phrases }: Plan): SoughtWords {
   const words = new Map<string, number>()
   for (const [number, { alternatives }] of queryWords.entries()) {
-    for (const { term } of alternatives.flatMap(({ all }) => all.flat())) {
+    for (const { term } of alternatives.flat(2)) {
       words.set(index.vocabulary.word(term), number)
     }
   }
   // A word that occurs twice in the query gets the same number.
   const numberOf = (queryWord: number): number => {
-    const term = queryWords[queryWord]?.alternatives[0]?.all[0]?.[0]?.term
+    const term = queryWords[queryWord]?.alternatives[0]?.[0]?.[0]?.term
     return (term === undefined ? undefined : words.get(index.vocabulary.word(term))) ?? queryWord
   }
   return {
@@ -285,3 +276,49 @@ function soughtOf(index: SearchIndex, { queryWords, phrases }: Plan): SoughtWord
     phrases: phrases.map((phrase) => phrase.map(({ queryWord }) => numberOf(queryWord))),
   }
 }
+
+/** The thread's side of `search-thread.ts`. @returns the function to call with each request. */
+export function answerRequests(
+  settings: WorkerSettings,
+  clock: Clock,
+  post: (reply: Reply) => void,
+): (request: ThreadRequest) => void {
+  const engine = new SearchEngine({ ...settings, elapsedMs: () => clock.monotonicMs() })
+  let isScheduled = false
+
+  /** Requests that have arrived meanwhile go first. */
+  const workLater = (): void => {
+    if (isScheduled || !engine.isWorking) return
+    isScheduled = true
+    clock.afterTurn(() => {
+      isScheduled = false
+      engine.work()
+      workLater()
+    })
+  }
+
+  return ({ id, asked }) => {
+    try {
+      engine.handle(asked, (value) => post({ id, value }))
+    } catch (error) {
+      post({ id, error: error instanceof Error ? (error.stack ?? error.message) : String(error) })
+    }
+    workLater()
+  }
+}
+
+/** Settings that the thread gets at its start. */
+export interface WorkerSettings {
+  readonly site: string
+  readonly bytesMax?: number | undefined
+}
+
+export interface ThreadRequest {
+  readonly id: number
+  readonly asked: EngineRequest
+}
+
+export type Reply = { readonly id: number } & (
+  | { readonly value: EngineReply }
+  | { readonly error: string }
+)

@@ -255,13 +255,15 @@ export class SearchKeeper {
     const { blog, clock } = this.#deps
     this.#isBehind = false
     const begunMs = clock.nowMs()
-    if (!this.#isWhole) this.#archive = await this.#count()
+    if (!this.#isWhole)
+      this.#archive = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
     for await (const page of blog.walk.changedSince(this.#markMs - limits.sweepOverlapMs)) {
       await this.#readPage(thread, page)
       const reachedMs = page.reduce((max, { changedMs }) => Math.max(max, changedMs), 0)
       // A change with a date in the future must not hide later ones.
       this.#markMs = Math.max(this.#markMs, Math.min(reachedMs, begunMs))
-      if (!this.#isWhole) await this.#saveOnTheWay(thread)
+      const isDue = clock.monotonicMs() - this.#savedAtMs >= searchSaveBuildingMs
+      if (!this.#isWhole && isDue) await this.#save(thread)
       if (this.#mustStop()) return
     }
     if (this.#isWhole) return
@@ -294,11 +296,6 @@ export class SearchKeeper {
     }
   }
 
-  async #count(): Promise<number | undefined> {
-    const page = await this.#deps.blog.listings.page({ kind: 'all' }, { limit: 1 })
-    return page.total
-  }
-
   async #takeNews(thread: SearchThread): Promise<void> {
     while (this.#news.size > 0) {
       const news = [...this.#news.values()].slice(0, limits.searchBatchPosts)
@@ -326,16 +323,10 @@ export class SearchKeeper {
     }
   }
 
-  async #saveOnTheWay(thread: SearchThread): Promise<void> {
-    const sinceMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
-    if (sinceMs >= searchSaveBuildingMs) await this.#save(thread)
-  }
-
   /** If the disk is full, this is logged, and the search goes on. */
   async #save(thread: SearchThread): Promise<void> {
     this.#savedAtMs = this.#deps.clock.monotonicMs()
     const bytes = await thread.ask('save', { markMs: this.#markMs, isWhole: this.#isWhole })
-    if (bytes === undefined) return
     try {
       await this.#deps.file.replace(bytes)
       this.#isSaved = true

@@ -38,10 +38,10 @@ function searchedText({
   data = {},
 }: Pick<PostView, 'summary' | 'body' | 'data'>): string {
   // Only texts are taken from the fields of its kind: nobody searches for numbers and the like alone.
-  const said = Object.values(data)
+  const fields = Object.values(data)
     .flat()
     .filter((value) => typeof value === 'string')
-  return [summary, body, ...said].filter((text) => text !== '').join('\n\n')
+  return [summary, body, ...fields].filter((text) => text !== '').join('\n\n')
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */

@@ -14,7 +14,14 @@
 
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Thread, Threads } from '../kernel/ports.ts'
-import type { EngineReply, EngineRequest, Exchange } from './engine.ts'
+import type {
+  EngineReply,
+  EngineRequest,
+  Exchange,
+  ThreadRequest,
+  WorkerSettings,
+  Reply,
+} from './engine.ts'
 import { OperationError } from '../kernel/errors.ts'
 
 /** Searches that may wait; further ones are refused as overload … */
@@ -32,23 +39,6 @@ export class SearchAwayError extends OperationError {}
 /** Heap of the search thread; 50,000 posts need some 60 MiB. */
 const searchThreadHeapMiB = 512
 const searchThreadStackMiB = 4
-
-/** Settings that the thread gets at its start. */
-export interface WorkerSettings {
-  readonly site: string
-  readonly bytesMax?: number | undefined
-}
-
-export interface ThreadRequest {
-  readonly id: number
-  readonly asked: EngineRequest
-}
-
-export interface Reply {
-  readonly id: number
-  readonly value?: EngineReply
-  readonly error?: string
-}
 
 export interface SearchThread {
   /** Resolves with the reason when the thread has ended. */
@@ -149,12 +139,12 @@ export function startSearchThread(
 
   thread.onMessage((message) => {
     heardAtMs = clock.monotonicMs()
-    const { id, value, error } = message as Reply
-    owed.delete(id)
-    if (asked.delete(id)) sendNext()
-    const entry = take(id)
-    if (error === undefined) entry?.resolve(value)
-    else entry?.reject(new Error(`the search failed: ${error}`))
+    const reply = message as Reply
+    owed.delete(reply.id)
+    if (asked.delete(reply.id)) sendNext()
+    const entry = take(reply.id)
+    if ('value' in reply) entry?.resolve(reply.value)
+    else entry?.reject(new Error(`the search failed: ${reply.error}`))
   })
   thread.onEnd(finish)
 

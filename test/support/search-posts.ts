@@ -41,7 +41,7 @@ export function askedEngine(engine: SearchEngine): AskedEngine {
         answers.push(value)
       })
       while (answers.length === 0) engine.work()
-      return answers[0]
+      return answers[0]!
     },
   }
   return asked

@@ -3,8 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 
 import { systemClock } from '../../runtime/system-clock.ts'
-import { answerRequests } from '../../search/answer-requests.ts'
-import type { ThreadRequest, WorkerSettings } from '../../search/search-thread.ts'
+import { answerRequests, type ThreadRequest, type WorkerSettings } from '../../search/engine.ts'
 
 const port = parentPort
 if (port !== null) {

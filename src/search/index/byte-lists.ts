@@ -10,145 +10,90 @@
  * Source: Lucene, org.apache.lucene.util.ByteBlockPool and ByteSliceReader.
  */
 
-import { GrowingUint32 } from './growing-arrays.ts'
-
 const blockBits = 20
-export const blockBytes: number = 1 << blockBits
+const blockBytes = 1 << blockBits
 const firstSlice = 8
 const largestSlice = 4_096
 const addressBytes = 4
+const noBytes = new Uint8Array(0)
 
-/** As they are written to disk, and read again. */
-export interface SavedLists {
-  /** The four columns of `ByteLists`. */
-  readonly columns: readonly Uint32Array[]
-  readonly blocks: readonly Uint8Array[]
-  readonly used: number
+/** Plain data, which is saved as it is. */
+export interface ByteLists {
+  readonly blocks: Uint8Array[]
+  /** Bytes in use; the next slice begins here. */
+  used: number
+  /** For each list the addresses of its beginning and its end. */
+  readonly head: number[]
+  readonly tail: number[]
+  /** For each list where its last slice ends, and the size of that. */
+  readonly end: number[]
+  readonly size: number[]
 }
 
-export class ByteLists {
-  #blocks: Uint8Array[] = []
-  /** Bytes in use; the next slice begins here. */
-  #used = 0
-  /** For each list the addresses of its beginning and its end. */
-  readonly #head = new GrowingUint32()
-  readonly #tail = new GrowingUint32()
-  /** Where the last slice ends, and its size; 0: the list does not exist yet. */
-  readonly #end = new GrowingUint32()
-  readonly #size = new GrowingUint32()
+export function noLists(): ByteLists {
+  return { blocks: [], used: 0, head: [], tail: [], end: [], size: [] }
+}
 
-  get bytes(): number {
-    const columns = this.#columns().reduce((sum, column) => sum + column.bytes, 0)
-    return columns + this.#blocks.length * blockBytes
-  }
+/** @param value - a whole number from 0 to 2^53. */
+export function append(lists: ByteLists, list: number, value: number): void {
+  lists.head[list] ??= addSlice(lists, list, firstSlice)
+  let rest = value
+  for (; rest >= 128; rest = Math.floor(rest / 128)) appendByte(lists, list, (rest % 128) + 128)
+  appendByte(lists, list, rest)
+}
 
-  /** @param value - a whole number from 0 to 2^53. */
-  append(list: number, value: number): void {
-    if (this.#size.get(list) === 0) this.#begin(list)
-    let rest = value
-    while (rest >= 128) {
-      this.#byte(list, (rest % 128) + 128)
-      rest = Math.floor(rest / 128)
-    }
-    this.#byte(list, rest)
-  }
-
-  /** @returns a function that returns the next number at each call. The caller must know how many there are. */
-  reader(list: number): () => number {
-    let address = this.#head.get(list)
-    let size = firstSlice
-    let end = address + size
-    let block = this.#blocks[address >>> blockBits] ?? noBytes
-    const byte = (): number => {
+/** @returns a function that returns the next number at each call. The caller must know how many there are. */
+export function listReader(lists: ByteLists, list: number): () => number {
+  let address = lists.head[list] ?? 0
+  let size = firstSlice
+  let end = address + size
+  let block = blockAt(lists, address)
+  return () => {
+    let value = 0
+    for (let scale = 1; ; scale *= 128) {
       if (address === end - addressBytes) {
-        address = readAddress(block, address & (blockBytes - 1))
+        address = readAddress(block, address % blockBytes)
         size = Math.min(size * 2, largestSlice)
         end = address + size
-        block = this.#blocks[address >>> blockBits] ?? noBytes
+        block = blockAt(lists, address)
       }
-      return block[address++ & (blockBytes - 1)] ?? 0
+      const byte = block[address++ % blockBytes] ?? 0
+      value += (byte & 127) * scale
+      if (byte < 128) return value
     }
-    return () => {
-      let next = byte()
-      if (next < 128) return next
-      let value = next & 127
-      let scale = 128
-      for (;;) {
-        next = byte()
-        value += (next & 127) * scale
-        if (next < 128) return value
-        scale *= 128
-      }
-    }
-  }
-
-  save(lists: number): SavedLists {
-    return {
-      columns: this.#columns().map((column) => column.values.subarray(0, lists)),
-      blocks: this.#blocks,
-      used: this.#used,
-    }
-  }
-
-  static load(saved: SavedLists): ByteLists {
-    const lists = new ByteLists()
-    lists.#blocks = [...saved.blocks] as Uint8Array[]
-    lists.#used = saved.used
-    for (const [index, column] of lists.#columns().entries()) {
-      column.values = Uint32Array.from(saved.columns[index] ?? [])
-    }
-    return lists
-  }
-
-  #columns(): readonly GrowingUint32[] {
-    return [this.#head, this.#tail, this.#end, this.#size]
-  }
-
-  #begin(list: number): void {
-    const address = this.#slice(firstSlice)
-    this.#head.set(list, address)
-    this.#tail.set(list, address)
-    this.#end.set(list, address + firstSlice)
-    this.#size.set(list, firstSlice)
-  }
-
-  /** Takes the next free bytes. A slice is never in two blocks. */
-  #slice(size: number): number {
-    const room = blockBytes - (this.#used & (blockBytes - 1))
-    if (room < size) this.#used += room
-    if (this.#used >>> blockBits >= this.#blocks.length)
-      this.#blocks.push(new Uint8Array(blockBytes))
-    const address = this.#used
-    this.#used += size
-    return address
-  }
-
-  #byte(list: number, value: number): void {
-    let tail = this.#tail.get(list)
-    if (tail === this.#end.get(list) - addressBytes) {
-      const size = Math.min(this.#size.get(list) * 2, largestSlice)
-      const next = this.#slice(size)
-      writeAddress(this.#blocks[tail >>> blockBits] ?? noBytes, tail & (blockBytes - 1), next)
-      this.#size.set(list, size)
-      this.#end.set(list, next + size)
-      tail = next
-    }
-    const block = this.#blocks[tail >>> blockBits] ?? noBytes
-    block[tail & (blockBytes - 1)] = value
-    this.#tail.set(list, tail + 1)
   }
 }
 
-const noBytes = new Uint8Array(0)
+/** The size in memory. */
+export const bytesOfLists = ({ blocks, head }: ByteLists): number =>
+  blocks.length * blockBytes + head.length * 32
+
+const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
+  blocks[address >>> blockBits] ?? noBytes
+
+/** Gives the next free bytes to a list. A slice is never in two blocks. @returns its address. */
+function addSlice(lists: ByteLists, list: number, size: number): number {
+  const room = blockBytes - (lists.used % blockBytes)
+  const address = lists.used + (room < size ? room : 0)
+  lists.blocks[address >>> blockBits] ??= new Uint8Array(blockBytes)
+  lists.tail[list] = address
+  lists.size[list] = size
+  lists.end[list] = lists.used = address + size
+  return address
+}
+
+function appendByte(lists: ByteLists, list: number, value: number): void {
+  let tail = lists.tail[list] ?? 0
+  if (tail + addressBytes === lists.end[list]) {
+    const next = addSlice(lists, list, Math.min((lists.size[list] ?? 0) * 2, largestSlice))
+    blockAt(lists, tail).set([next >>> 24, next >>> 16, next >>> 8, next], tail % blockBytes)
+    tail = next
+  }
+  blockAt(lists, tail)[tail % blockBytes] = value
+  lists.tail[list] = tail + 1
+}
 
 function readAddress(block: Uint8Array, at: number): number {
   const [a = 0, b = 0, c = 0, d = 0] = block.subarray(at, at + addressBytes)
   return ((a << 24) | (b << 16) | (c << 8) | d) >>> 0
-}
-
-function writeAddress(block: Uint8Array, at: number, address: number): void {
-  block[at] = address >>> 24
-  block[at + 1] = address >>> 16
-  block[at + 2] = address >>> 8
-  block[at + 3] = address
 }

@@ -11,11 +11,11 @@
  * Not here: the thread (`../search-thread.ts`), saving (`snapshot.ts`), queries (`../query`). Pure.
  */
 
-import { Documents } from './documents.ts'
-import { inTags, inText, inTitle, Postings } from './postings.ts'
+import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
 import { readableText } from '../words/readable-text.ts'
 import { Vocabulary } from './vocabulary.ts'
 import { termsOf, tokens, type Token } from '../words/tokens.ts'
+import { noLists, bytesOfLists } from './byte-lists.ts'
 
 /** If the index is larger, only titles and tags of further posts are added. */
 const searchIndexBytesMax = 402_653_184
@@ -24,7 +24,9 @@ const searchStalePercent = 25
 
 export interface SearchPost {
   readonly id: string
+  /** Equal versions have equal texts. */
   readonly version: number
+  /** Its `changed_int`, epoch ms. */
   readonly changedMs: number
   /** When it is published, epoch ms; undefined: it is not public, and its texts are not indexed. */
   readonly shownFromMs: number | undefined
@@ -36,30 +38,55 @@ export interface SearchPost {
   readonly isErased?: true
 }
 
+/** A post in the index. One that is not public is there without its words, so that it is not read again. */
+export interface Document extends Pick<SearchPost, 'id' | 'version' | 'shownFromMs'> {
+  changedMs: number
+  readonly titleWords: number
+  readonly textWords: number
+}
+
+/** The index as plain data. */
+export interface SavedIndex {
+  readonly documents: readonly (Document | undefined)[]
+  readonly words: readonly string[]
+  readonly postings: Postings
+}
+
 export class SearchIndex {
-  readonly documents: Documents
+  /** A post's place here is its number; undefined: that number is dead. */
+  readonly documents: (Document | undefined)[] = []
   readonly vocabulary: Vocabulary
   readonly postings: Postings
+  /** Posts that are public, now or later, and the words of their texts. */
+  shown = 0
+  textWords = 0
+  readonly #numbers = new Map<string, number>()
   readonly #bytesMax: number
 
-  constructor(
-    bytesMax: number = searchIndexBytesMax,
-    parts: {
-      readonly documents: Documents
-      readonly vocabulary: Vocabulary
-      readonly postings: Postings
-    } = { documents: new Documents(), vocabulary: new Vocabulary(), postings: new Postings() },
-  ) {
+  constructor(bytesMax: number = searchIndexBytesMax, saved?: SavedIndex) {
     this.#bytesMax = bytesMax
-    this.documents = parts.documents
-    this.vocabulary = parts.vocabulary
-    this.postings = parts.postings
+    this.vocabulary = new Vocabulary(saved?.words)
+    this.postings = saved?.postings ?? {
+      documents: noLists(),
+      places: noLists(),
+      last: [],
+      count: [],
+    }
+    for (const document of saved?.documents ?? []) {
+      if (document === undefined) this.documents.push(undefined)
+      else this.#add(document)
+    }
   }
 
-  /** Approximate size in memory. */
+  /** All posts, with those that are not public. */
+  get known(): number {
+    return this.#numbers.size
+  }
+
+  /** Approximate size in memory, with the strings of words and ids, and their entries in maps. */
   get bytes(): number {
-    // 96 bytes for each word: the string, its entry in the map, and its position in the sorted list.
-    return this.postings.bytes + this.documents.bytes + this.vocabulary.size * 96
+    const lists = bytesOfLists(this.postings.documents) + bytesOfLists(this.postings.places)
+    return lists + this.documents.length * 240 + this.vocabulary.words.length * 104
   }
 
   /** If so, only titles and tags of further posts are indexed. */
@@ -68,30 +95,37 @@ export class SearchIndex {
   }
 
   get isStale(): boolean {
-    const { size, known } = this.documents
-    return size > 1_000 && (size - known) * 100 > size * searchStalePercent
+    const size = this.documents.length
+    return size > 1_000 && (size - this.known) * 100 > size * searchStalePercent
+  }
+
+  find(id: string): Document | undefined {
+    return this.documents[this.#numbers.get(id) ?? -1]
+  }
+
+  /** How many documents have the term, with dead ones. */
+  count(term: number): number {
+    return this.postings.count[term] ?? 0
   }
 
   /** @returns whether anything has changed. */
   put(post: SearchPost): boolean {
-    const known = this.documents.find(post.id)
-    if (known !== undefined && post.changedMs < known.changedMs) return false
-    if (known?.version === post.version) {
-      if (known.changedMs === post.changedMs) return false
-      this.documents.touch(post.id, post.changedMs)
-      return true
-    }
-    if (post.shownFromMs === undefined) {
-      this.documents.add({ ...post, titleWords: 0, textWords: 0 })
+    const { id, version, changedMs, shownFromMs } = post
+    const known = this.find(id)
+    if (known !== undefined && changedMs < known.changedMs) return false
+    if (known?.version === version) {
+      if (known.changedMs === changedMs) return false
+      known.changedMs = changedMs
       return true
     }
     const found = new FoundTerms()
-    const textWords = this.isFull ? 0 : found.read(readableText(post.text), inText)
-    const titleWords = found.read(post.title, inTitle)
-    for (const tag of post.tags) found.read(tag, inTags)
-    const number = this.documents.add({ ...post, titleWords, textWords })
+    const isShown = shownFromMs !== undefined
+    const textWords = isShown && !this.isFull ? found.read(readableText(post.text), inText) : 0
+    const titleWords = isShown ? found.read(post.title, inTitle) : 0
+    if (isShown) for (const tag of post.tags) found.read(tag, inTags)
+    const number = this.#add({ id, version, changedMs, shownFromMs, titleWords, textWords })
     for (const [word, posting] of found.terms) {
-      this.postings.add(this.vocabulary.number(word), number, posting)
+      addPosting(this.postings, this.vocabulary.number(word), number, posting)
     }
     return true
   }
@@ -99,25 +133,38 @@ export class SearchIndex {
   /** Builds the index without dead numbers, in small steps. This one can be used meanwhile. */
   *rewrite(): Generator<void, SearchIndex> {
     const next = new SearchIndex(this.#bytesMax)
-    const numbers = new Map<number, number>()
-    for (let number = 0; number < this.documents.size; number++) {
-      const document = this.documents.at(number)
-      if (document !== undefined) numbers.set(number, next.documents.add(document))
-      if (number % 1_024 === 0) yield
+    const numbers: (number | undefined)[] = []
+    for (const document of this.documents) {
+      if (numbers.push(document && next.#add(document)) % 1_024 === 0) yield
     }
-    for (let term = 0; term < this.vocabulary.size; term++) {
-      const word = this.vocabulary.word(term)
-      const cursor = this.postings.cursor(term)
-      while (cursor.next()) {
-        const renumbered = numbers.get(cursor.document)
-        if (renumbered === undefined) continue
-        const { fields, times } = cursor
-        const places = cursor.places()
-        next.postings.add(next.vocabulary.number(word), renumbered, { fields, times, places })
+    for (const [term, word] of this.vocabulary.words.entries()) {
+      for (const cursor = new Cursor(this.postings, term); cursor.next();) {
+        const number = numbers[cursor.document]
+        if (number === undefined) continue
+        const posting = { fields: cursor.fields, times: cursor.times, places: cursor.places() }
+        addPosting(next.postings, next.vocabulary.number(word), number, posting)
       }
       if (term % 64 === 0) yield
     }
     return next
+  }
+
+  /** @returns its number. An older number of the same post is dead from now on. */
+  #add(document: Document): number {
+    const before = this.#numbers.get(document.id)
+    if (before !== undefined) {
+      this.#tally(this.documents[before], -1)
+      this.documents[before] = undefined
+    }
+    this.#tally(document, 1)
+    this.#numbers.set(document.id, this.documents.length)
+    return this.documents.push(document) - 1
+  }
+
+  #tally(document: Document | undefined, sign: 1 | -1): void {
+    if (document?.shownFromMs === undefined) return
+    this.shown += sign
+    this.textWords += sign * document.textWords
   }
 }
 
@@ -163,7 +210,7 @@ class FoundTerms {
     for (const [index, part] of parts.entries()) this.#addTerm(part, field, first + index)
     for (const whole of termsOf(token).slice(parts.length)) {
       this.#addTerm(whole, field, first)
-      if (last > first) this.#stands(whole, last)
+      if (last > first) this.#addPlace(whole, last)
     }
     this.#place = last
   }
@@ -177,11 +224,11 @@ class FoundTerms {
     }
     found.fields |= field
     found.times += times
-    this.#stands(term, place)
+    this.#addPlace(term, place)
   }
 
   /** Adds a position, unless the word has it already, because a part can equal the whole name. */
-  #stands(term: string, place: number): void {
+  #addPlace(term: string, place: number): void {
     const places = this.terms.get(term)?.places
     if (places !== undefined && (places.at(-1) ?? 0) < place) places.push(place)
   }

@@ -7,12 +7,8 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import {
-  WordPatterns,
-  type PreparedPassage,
-  type PreparedText,
-  type SoughtWords,
-} from './passages.ts'
+import { PreparedQuery } from './passages.ts'
+import type { PreparedPassage, PreparedText, SoughtWords, ReadablePassage } from './passages.ts'
 import { readableText } from '../words/readable-text.ts'
 import { termsOf, tokens, type Token } from '../words/tokens.ts'
 
@@ -23,19 +19,6 @@ const searchPassagesReadMax = 6
 export interface Piece {
   readonly text: string
   readonly isMatch: boolean
-}
-
-/** The query, prepared once for all texts. */
-export class PreparedQuery {
-  readonly words: ReadonlyMap<string, number>
-  readonly phrases: SoughtWords['phrases']
-  readonly patterns: WordPatterns
-
-  constructor(sought: SoughtWords) {
-    this.words = new Map(sought.words)
-    this.phrases = sought.phrases
-    this.patterns = new WordPatterns(sought)
-  }
 }
 
 interface Match {
@@ -95,55 +78,49 @@ export function marked(text: string, query: PreparedQuery): readonly Piece[] {
 
 /** @returns the beginning of the text if it has no word of the query; an empty list if there is no text. */
 export function excerptOf(text: PreparedText, query: PreparedQuery): readonly Piece[] {
-  const place = bestPlace(text, query) ?? beginning(text.markdown)
-  const { from, to, isBegun, isCut } = place
-  const shown = pieces(place.text, from, to, place.matches)
+  const window = bestWindow(text, query) ?? beginning(text.markdown)
+  const { from, to, isBegun, isCut } = window
+  const shown = pieces(window.text, from, to, window.matches)
   if (shown.length === 0) return []
   return [
     ...(from > 0 || isBegun ? [{ text: '… ', isMatch: false }] : []),
     ...shown,
-    ...(to < place.text.length || isCut ? [{ text: ' …', isMatch: false }] : []),
+    ...(to < window.text.length || isCut ? [{ text: ' …', isMatch: false }] : []),
   ]
 }
 
 /** The chosen part of a passage. */
-interface PassageWindow extends Window {
-  /** The passage without markup. */
-  readonly text: string
+interface PassageWindow extends Window, ReadablePassage {
   readonly matches: readonly Match[]
-  /** Whether there is text before the passage, and after it. */
-  readonly isBegun: boolean
-  readonly isCut: boolean
 }
 
 /** @returns undefined if the text has no word of the query. */
-function bestPlace(text: PreparedText, query: PreparedQuery): PassageWindow | undefined {
-  const { patterns } = query
+function bestWindow(text: PreparedText, query: PreparedQuery): PassageWindow | undefined {
   const others: { readonly passage: PreparedPassage; readonly promised: number }[] = []
   let best: PassageWindow | undefined
   let left: number = searchPassagesReadMax
-  const look = (passage: PreparedPassage): void => {
+  const read = (passage: PreparedPassage): void => {
     left -= 1
-    const place = placeIn(passage, query)
-    if (place.worth > (best?.worth ?? 0)) best = place
+    const window = windowIn(passage, query)
+    if (window.worth > (best?.worth ?? 0)) best = window
   }
   const isDone = (promised: number): boolean => left === 0 || (best?.worth ?? 0) >= promised
 
   for (const passage of text.passages) {
-    const promised = patterns.count(passage)
+    const promised = query.count(passage)
     if (promised === 0) continue
-    if (promised < patterns.queryWords) others.push({ passage, promised })
-    else look(passage)
-    if (isDone(patterns.queryWords)) return best
+    if (promised < query.queryWords) others.push({ passage, promised })
+    else read(passage)
+    if (isDone(query.queryWords)) return best
   }
   for (const { passage, promised } of others.sort((a, b) => b.promised - a.promised)) {
     if (isDone(promised)) break
-    look(passage)
+    read(passage)
   }
   return best
 }
 
-function placeIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWindow {
+function windowIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWindow {
   const matches = matchesIn(shown.text, query)
   return { ...shown, matches, ...windowOf(shown.text, matches) }
 }

@@ -12,6 +12,7 @@ import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
 import { readableText } from '../words/readable-text.ts'
 import { isDense } from '../words/tokens.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 /** The words of a query, to find and mark them in texts. */
 export interface SoughtWords {
@@ -38,11 +39,19 @@ export class PreparedText {
   }
 }
 
+/** A passage and what is around it, without markup. */
+export interface ReadablePassage {
+  readonly text: string
+  /** Whether there is text before that, and after it. */
+  readonly isBegun: boolean
+  readonly isCut: boolean
+}
+
 export class PreparedPassage {
   readonly #markdown: string
   readonly #at: Passage
   #letters: string | undefined
-  #shown: { readonly text: string; readonly isBegun: boolean; readonly isCut: boolean } | undefined
+  #shown: ReadablePassage | undefined
 
   constructor(markdown: string, at: Passage) {
     this.#markdown = markdown
@@ -55,8 +64,7 @@ export class PreparedPassage {
     return (this.#letters ??= fold(this.#markdown.slice(from, to)).replace(signs, ''))
   }
 
-  /** It and what is around it, without markup, and whether there is text before and after that. */
-  get shown(): { readonly text: string; readonly isBegun: boolean; readonly isCut: boolean } {
+  get shown(): ReadablePassage {
     if (this.#shown !== undefined) return this.#shown
     const { from, to } = withSurroundings(this.#markdown, this.#at)
     const text = readableText(this.#markdown.slice(from, to))
@@ -101,25 +109,24 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 /** Signs within words, and before or after them. Without them `Node.js` is `nodejs`. */
 const signs = /[.'’_\-*`~\\]+/g
 
-/** Finds words of a query in a text, by their letters. */
-export class WordPatterns {
-  /** A pattern for each query word or phrase, with the number of its words. */
-  readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
+/** The query, prepared once for all texts. It finds its words in a passage by their letters. */
+export class PreparedQuery {
+  readonly words: ReadonlyMap<string, number>
+  readonly phrases: SoughtWords['phrases']
   /** How many words of the query there are. */
   readonly queryWords: number
+  /** A pattern for each query word or phrase, with the number of its words. */
+  readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
 
   constructor({ words, phrases }: SoughtWords) {
-    const byWish = new Map<number, string[]>()
-    for (const [word, queryWord] of words) {
-      const letters = word.replace(signs, '')
-      const others = byWish.get(queryWord)
-      if (others === undefined) byWish.set(queryWord, [letters])
-      else others.push(letters)
+    this.words = new Map(words)
+    this.phrases = phrases
+    const sources = new Map<number, string>()
+    for (const [queryWord, matches] of groupBy(words, ([, number]) => number)) {
+      const letters = matches.map(([word]) => word.replace(signs, ''))
+      sources.set(queryWord, beginnings(letters).map(escaped).join('|'))
     }
-    this.queryWords = byWish.size
-    const sources = new Map(
-      Array.from(byWish, ([queryWord, all]) => [queryWord, beginnings(all).map(escaped).join('|')]),
-    )
+    this.queryWords = sources.size
     // In scripts without spaces the words overlap: look for each by itself.
     const apart = new Set(words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord))
     const whole = phrases.filter((phrase) => !phrase.some((queryWord) => apart.has(queryWord)))

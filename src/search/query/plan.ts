@@ -11,6 +11,7 @@
 import { fold, compareText } from '../../kernel/text.ts'
 import type { SearchIndex } from '../index/search-index.ts'
 import { tokens, type Token } from '../words/tokens.ts'
+import type { Near } from '../index/vocabulary.ts'
 
 /** Words of the index that match a word of a query: those that begin with it, and those with a similar spelling. */
 const searchPrefixesMax = 64
@@ -25,9 +26,7 @@ export interface Choice {
 }
 
 /** A post matches if it has at least one word of each list. */
-export interface Alternative {
-  readonly all: readonly (readonly Choice[])[]
-}
+export type Alternative = readonly (readonly Choice[])[]
 
 /** A translated query. */
 export interface Plan {
@@ -106,15 +105,21 @@ function queryWordOf(index: SearchIndex, token: Token, isExact: boolean): QueryW
   let meant: string | undefined
   const add = (words: readonly string[], looksNear: boolean): void => {
     const all = words.map((word) => {
-      const near = choicesFor(index, word, { isExact, looksNear, isDense: token.isDense })
-      if (words.length === 1) meant = near.meant
-      return near.choices
+      const weights = wordsLike(index, word, isExact, token.isDense)
+      const isRare =
+        [...weights.keys()].reduce((sum, term) => sum + index.count(term), 0) <= rareMax
+      const near = looksNear && isRare && !isExact && !token.isDense ? typosOf(index, word) : []
+      if (words.length === 1) meant = weights.size === 0 ? near[0]?.word : undefined
+      for (const { term, distance } of near) {
+        weights.set(term, Math.max(typoWeights[distance] ?? 0, weights.get(term) ?? 0))
+      }
+      return Array.from(weights, ([term, weight]) => ({ term, weight }))
     })
-    if (all.every((choices) => choices.length > 0)) alternatives.push({ all })
+    if (all.every((choices) => choices.length > 0)) alternatives.push(all)
   }
   if (signed !== undefined) {
     const exact = index.vocabulary.find(signed)
-    if (exact !== undefined) alternatives.push({ all: [[{ term: exact, weight: 1 }]] })
+    if (exact !== undefined) alternatives.push([[{ term: exact, weight: 1 }]])
     // C++ is not C; but $PATH is also PATH.
     if ((parts[0]?.length ?? 0) < 3) return { alternatives, meant, at, end }
   }
@@ -124,49 +129,42 @@ function queryWordOf(index: SearchIndex, token: Token, isExact: boolean): QueryW
   return { alternatives, meant, at, end }
 }
 
-function choicesFor(
+/** The word itself, its singular, and the most frequent words that begin with it. @returns their weights, by term. */
+function wordsLike(
   index: SearchIndex,
   word: string,
-  how: { readonly isExact: boolean; readonly looksNear: boolean; readonly isDense: boolean },
-): { readonly choices: readonly Choice[]; readonly meant: string | undefined } {
-  const { vocabulary, postings } = index
+  isExact: boolean,
+  isDense: boolean,
+): Map<number, number> {
+  const { vocabulary } = index
   const weights = new Map<number, number>()
   const add = (term: number | undefined, weight: number): void => {
-    if (term === undefined || postings.count(term) === 0) return
-    weights.set(term, Math.max(weight, weights.get(term) ?? 0))
+    if (term !== undefined && index.count(term) > 0) weights.set(term, weight)
   }
   add(vocabulary.find(word), 1)
-  if (how.isExact || (how.isDense && Array.from(word).length > 1)) return listed(weights)
+  if (isExact || (isDense && Array.from(word).length > 1)) return weights
   const stem = singular(word)
   if (stem !== undefined) add(vocabulary.find(stem), stemWeight)
-  if (how.isDense || word.length >= beginningLength(word)) {
-    for (const term of frequent(index, vocabulary.beginning(word))) {
-      add(term, (beginningWeight * word.length) / vocabulary.word(term).length)
-    }
+  if (!isDense && word.length < beginningLength(word)) return weights
+  const longer = vocabulary.beginning(word).toSorted((a, b) => byFrequency(index, a, b))
+  for (const term of longer.slice(0, searchPrefixesMax)) {
+    add(term, (beginningWeight * word.length) / vocabulary.word(term).length)
   }
-  const known = [...weights.keys()].reduce((sum, term) => sum + postings.count(term), 0)
-  if (!how.looksNear || known > rareMax || !mayBeMisspelt(word)) return listed(weights)
-  const near = vocabulary
-    .near(word, word.length >= 8 ? 2 : 1)
-    .filter(({ term }) => postings.count(term) > 0)
-    .sort(
-      (a, b) =>
-        a.distance - b.distance ||
-        postings.count(b.term) - postings.count(a.term) ||
-        compareText(a.word, b.word),
-    )
-    .slice(0, searchTyposMax)
-  for (const { term, distance } of near) add(term, typoWeights[distance] ?? 0)
-  return { ...listed(weights), meant: known === 0 ? near[0]?.word : undefined }
+  return weights
 }
 
-function listed(weights: ReadonlyMap<number, number>): {
-  readonly choices: readonly Choice[]
-  readonly meant: undefined
-} {
-  const choices = Array.from(weights, ([term, weight]) => ({ term, weight }))
-  return { choices, meant: undefined }
+/** Words that may have been meant, the likeliest first. */
+function typosOf(index: SearchIndex, word: string): readonly Near[] {
+  if (word.length < 4 || /\p{N}/u.test(word)) return []
+  return index.vocabulary
+    .near(word, word.length >= 8 ? 2 : 1)
+    .filter(({ term }) => index.count(term) > 0)
+    .sort((a, b) => a.distance - b.distance || byFrequency(index, a.term, b.term))
+    .slice(0, searchTyposMax)
 }
+
+const byFrequency = (index: SearchIndex, a: number, b: number): number =>
+  index.count(b) - index.count(a) || compareText(index.vocabulary.word(a), index.vocabulary.word(b))
 
 /** Many languages form plurals with an s. */
 function singular(word: string): string | undefined {
@@ -178,25 +176,6 @@ function singular(word: string): string | undefined {
 /** From this length on, longer words with the same beginning match. A Korean syllable says more than a letter. */
 function beginningLength(word: string): number {
   return /[\u0000-\u024f]/.test(word) ? 3 : 2
-}
-
-function mayBeMisspelt(word: string): boolean {
-  return word.length >= 4 && !/\p{N}/u.test(word)
-}
-
-function frequent(index: SearchIndex, terms: readonly number[]): readonly number[] {
-  if (terms.length <= searchPrefixesMax) return terms
-  const count = (term: number): number => index.postings.count(term)
-  // There may be 20,000: sorting plain numbers first is faster.
-  const counts = Uint32Array.from(terms, count).sort()
-  const least = counts[counts.length - searchPrefixesMax] ?? 0
-  return terms
-    .filter((term) => count(term) >= least)
-    .sort(
-      (a, b) =>
-        count(b) - count(a) || compareText(index.vocabulary.word(a), index.vocabulary.word(b)),
-    )
-    .slice(0, searchPrefixesMax)
 }
 
 /** The query with corrections; undefined where there are none. */

@@ -12,8 +12,8 @@
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { Alternative, Choice, Phrase, Plan, QueryWord } from './plan.ts'
-import { inTags, inTitle, type Cursor } from '../index/postings.ts'
-import type { SearchIndex } from '../index/search-index.ts'
+import { inTags, inTitle, Cursor } from '../index/postings.ts'
+import type { SearchIndex, Document } from '../index/search-index.ts'
 
 const titleWorth = 5
 /** Added for a title that consists of this word only; less for longer titles. */
@@ -28,8 +28,8 @@ const commonShare = 0.5
 const commonAmong = 20
 
 export interface Ranked {
-  /** Document numbers, at most `searchResultsMax`. */
-  readonly documents: readonly number[]
+  /** Ids of posts, at most `searchResultsMax`. */
+  readonly best: readonly string[]
   readonly total: number
   readonly isLoose: boolean
 }
@@ -42,37 +42,53 @@ interface Hits {
 
 export function rank(index: SearchIndex, { queryWords, phrases }: Plan, nowMs: number): Ranked {
   const hits = queryWords.map((queryWord) => weighed(index, hitsOfWord(index, queryWord, nowMs)))
-  const quoted = phrases.map((phrase) => hitsOfPhrase(index, { phrase, queryWords }, hits))
+  const quoted = phrases.map((phrase) => hitsOfPhrase(index, phrase, queryWords, hits))
   const strict = matching(index, hits, [...quoted, ...requiredOf(index, hits)])
   if (strict.documents.length > 0 || hits.length < 2)
     return { ...best(index, strict), isLoose: false }
   return { ...best(index, matching(index, hits, quoted)), isLoose: true }
 }
 
-/** The score is 1 for each match: the words themselves are scored separately. */
+/**
+ * Finds documents in which words follow each other, by the stored positions ("places") of the words.
+ *
+ *     “event loop”     event  … 7 … 31 …
+ *                      loop   … 8 …           7 and 8 follow each other
+ *
+ * It reads no texts. The score is 1 for each match: the words themselves are scored separately.
+ */
 function hitsOfPhrase(
   index: SearchIndex,
-  of: { readonly phrase: Phrase; readonly queryWords: readonly QueryWord[] },
+  phrase: Phrase,
+  queryWords: readonly QueryWord[],
   hits: readonly Hits[],
 ): Hits {
-  const words = of.phrase.flatMap(({ queryWord }) => hits[queryWord] ?? [])
-  const [rarest = nothing, ...others] = words.toSorted(
-    (a, b) => a.documents.length - b.documents.length,
-  )
-  const candidates = rarest.documents.filter((document) =>
-    others.every(({ scores }) => (scores[document] ?? 0) > 0),
-  )
-  const scores = new Float32Array(index.documents.size)
-  const documents = documentsOfPhrase(index, of, candidates)
+  const words = phrase.flatMap(({ queryWord }) => hits[queryWord] ?? [])
+  // A word in quotes matches only itself, so there is one choice each.
+  const steps = phrase.map(({ queryWord, mayFollowLetter }) => ({
+    mayFollowLetter,
+    sequences: (queryWords[queryWord]?.alternatives ?? []).map((all) =>
+      all.flatMap(([choice]) => choice?.term ?? []),
+    ),
+  }))
+  const terms = new Set(steps.flatMap(({ sequences }) => sequences.flat()))
+  const cursors = Array.from(terms, (term) => [term, new Cursor(index.postings, term)] as const)
+  const candidates = Uint32Array.from(matching(index, words, words).documents).sort()
+  const documents = Array.from(candidates).filter((document) => {
+    const places = new Map<number, Places>()
+    for (const [term, cursor] of cursors) {
+      if (cursor.seek(document)) places.set(term, cursor.places())
+    }
+    return isMet(steps, places)
+  })
+  const scores = new Float32Array(index.documents.length)
   for (const document of documents) scores[document] = 1
   return { documents, scores }
 }
 
-const nothing: Hits = { documents: [], scores: new Float32Array(0) }
-
 /** The words that a post must have: those that are not common, or all if all are common. */
 function requiredOf(index: SearchIndex, hits: readonly Hits[]): readonly Hits[] {
-  const { shown } = index.documents
+  const { shown } = index
   if (shown < commonAmong) return hits
   const telling = hits.filter(({ documents }) => documents.length <= shown * commonShare)
   return telling.length === 0 ? hits : telling
@@ -80,7 +96,7 @@ function requiredOf(index: SearchIndex, hits: readonly Hits[]): readonly Hits[] 
 
 /** @param required - a document must match each of them; if there are none, any of `hits` is enough. */
 function matching(index: SearchIndex, hits: readonly Hits[], required: readonly Hits[]): Hits {
-  const scores = new Float32Array(index.documents.size)
+  const scores = new Float32Array(index.documents.length)
   const seeds = required.length > 0 ? required.slice(0, 1) : hits
   const documents: number[] = []
   for (const { documents: candidates } of seeds) {
@@ -98,7 +114,7 @@ function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hi
   const each = queryWord.alternatives.map((alternative) => hitsOfAll(index, alternative, nowMs))
   const [only] = each
   if (each.length === 1 && only !== undefined) return only
-  const scores = new Float32Array(index.documents.size)
+  const scores = new Float32Array(index.documents.length)
   const documents: number[] = []
   for (const hits of each) {
     for (const document of hits.documents) {
@@ -111,11 +127,10 @@ function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hi
 }
 
 /** For parts of one word, such as `node` and `js`, the mean of their scores. */
-function hitsOfAll(index: SearchIndex, { all }: Alternative, nowMs: number): Hits {
+function hitsOfAll(index: SearchIndex, all: Alternative, nowMs: number): Hits {
   const each = all.map((choices) => hitsOf(index, choices, nowMs))
   const [first] = each
-  if (first === undefined) return { documents: [], scores: new Float32Array(index.documents.size) }
-  if (each.length === 1) return first
+  if (each.length === 1 && first !== undefined) return first
   const found = matching(index, each, each)
   for (const document of found.documents) {
     found.scores[document] = (found.scores[document] ?? 0) / each.length
@@ -124,33 +139,30 @@ function hitsOfAll(index: SearchIndex, { all }: Alternative, nowMs: number): Hit
 }
 
 function hitsOf(index: SearchIndex, choices: readonly Choice[], nowMs: number): Hits {
-  const { documents: all, postings } = index
-  const scores = new Float32Array(all.size)
+  const scores = new Float32Array(index.documents.length)
   const documents: number[] = []
-  const average = all.textWordsAverage
+  const average = Math.max(1, index.textWords / Math.max(1, index.shown))
   for (const { term, weight } of choices) {
-    postings.each(term, (document, fields, times) => {
-      if (!all.isShown(document, nowMs)) return
+    for (const cursor = new Cursor(index.postings, term); cursor.next();) {
+      const { document, fields, times } = cursor
+      const post = index.documents[document]
+      if (post?.shownFromMs === undefined || post.shownFromMs > nowMs) continue
       let worth = 0
-      if ((fields & inTitle) !== 0) {
-        worth += titleWorth + titleAlone / Math.max(1, all.titleWords(document))
-      }
+      if ((fields & inTitle) !== 0) worth += titleWorth + titleAlone / Math.max(1, post.titleWords)
       if ((fields & inTags) !== 0) worth += tagWorth
-      if (times > 0) {
-        const length = 1 - lengthShare + (lengthShare * all.textWords(document)) / average
-        worth += (textWorth * times) / (times + saturation * length)
-      }
+      const length = 1 - lengthShare + (lengthShare * post.textWords) / average
+      worth += (textWorth * times) / (times + saturation * length)
       const before = scores[document] ?? 0
       if (before === 0) documents.push(document)
       scores[document] = Math.max(before, worth * weight)
-    })
+    }
   }
   return { documents, scores }
 }
 
 /** Raises the scores of words that few posts have. */
 function weighed(index: SearchIndex, hits: Hits): Hits {
-  const { shown } = index.documents
+  const { shown } = index
   const having = hits.documents.length
   const rarity = Math.log(1 + (shown - having + 0.5) / (having + 0.5))
   for (const document of hits.documents) {
@@ -161,7 +173,6 @@ function weighed(index: SearchIndex, hits: Hits): Hits {
 
 /** The best `searchResultsMax` documents, without sorting all matches. */
 function best(index: SearchIndex, { documents, scores }: Hits): Omit<Ranked, 'isLoose'> {
-  const all = index.documents
   const score = (document: number): number => scores[document] ?? 0
   let finalists = documents
   if (documents.length > limits.searchResultsMax) {
@@ -169,44 +180,15 @@ function best(index: SearchIndex, { documents, scores }: Hits): Omit<Ranked, 'is
     const least = sorted[sorted.length - limits.searchResultsMax] ?? 0
     finalists = documents.filter((document) => score(document) >= least)
   }
-  const order = [...finalists].sort(
+  const post = (document: number): Document | undefined => index.documents[document]
+  const id = (document: number): string => post(document)?.id ?? ''
+  const order = finalists.toSorted(
     (a, b) =>
       score(b) - score(a) ||
-      all.shownFromMs(b) - all.shownFromMs(a) ||
-      compareText(all.id(a), all.id(b)),
+      (post(b)?.shownFromMs ?? 0) - (post(a)?.shownFromMs ?? 0) ||
+      compareText(id(a), id(b)),
   )
-  return { documents: order.slice(0, limits.searchResultsMax), total: documents.length }
-}
-
-/**
- * Finds documents in which words follow each other, by the stored positions ("places") of the words.
- *
- *     “event loop”     event  … 7 … 31 …
- *                      loop   … 8 …           7 and 8 follow each other
- *
- * It reads no texts: the work grows with the number of positions.
- *
- * @param candidates - documents with all words of the phrase.
- * @returns those where the words follow each other.
- */
-function documentsOfPhrase(
-  index: SearchIndex,
-  of: { readonly phrase: Phrase; readonly queryWords: readonly QueryWord[] },
-  candidates: readonly number[],
-): readonly number[] {
-  const steps = of.phrase.map(({ queryWord, mayFollowLetter }) => ({
-    mayFollowLetter,
-    sequences: sequencesOf(of.queryWords[queryWord]),
-  }))
-  const terms = new Set(steps.flatMap(({ sequences }) => sequences.flat()))
-  const cursors = Array.from(terms, (term): [number, Cursor] => [term, index.postings.cursor(term)])
-  return Array.from(Uint32Array.from(candidates).sort()).filter((document) => {
-    const places = new Map<number, Places>()
-    for (const [term, cursor] of cursors) {
-      if (cursor.seek(document)) places.set(term, cursor.places())
-    }
-    return isMet(steps, places)
-  })
+  return { best: order.slice(0, limits.searchResultsMax).map(id), total: documents.length }
 }
 
 /** Ascending. */
@@ -216,12 +198,6 @@ interface Step {
   readonly mayFollowLetter: boolean
   /** Lists of successive terms; one of them must match. */
   readonly sequences: readonly (readonly number[])[]
-}
-
-/** A word in quotes matches only itself, so there is one choice each. */
-function sequencesOf(queryWord: QueryWord | undefined): Step['sequences'] {
-  const alternatives = queryWord?.alternatives ?? []
-  return alternatives.map(({ all }) => all.flatMap(([choice]) => (choice ? [choice.term] : [])))
 }
 
 function isMet(steps: readonly Step[], places: ReadonlyMap<number, Places>): boolean {

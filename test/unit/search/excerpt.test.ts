@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import {
-  PreparedQuery,
-  excerptOf as excerptOfText,
-  marked,
-} from '../../../src/search/query/excerpt.ts'
+import { excerptOf as excerptOfText, marked } from '../../../src/search/query/excerpt.ts'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
-import { PreparedText } from '../../../src/search/query/passages.ts'
+import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'
 
 const sought = (...words: string[]): PreparedQuery =>
   new PreparedQuery({ words: words.map((word, queryWord) => [word, queryWord]), phrases: [] })

@@ -6,10 +6,10 @@ import {
   searchQueueMax,
   searchLineMsMax,
   searchSilenceMsMax,
-  type ThreadRequest,
 } from '../../../src/search/search-thread.ts'
 import { createFakeThreads, type FakeThread } from '../../support/fake-threads.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
+import type { ThreadRequest } from '../../../src/search/engine.ts'
 
 function stage() {
   const clock = createVirtualClock()

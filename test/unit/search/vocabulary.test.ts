@@ -44,7 +44,7 @@ describe('words that are nearly so', () => {
   })
 
   test('are found in a vocabulary that was saved, too', () => {
-    const saved = Vocabulary.of(['receive', 'ring'], Uint32Array.of(0, 1))
+    const saved = new Vocabulary(['receive', 'ring'])
     expect(saved.near('recieve', 2)).toEqual([{ term: 0, word: 'receive', distance: 1 }])
   })
 })
