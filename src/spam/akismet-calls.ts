@@ -22,8 +22,6 @@ import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { createRequire } from 'node:module'
 
-import type { AkismetClient } from 'akismet-api'
-
 import { assert, systemCode } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
@@ -36,21 +34,21 @@ const akismetAnswerBytesMax = 16_384
 /** Without a verdict of Akismet within this time, a comment is held. */
 export const akismetCheckMs = 3_000
 
-export type AkismetAnswer =
-  | {
-      readonly kind: 'answered'
-      readonly text: string
-      /** Certainly spam. */
-      readonly isDiscard: boolean
-      /** Alert code about the account, else empty. */
-      readonly alert: string
-      /** An error word; the answer is no result then. Else empty. */
-      readonly error: string
-      /** Akismet is not sure yet, and wants to be asked again later. */
-      readonly isUnfinished: boolean
-    }
-  /** `why` is for people to read. */
-  | { readonly kind: 'failed'; readonly why: string }
+export interface AkismetText {
+  readonly kind: 'answered'
+  readonly text: string
+  /** The comment is certainly spam. */
+  readonly isDiscard: boolean
+  /** Alert code about the account, else empty. */
+  readonly alert: string
+  /** An error word; the answer is no result then. Else empty. */
+  readonly error: string
+  /** Akismet is not sure yet, and wants to be asked again later. */
+  readonly isUnfinished: boolean
+}
+
+/** `why` is for people to read. */
+export type AkismetAnswer = AkismetText | { readonly kind: 'failed'; readonly why: string }
 
 export interface AkismetCalls {
   verifyKey(): Promise<AkismetAnswer>
@@ -95,7 +93,7 @@ interface SuperAgent {
   post: (url: string) => SuperRequest
 }
 
-/** Parts of `AkismetClient` that its own types lack. */
+/** `AkismetClient`, with parts that its own types lack. */
 interface Client {
   rootEndpoint: string
   endpoint: string
@@ -109,31 +107,21 @@ interface Client {
 const ownEndpoint = 'https://rest.akismet.com/1.1/'
 const userAgent = 'Ringpost | Akismet-api/6.0.0'
 
-interface Package {
-  readonly AkismetClient: typeof AkismetClient
-  /** The very instance that the package uses. */
-  readonly superagent: SuperAgent
-}
-
-/** A blog without a key starts without the package: loading it takes a quarter of that time. */
-function loadPackage(): Package {
-  const require = createRequire(import.meta.url)
-  const own = createRequire(require.resolve('akismet-api'))
-  return {
-    ...(require('akismet-api') as Pick<Package, 'AkismetClient'>),
-    superagent: own('superagent') as SuperAgent,
-  }
-}
-
 export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions): AkismetCalls {
-  const { AkismetClient, superagent } = loadPackage()
+  // A blog without a key starts without the package: loading it takes a quarter of that time.
+  const require = createRequire(import.meta.url)
+  const { AkismetClient } = require('akismet-api') as {
+    AkismetClient: new (options: object) => Client
+  }
+  /** The very instance that the package uses. */
+  const superagent = createRequire(require.resolve('akismet-api'))('superagent') as SuperAgent
   const endpoint = endpointOf(url)
   const pool = { keepAlive: true, maxSockets: limits.akismetCallsMax, maxFreeSockets: 2 }
   const agent = endpoint.startsWith('https:') ? new HttpsAgent(pool) : new HttpAgent(pool)
   const running = new Set<() => void>()
 
   const clientFor = (more: Readonly<Record<string, string>>): Client => {
-    const client = new AkismetClient({ key, blog, userAgent }) as unknown as Client
+    const client = new AkismetClient({ key, blog, userAgent })
     client.rootEndpoint = endpoint
     client.endpoint = endpoint
     // These fields are sent with every call. The package would drop them from a comment.
@@ -174,7 +162,14 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
       const done = (error?: unknown): void => {
         end(answer === undefined ? { kind: 'failed', why: whyOf(error) } : parseResponse(answer))
       }
-      withPost(superagent, configure, call).then(() => done(), done)
+      // `call` is synchronous, so no other request is affected.
+      const { post } = superagent
+      superagent.post = (address) => configure(post(address))
+      try {
+        call().then(() => done(), done)
+      } finally {
+        superagent.post = post
+      }
       assert(request !== undefined, 'akismet-api sends by superagent.post, within the call')
     })
 
@@ -214,21 +209,6 @@ function endpointOf(url: string | undefined): string {
   const { origin, pathname } = new URL(url)
   const folder = pathname.replace(/\/+$/, '')
   return `${origin}${folder === '' ? '/1.1' : folder}/`
-}
-
-/** `call` is synchronous, so no other request is affected. */
-function withPost<T>(
-  superagent: SuperAgent,
-  configure: (request: SuperRequest) => SuperRequest,
-  call: () => T,
-): T {
-  const { post } = superagent
-  superagent.post = (url) => configure(post(url))
-  try {
-    return call()
-  } finally {
-    superagent.post = post
-  }
 }
 
 /** Reads the answer as text; superagent's own readers would handle some types differently. */

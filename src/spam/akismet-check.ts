@@ -7,8 +7,8 @@
 
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Log } from '../kernel/ports.ts'
-import type { AkismetAnswer, AkismetCalls } from './akismet-calls.ts'
-import type { KeyAnswer, ReportAnswer, SpamCheck, Verdict } from './spam-check.ts'
+import type { AkismetAnswer, AkismetCalls, AkismetText } from './akismet-calls.ts'
+import type { KeyAnswer, SpamCheck, Verdict } from './spam-check.ts'
 
 /** After so many failures in a row comments do not wait for Akismet … */
 export const akismetFailuresMax = 3
@@ -18,19 +18,27 @@ export const akismetPauseMsMax = 60_000
 /** An invalid key is tried again after this. */
 export const akismetRefusedMs = 300_000
 
-type CallOutcome =
-  | { readonly kind: 'asked'; readonly answer: AkismetAnswer }
-  | { readonly kind: 'not asked'; readonly state: 'away' | 'refused'; readonly why: string }
+/** What an answer means for any call. */
+type Meaning =
+  | AkismetText
+  /** `failed`: there is no answer. `error`: it names an error. `refused`: somebody must correct the account. */
+  | { readonly kind: 'failed' | 'error' | 'refused'; readonly why: string }
 
-export function createAkismetCheck({
-  calls,
-  clock,
-  log,
-}: {
+function meaningOf(answer: AkismetAnswer): Meaning {
+  if (answer.kind === 'failed') return answer
+  const why = refusalOf(answer)
+  if (why !== undefined) return { kind: 'refused', why }
+  return answer.error === ''
+    ? answer
+    : { kind: 'error', why: `Akismet reports an error (${answer.error})` }
+}
+
+export function createAkismetCheck(options: {
   readonly calls: AkismetCalls
   readonly clock: Clock
   readonly log: Log
 }): SpamCheck {
+  const { calls, clock, log } = options
   const breaker = new Breaker()
   let running = 0
   let alert = ''
@@ -57,59 +65,50 @@ export function createAkismetCheck({
   }
 
   /** Notes whether Akismet works. @param valid - matches the valid answers to this call. */
-  const noteHealth = (answer: AkismetAnswer, valid: RegExp): void => {
-    if (answer.kind === 'failed') {
-      failed(answer.why)
-      return
-    }
-    const why = refusalOf(answer)
-    if (why !== undefined) refused(why)
-    else if (answer.error !== '') failed(errorReason(answer.error))
-    else if (valid.test(answer.text) || missingField.test(answer.text)) succeeded()
+  const noteHealth = (answer: AkismetAnswer, valid: RegExp): Meaning => {
+    const meaning = meaningOf(answer)
+    if (meaning.kind === 'refused') refused(meaning.why)
+    else if (meaning.kind !== 'answered') failed(meaning.why)
+    else if (valid.test(meaning.text) || missingField.test(meaning.text)) succeeded()
     else failed('its answer makes no sense')
-    if (answer.alert === alert) return
+    if (answer.kind === 'failed' || answer.alert === alert) return meaning
     alert = answer.alert
-    if (alert === '' || why !== undefined) return
-    log.write('warn', `${alertWords(alert)}: see akismet.com/account`, { alert })
+    if (alert !== '' && meaning.kind !== 'refused') {
+      log.write('warn', `${alertWords(alert)}: see akismet.com/account`, { alert })
+    }
+    return meaning
   }
 
-  const ask = async (call: () => Promise<AkismetAnswer>, valid: RegExp): Promise<CallOutcome> => {
-    if (running >= limits.akismetCallsMax) {
-      return { kind: 'not asked', state: 'away', why: 'too many comments at once' }
-    }
+  const ask = async (call: () => Promise<AkismetAnswer>, valid: RegExp): Promise<Meaning> => {
+    if (running >= limits.akismetCallsMax)
+      return { kind: 'failed', why: 'too many comments at once' }
     const state = breaker.enter(clock.monotonicMs())
-    if (state === 'away') return { kind: 'not asked', state, why: 'Akismet is away' }
-    if (state === 'refused') return { kind: 'not asked', state, why: refusal }
+    if (state === 'away') return { kind: 'failed', why: 'Akismet is away' }
+    if (state === 'refused') return { kind: 'refused', why: refusal }
     running++
-    const answer = await call().finally(() => {
-      running--
-    })
-    noteHealth(answer, valid)
-    return { kind: 'asked', answer }
+    return noteHealth(await call().finally(() => running--), valid)
   }
 
   return {
-    async check(submission) {
-      const outcome = await ask(() => calls.checkSpam(submission), /^(?:true|false)$/)
-      if (outcome.kind === 'not asked') return unknownVerdict(outcome.why)
-      return verdictOf(outcome.answer)
-    },
+    check: async (submission) =>
+      verdictOf(await ask(() => calls.checkSpam(submission), /^(?:true|false)$/)),
 
     async report(kind, submission) {
-      const outcome = await ask(() => calls.submit(kind, submission), /^Thanks/)
-      if (outcome.kind === 'asked') return reportAnswer(outcome.answer)
-      return outcome.state === 'refused' ? 'refused' : 'later'
+      const answer = await ask(() => calls.submit(kind, submission), /^Thanks/)
+      if (answer.kind === 'refused') return 'refused'
+      return answer.kind === 'answered' && answer.text.startsWith('Thanks') ? 'accepted' : 'later'
     },
 
     async verifyKey(): Promise<KeyAnswer> {
-      const answer = await calls.verifyKey()
-      noteHealth(answer, /^valid$/)
+      const answer = noteHealth(await calls.verifyKey(), /^valid$/)
       if (answer.kind === 'failed') return { kind: 'unknown', reason: answer.why }
-      const why = refusalOf(answer)
-      if (why === wrongKey) return { kind: 'invalid' }
-      if (why !== undefined) return { kind: 'refused', reason: why }
-      if (answer.text === 'valid' && answer.error === '') return { kind: 'valid' }
-      return { kind: 'unknown', reason: 'its answer makes no sense' }
+      if (answer.kind === 'refused') {
+        return answer.why === wrongKey
+          ? { kind: 'invalid' }
+          : { kind: 'refused', reason: answer.why }
+      }
+      const isValid = answer.kind === 'answered' && answer.text === 'valid'
+      return isValid ? { kind: 'valid' } : { kind: 'unknown', reason: 'its answer makes no sense' }
     },
 
     state: () => breaker.state(clock.monotonicMs()),
@@ -120,36 +119,19 @@ export function createAkismetCheck({
   }
 }
 
-function unknownVerdict(reason: string): Verdict {
-  return { kind: 'unknown', reason }
-}
-
 /** Akismet misses a field of one comment; Akismet and the key are all right. */
 const missingField = /^(?:Missing|Invalid) required field\b/
 
-const errorReason = (error: string): string => `Akismet reports an error (${error})`
-
 /** An answer with an error, or while Akismet is not sure yet, gives `unknown`. */
-function verdictOf(answer: AkismetAnswer): Verdict {
-  if (answer.kind === 'failed') return unknownVerdict(answer.why)
-  const why = refusalOf(answer)
-  if (why !== undefined) return unknownVerdict(why)
-  if (answer.error !== '') return unknownVerdict(errorReason(answer.error))
+function verdictOf(answer: Meaning): Verdict {
+  const unknown = (reason: string): Verdict => ({ kind: 'unknown', reason })
+  if (answer.kind !== 'answered') return unknown(answer.why)
   if (answer.text === 'true') return { kind: answer.isDiscard ? 'discard' : 'spam' }
-  if (answer.text === 'false') {
-    return answer.isUnfinished ? unknownVerdict('Akismet is not sure yet') : { kind: 'ham' }
-  }
-  return unknownVerdict(
-    missingField.test(answer.text)
-      ? 'Akismet misses something that came with the comment'
-      : 'Akismet’s answer makes no sense',
-  )
-}
-
-function reportAnswer(answer: AkismetAnswer): ReportAnswer {
-  if (answer.kind === 'failed') return 'later'
-  if (refusalOf(answer) !== undefined) return 'refused'
-  return answer.error === '' && answer.text.startsWith('Thanks') ? 'accepted' : 'later'
+  if (answer.text === 'false')
+    return answer.isUnfinished ? unknown('Akismet is not sure yet') : { kind: 'ham' }
+  if (missingField.test(answer.text))
+    return unknown('Akismet misses something that came with the comment')
+  return unknown('Akismet’s answer makes no sense')
 }
 
 /** Alert code → what is wrong, to follow "Akismet says that …". */
@@ -190,12 +172,7 @@ const wrongKey = 'Akismet does not take the key'
  * Why Akismet refuses to check for this site, if somebody must correct that.
  * @returns undefined for other answers.
  */
-function refusalOf(answer: {
-  readonly text: string
-  readonly alert: string
-  readonly error: string
-}): string | undefined {
-  const { text, alert, error } = answer
+function refusalOf({ text, alert, error }: AkismetText): string | undefined {
   const isSuspended = text === 'Invalid key' || error === 'suspended'
   const isRefused = isSuspended || text === 'invalid' || (error !== '' && alert !== '')
   if (!isRefused) return undefined
