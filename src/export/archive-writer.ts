@@ -11,28 +11,16 @@ import { PassThrough, Readable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
 import { ZipFile } from 'yazl'
 
-import { assert, systemCode } from '../kernel/errors.ts'
-import { isSafeName } from './format.ts'
-import { Sha256 } from '../kernel/sha256.ts'
-
-export interface AddedFile {
-  /** SHA-256, hex. */
-  readonly hash: string
-  readonly byteLength: number
-}
+import { systemCode } from '../kernel/errors.ts'
 
 export interface ArchiveWriter {
   /**
    * Call it for one file at a time.
    *
-   * @param options.isPacked - the bytes are compressed already, as in pictures.
+   * @param isPacked - the bytes are compressed already, as in pictures.
    * @throws the system's error (a full disk, no permission), or that of `chunks`.
    */
-  add(
-    name: string,
-    chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
-    options?: { readonly isPacked?: boolean },
-  ): Promise<AddedFile>
+  add(name: string, chunks: AsyncIterable<Uint8Array>, isPacked: boolean): Promise<void>
   /** Flushes everything to the disk. */
   finish(): Promise<void>
   /** Closes open files and leaves the export incomplete. Idempotent. */
@@ -45,33 +33,27 @@ const syncedBytesMin = 1_048_576
 /** @param folder - created if missing. */
 export function folderWriter(folder: string): ArchiveWriter {
   const made = new Set<string>()
-  let isLastSynced = true
   let last = ''
-  const add: ArchiveWriter['add'] = async (name, chunks) => {
-    assert(isSafeName(name), 'an export names no file that a system could not keep')
-    const path = join(folder, ...name.split('/'))
-    if (!made.has(dirname(path))) {
-      await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-      made.add(dirname(path))
-    }
-    const measured = measure(chunks)
-    const handle = await open(path, 'wx', 0o600)
-    try {
-      for await (const chunk of measured.chunks) await handle.writeFile(chunk)
-      const added = measured.result()
-      isLastSynced = added.byteLength >= syncedBytesMin
-      last = path
-      if (isLastSynced) await handle.sync()
-      return added
-    } finally {
-      await handle.close()
-    }
-  }
   return {
-    add,
+    async add(name, chunks) {
+      last = join(folder, ...name.split('/'))
+      if (!made.has(dirname(last))) await mkdir(dirname(last), { recursive: true, mode: 0o700 })
+      made.add(dirname(last))
+      const handle = await open(last, 'wx', 0o600)
+      let bytes = 0
+      try {
+        for await (const chunk of chunks) {
+          await handle.writeFile(chunk)
+          bytes += chunk.length
+        }
+        if (bytes >= syncedBytesMin) await handle.sync()
+      } finally {
+        await handle.close()
+      }
+    },
     finish: async () => {
-      if (!isLastSynced) await syncFile(last)
-      for (const path of made) await syncFolder(path)
+      await flush(last, 'r+')
+      for (const path of made) await flush(path, 'r')
     },
     abandon: () => Promise.resolve(),
   }
@@ -90,10 +72,8 @@ export function zipWriter(path: string): ArchiveWriter {
     failure = { error }
     fail(error)
   })
-  const add: ArchiveWriter['add'] = async (name, chunks, { isPacked = false } = {}) => {
-    assert(isSafeName(name), 'an export names no file that a system could not keep')
+  const add: ArchiveWriter['add'] = async (name, chunks, isPacked) => {
     if (failure !== undefined) throw failure.error
-    const measured = measure(chunks)
     const through = new PassThrough()
     zip.addReadStream(through, name, {
       mtime: noTime,
@@ -101,13 +81,12 @@ export function zipWriter(path: string): ArchiveWriter {
       compress: !isPacked,
       forceDosTimestamp: true,
     })
-    const feeding = pipeline(Readable.from(measured.chunks, { objectMode: false }), through)
+    const feeding = pipeline(Readable.from(chunks, { objectMode: false }), through)
     // When the disk fails nothing reads from `through` any more, and `feeding` would never end.
     const failing = new Promise<never>((_, reject) => {
       fail = reject
     })
     await Promise.race([feeding.then(() => finished(through)), failing])
-    return measured.result()
   }
   return {
     add,
@@ -115,7 +94,7 @@ export function zipWriter(path: string): ArchiveWriter {
       zip.end()
       await writing
       if (failure !== undefined) throw failure.error
-      await syncFile(path)
+      await flush(path, 'r+')
     },
     abandon: async () => {
       file.destroy()
@@ -124,38 +103,14 @@ export function zipWriter(path: string): ArchiveWriter {
   }
 }
 
-function measure(chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): {
-  readonly chunks: AsyncGenerator<Uint8Array>
-  readonly result: () => AddedFile
-} {
-  const hash = new Sha256()
-  let byteLength = 0
-  const counted = async function* (): AsyncGenerator<Uint8Array> {
-    for await (const chunk of chunks) {
-      hash.update(chunk)
-      byteLength += chunk.length
-      yield chunk
-    }
-  }
-  return { chunks: counted(), result: () => ({ hash: hash.digest(), byteLength }) }
-}
-
-async function syncFile(path: string): Promise<void> {
-  const handle = await open(path, 'r+')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r')
+/** @param flags - `r` for a folder; Windows flushes a file only if it may be written. */
+async function flush(path: string, flags: 'r' | 'r+'): Promise<void> {
+  const handle = await open(path, flags)
   try {
     await handle.sync()
   } catch (error) {
     // Some file systems cannot flush folders.
-    if (systemCode(error) !== 'EINVAL') throw error
+    if (flags !== 'r' || systemCode(error) !== 'EINVAL') throw error
   } finally {
     await handle.close()
   }

@@ -1,76 +1,322 @@
-/** Writes an export beside its destination, and moves it there when it is complete. */
+/**
+ * Writes everything of a site into an archive, in a fixed order, with one record at a time in memory.
+ *
+ *     blog.copies.walk ──▶ layout (json: one file of records; markdown: a folder a post)
+ *                            │ media by name
+ *     blog.copies.mediaChunks ──▶ media/…  ──▶ SHA256SUMS ──▶ manifest.json
+ *
+ * Each object is exported as it was at some moment between begin and end, with everything that it refers to. What is
+ * written meanwhile may be missing.
+ *
+ * Invariant: the manifest is `complete` only if nothing is missing. It names objects that an index lists and that were
+ * not found or not readable, and says if nodes were away, as their indexes may have been incomplete.
+ */
 
+import { appendFileSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
-import { createReadStream } from 'node:fs'
-import { open } from 'node:fs/promises'
 
-import { folderWriter, zipWriter } from './archive-writer.ts'
-import { exportBlog, type ExportRequest, type LineSpool } from './export-run.ts'
-import type { Manifest } from './format.ts'
-import { openWorkspace } from './workspace.ts'
+import { sha256, Sha256 } from '../kernel/sha256.ts'
+import { digitsOf, filesIn } from '../../buckets/media/addresses.ts'
+import { media as mediaBucket, type MediaValue } from '../../buckets/media/bucket.ts'
+import { StoreError, assert } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
+import type { Clock } from '../kernel/ports.ts'
+import { decodeUri } from '../kernel/text.ts'
+import type { Blog, Copy, CopyGap, CopyStep, PostView } from '../store/blog/blog.ts'
+import { zipWriter, folderWriter, type ArchiveWriter } from './archive-writer.ts'
+import {
+  exportFormat,
+  isSafeName,
+  manifestName,
+  sumLine,
+  sumsName,
+  mediaName,
+  recordLine,
+  recordsName,
+  isNewName,
+} from './format.ts'
+import type { ExportCounts, Layout, Manifest } from './format.ts'
+import { sleep, peekable, type Peekable } from '../kernel/async.ts'
+import { blocksOf } from './lines.ts'
+import { showIndex } from './index-page.ts'
+import { openWorkspace } from './workspace.ts'
 
-export interface PlacedExport extends Omit<ExportRequest, 'writer' | 'spool'> {
+/** A file is exported under each address that texts have for it, up to so many. */
+const exportNamesOfFile = 4
+/** How often an export checks whether nodes are away. */
+const exportCheckMs = 5_000
+/** While a server runs, an export pauses after this much work, for as long as it took. */
+const exportTurnMs = 50
+
+export interface ExportRequest {
+  readonly blog: Blog
+  readonly clock: Clock
   /** An older export at the destination may be replaced. */
   readonly replace: boolean
   /** Whether a process runs: it may be writing an export there. */
   readonly isAlive: (pid: number) => boolean
+  readonly layout: Layout
+  readonly addresses: boolean
+  /** Pauses as long as it works, to leave the store to visitors. */
+  readonly isPaced: boolean
+  /** Version of this program. */
+  readonly program: string
+  /** Public address of the blog. */
+  readonly url: string
+  readonly listener: ExportListener
 }
 
+export interface ExportListener {
+  /** Before the first post: their number, from the index. */
+  found(posts: number): void
+  done(posts: number): void
+  missing(what: string): void
+}
+
+type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
+type Counts = { -readonly [Name in keyof ExportCounts]: ExportCounts[Name] }
+
 /**
+ * Writes an export beside its destination, and moves it there when it is complete.
+ *
  * @param place - a folder, or a file that ends in `.zip`.
  * @throws PlaceTakenError; StoreError where the store went away; the system's error where the disk did.
  */
-export async function exportTo(place: string, options: PlacedExport): Promise<Manifest> {
-  const workspace = await openWorkspace(place, { ...options, pid: process.pid })
+export async function exportTo(place: string, request: ExportRequest): Promise<Manifest> {
+  const workspace = await openWorkspace(place, request)
+  const writer = (/\.zip$/i.test(place) ? zipWriter : folderWriter)(workspace.whole)
   try {
-    const spool = await openSpool(join(workspace.folder, 'sums'))
-    const writer = isZip(place) ? zipWriter(workspace.whole) : folderWriter(workspace.whole)
-    let manifest: Manifest
-    try {
-      manifest = await exportBlog({ ...options, writer, spool })
-      await writer.finish()
-    } finally {
-      await writer.abandon()
-      await spool.close()
-    }
+    const manifest = await new ExportRun(request, writer, join(workspace.folder, 'sums')).toEnd()
+    await writer.finish()
     await workspace.publish()
     return manifest
   } finally {
+    await writer.abandon()
     await workspace.discard()
   }
 }
 
-function isZip(place: string): boolean {
-  return /\.zip$/i.test(place)
+class ExportRun {
+  readonly #request: ExportRequest
+  readonly #writer: ArchiveWriter
+  /** A temporary file with a line for every file of the export. */
+  readonly #sums: string
+  readonly #counts: Counts = { posts: 0, revisions: 0, drafts: 0, comments: 0, media: 0 }
+  readonly #gaps: string[] = []
+  #gapCount = 0
+  readonly #media: MediaValue[] = []
+  /** Names in the export under which texts look for a file, by its digits. */
+  readonly #linked = new Map<string, Set<string>>()
+  #turnMs = 0
+  #checkedMs = 0
+  #wasUnsettled = false
+
+  constructor(request: ExportRequest, writer: ArchiveWriter, sums: string) {
+    this.#writer = writer
+    this.#sums = sums
+    this.#request = request
+  }
+
+  async toEnd(): Promise<Manifest> {
+    const { blog, clock, layout, listener, addresses, program, url } = this.#request
+    const begunMs = clock.nowMs()
+    this.#turnMs = clock.monotonicMs()
+    listener.found(await blog.copies.count())
+    await this.#checkNodes()
+    await (layout === 'json' ? writeJson(this) : writeMarkdown(this))
+    await this.#addMedia()
+    await this.#checkNodes()
+    if (this.#wasUnsettled) {
+      this.#noteGap('nodes were away or had just returned: an index may have named too little')
+    }
+    const sums = await this.#write(sumsName, createReadStream(this.#sums))
+    const manifest: Manifest = {
+      ringpostExport: exportFormat,
+      layout,
+      program,
+      site: blog.site,
+      url,
+      begunAt: new Date(begunMs).toISOString(),
+      endedAt: new Date(clock.nowMs()).toISOString(),
+      addresses,
+      complete: this.#gapCount === 0,
+      gaps: this.#gaps,
+      counts: { ...this.#counts },
+      sums,
+    }
+    await this.#write(manifestName, blocksOf([`${JSON.stringify(manifest, undefined, 2)}\n`]))
+    return manifest
+  }
+
+  async *steps(): AsyncGenerator<ExportStep> {
+    const { blog, addresses, listener } = this.#request
+    for await (const step of blog.copies.walk({ addresses })) {
+      await this.#giveWay()
+      if (step.kind === 'gap') {
+        this.#noteGap(showGap(step.gap))
+        continue
+      }
+      if (step.kind === 'copy') this.#count(step.copy)
+      yield step
+      if (step.kind === 'post') listener.done(this.#counts.posts)
+    }
+    listener.done(this.#counts.posts)
+  }
+
+  async add(name: string, chunks: Chunks, isPacked = false): Promise<void> {
+    appendFileSync(this.#sums, sumLine(await this.#write(name, chunks, isPacked), name))
+  }
+
+  /** @returns the SHA-256 of the file. */
+  async #write(name: string, chunks: Chunks, isPacked = false): Promise<string> {
+    assert(isSafeName(name), 'an export names no file that a system could not keep')
+    const hash = new Sha256()
+    const hashed = async function* (): AsyncGenerator<Uint8Array> {
+      for await (const chunk of chunks) {
+        hash.update(chunk)
+        yield chunk
+      }
+    }
+    await this.#writer.add(name, hashed(), isPacked)
+    return hash.digest()
+  }
+
+  /** A text of the export leads to these files of the blog. */
+  link(text: string): void {
+    for (const { mark, path } of filesIn(text)) {
+      const name = decodeUri(path.slice(1))
+      if (!isSafeName(name)) continue
+      const digits = digitsOf(mark)
+      const names = this.#linked.get(digits) ?? new Set()
+      if (names.size < exportNamesOfFile) this.#linked.set(digits, names.add(name))
+    }
+  }
+
+  #count(copy: Copy): void {
+    if (copy.type in this.#counts) this.#counts[copy.type as keyof Counts] += 1
+    if (copy.type !== 'media') return
+    const parsed = mediaBucket.parse(new TextEncoder().encode(copy.json))
+    if (parsed.kind === 'value') this.#media.push(parsed.value)
+  }
+
+  /** One file at a time, whole in memory, as its hash must be verified before it is added. */
+  async #addMedia(): Promise<void> {
+    const { blog, layout } = this.#request
+    for (const value of this.#media) {
+      await this.#giveWay()
+      const chunks: Uint8Array[] = []
+      try {
+        for await (const chunk of blog.copies.mediaChunks(value)) chunks.push(chunk)
+      } catch (error) {
+        if (!(error instanceof StoreError)) throw error
+        this.#noteGap(`media/${value.hash}: ${error.message}`)
+        continue
+      }
+      const bytes = Buffer.concat(chunks)
+      if (sha256(bytes) !== value.hash) {
+        this.#noteGap(`media/${value.hash}: its bytes are damaged`)
+        continue
+      }
+      const isPacked = !/^(?:text\/|image\/svg|image\/bmp)/.test(value.contentType)
+      // A text may have an older address of the file than the one by which the import finds it.
+      const names = new Set([mediaName(value, layout)])
+      for (const name of this.#linked.get(digitsOf(value.hash)) ?? []) names.add(name)
+      for (const name of names) await this.add(name, [bytes], isPacked)
+    }
+  }
+
+  #noteGap(what: string): void {
+    this.#gapCount += 1
+    if (this.#gapCount <= limits.exportGapsNamed) this.#gaps.push(what)
+    this.#request.listener.missing(what)
+  }
+
+  /** Pauses if `isPaced`, and checks for missing nodes. */
+  async #giveWay(): Promise<void> {
+    const { clock, isPaced } = this.#request
+    const nowMs = clock.monotonicMs()
+    if (nowMs - this.#checkedMs >= exportCheckMs) await this.#checkNodes()
+    const workedMs = nowMs - this.#turnMs
+    if (!isPaced || workedMs < exportTurnMs) return
+    await sleep(clock, Math.min(workedMs, limits.sweepRestMsMax))
+    this.#turnMs = clock.monotonicMs()
+  }
+
+  async #checkNodes(): Promise<void> {
+    const { blog, clock } = this.#request
+    this.#checkedMs = clock.monotonicMs()
+    const { isSettled } = await blog.health()
+    if (!isSettled) this.#wasUnsettled = true
+  }
 }
 
-/** Keeps lines in a temporary file until they are read. @param path - must not exist. */
-async function openSpool(path: string): Promise<LineSpool & { close(): Promise<void> }> {
-  const handle = await open(path, 'wx', 0o600)
-  let isOpen = true
-  let held: string[] = []
-  let chars = 0
-  const flush = async (): Promise<void> => {
-    await handle.writeFile(held.join(''))
-    held = []
-    chars = 0
+function showGap({ type, key, kind, reason }: CopyGap): string {
+  return `${type}/${key}: ${kind === 'unreadable' ? 'it cannot be read: ' : ''}${reason}`
+}
+
+/** A step of the walk; missing objects are reported by the run. */
+type ExportStep = Exclude<CopyStep, { kind: 'gap' }>
+
+/** The JSON layout: all records in one file, one a line, with the media beside it. */
+async function writeJson(run: ExportRun): Promise<void> {
+  const lines = async function* (): AsyncGenerator<string> {
+    for await (const step of run.steps()) if (step.kind === 'copy') yield recordLine(step.copy)
   }
-  const close = async (): Promise<void> => {
-    if (isOpen) await handle.close()
-    isOpen = false
+  await run.add(recordsName, blocksOf(lines()))
+}
+
+/**
+ * The Markdown layout: one folder for each post, as Hugo takes it.
+ *
+ *     posts/2014-03-07-notes/index.md        the post, for people (`index-page.ts`)
+ *     pages/… drafts/…                       the same
+ *     media/boat-7v3m9g2qf8t4.jpg            where links in index.md lead
+ *     records/posts/2014-03-07-notes.ndjson  the post with revisions, drafts and comments, for the import
+ *     records/deleted/<id>.ndjson            deleted posts have no index.md
+ *     blog.ndjson                            settings and what else belongs to no post
+ *
+ * Invariants: nothing but texts is in the folders that people publish; a record has the addresses of those who comment.
+ * Names also differ on file systems that ignore case.
+ */
+async function writeMarkdown(run: ExportRun): Promise<void> {
+  const steps = peekable(run.steps())
+  const folders = new Set<string>()
+  try {
+    for (let step = await steps.peek(); step !== undefined; step = await steps.peek()) {
+      if (step.kind === 'copy') break
+      steps.take()
+      if (step.kind === 'rest') break
+      const folder = folderOfPost(step.id, step.view, folders)
+      if (step.view !== undefined && step.view.status !== 'deleted') {
+        run.link(step.view.body)
+        await run.add(`${folder}/index.md`, blocksOf([showIndex(step.view)]))
+      }
+      await run.add(`records/${folder}.ndjson`, blocksOf(recordsOf(steps)))
+    }
+    await run.add(recordsName, blocksOf(recordsOf(steps)))
+  } finally {
+    await steps.end()
   }
-  return {
-    write: async (line) => {
-      held.push(line)
-      chars += line.length
-      if (chars >= limits.exportBlockBytes) await flush()
-    },
-    async *read() {
-      await flush()
-      await close()
-      yield* createReadStream(path) as AsyncIterable<Uint8Array>
-    },
-    close,
+}
+
+/** Records up to the next other step. */
+async function* recordsOf(steps: Peekable<ExportStep>): AsyncGenerator<string> {
+  for (let step = await steps.peek(); step?.kind === 'copy'; step = await steps.peek()) {
+    yield recordLine(step.copy)
+    steps.take()
   }
+}
+
+/** @param taken - the folders so far, in lower case; this one is added. */
+function folderOfPost(id: string, view: PostView | undefined, taken: Set<string>): string {
+  if (view === undefined) return `unseen/${id}`
+  const { kind, status, slug, publishedAt } = view
+  if (status === 'deleted') return `deleted/${id}`
+  const isDated = kind === 'post' && status === 'published' && publishedAt !== null
+  const name = isDated ? `${publishedAt.slice(0, 10)}-${slug}` : slug
+  const folder = `${status === 'draft' ? 'drafts' : `${kind}s`}/${isNewName(name) ? name : id}`
+  const key = folder.normalize('NFC').toLowerCase()
+  if (taken.has(key)) return `${folder}-${id}`
+  taken.add(key)
+  return folder
 }

@@ -1,5 +1,5 @@
 /**
- * The format of an export: manifest, checksums and records. Only this file reads and writes them.
+ * The format of an export: manifest, checksums and records. Only this file reads them.
  *
  *     manifest.json   what this is, of which site, when, how much; written last
  *     SHA256SUMS      checksums of all other files, for `sha256sum -c`
@@ -107,10 +107,6 @@ export function readManifest(text: string): ReadManifest {
   const [issue] = parsed.error.issues
   const where = issue?.path.join('.') ?? ''
   return { kind: 'refused', reason: `its manifest is damaged (${where}: ${issue?.message ?? ''})` }
-}
-
-export function showManifest(manifest: Manifest): string {
-  return `${JSON.stringify(manifest, undefined, 2)}\n`
 }
 
 /** With a line feed. The value is written as in the store. */

@@ -42,23 +42,19 @@ const ownerSchema = z.looseObject({ pid: z.int().min(1) })
 /** @param options.replace - an older export there may be replaced. @throws PlaceTakenError; the system's error. */
 export async function openWorkspace(
   place: string,
-  options: {
-    readonly replace: boolean
-    readonly pid: number
-    readonly isAlive: (pid: number) => boolean
-  },
+  options: { readonly replace: boolean; readonly isAlive: (pid: number) => boolean },
 ): Promise<Workspace> {
   const target = resolve(place)
   const folder = join(dirname(target), `${basename(target)}.partial`)
   const whole = join(folder, 'whole')
   const old = join(folder, 'old')
   await clearAway(folder, target, options.isAlive)
-  const isReplacing = await judgePlace(target, place, options.replace)
+  const isReplacing = await isToReplace(target, place, options.replace)
   await mkdir(dirname(target), { recursive: true })
   await mkdir(folder, { mode: 0o700 })
   const discard = (): Promise<void> => rm(folder, { recursive: true, force: true })
   try {
-    await writeFile(join(folder, 'owner.json'), `${JSON.stringify({ pid: options.pid })}\n`)
+    await writeFile(join(folder, 'owner.json'), `${JSON.stringify({ pid: process.pid })}\n`)
   } catch (error) {
     await discard()
     throw error
@@ -68,10 +64,8 @@ export async function openWorkspace(
     folder,
     discard,
     publish: async () => {
-      // An empty folder is replaced as well.
-      if (isReplacing !== 'nothing') await rename(target, old)
+      if (isReplacing) await rename(target, old)
       await rename(whole, target)
-      await discard()
     },
   }
 }
@@ -100,15 +94,11 @@ async function clearAway(
   await rm(folder, { recursive: true, force: true })
 }
 
-/** @returns what is at the destination. @throws PlaceTakenError where it may not be replaced. */
-async function judgePlace(
-  target: string,
-  place: string,
-  replace: boolean,
-): Promise<'nothing' | 'an empty folder' | 'an export'> {
+/** @returns whether an export or an empty folder is there. @throws PlaceTakenError where it may not be replaced. */
+async function isToReplace(target: string, place: string, replace: boolean): Promise<boolean> {
   const facts = await stat(target).catch(ignoreMissing)
-  if (facts === undefined) return 'nothing'
-  if (facts.isDirectory() && (await readdir(target)).length === 0) return 'an empty folder'
+  if (facts === undefined) return false
+  if (facts.isDirectory() && (await readdir(target)).length === 0) return true
   const there = await exportAt(target)
   if (there === undefined) {
     throw new PlaceTakenError(`${place} is there and is no export: name another place`)
@@ -118,7 +108,7 @@ async function judgePlace(
       `${place} is an export of ${there.begunAt}: name another place, or replace it by --replace`,
     )
   }
-  return 'an export'
+  return true
 }
 
 async function exportAt(target: string): Promise<Manifest | undefined> {

@@ -26,37 +26,31 @@ const zipUnpackedRatioMax = 200
 export const zipStrangeNamed = 10
 const zipStrangeChars = 200
 
+export interface ZipEntry {
+  readonly name: string
+  readonly byteLength: number
+  readonly packedBytes: number
+  readonly changedAtMs: number
+  /** The bytes of a name of which the zip does not say how to read it: `name` may be none that people know. */
+  readonly rawName: Uint8Array | undefined
+}
+
 export interface ZipReader extends ArchiveReader {
   /** From the zip's directory. */
-  readonly files: readonly {
-    readonly name: string
-    readonly byteLength: number
-    readonly packedBytes: number
-    readonly changedAtMs: number
-    /** The bytes of a name of which the zip does not say how to read it: `name` may be none that people know. */
-    readonly rawName?: Uint8Array
-  }[]
+  readonly files: readonly ZipEntry[]
 }
 
 /** @throws ArchiveError */
 export async function openZip(path: string): Promise<ZipReader> {
-  let zip: ZipFile
-  try {
-    zip = await openPromise(path, { lazyEntries: true, autoClose: false, decodeStrings: false })
-  } catch (error) {
+  const options = { lazyEntries: true, autoClose: false, decodeStrings: false }
+  const zip = await openPromise(path, options).catch((error: unknown) => {
     throw inWords(error)
-  }
+  })
   try {
     const { entries, strange } = await directoryOf(zip)
     return {
       strange,
-      files: [...entries].map(([name, place]) => ({
-        name,
-        byteLength: place.uncompressedSize,
-        packedBytes: place.compressedSize,
-        changedAtMs: place.changedAtMs,
-        ...(place.rawName && { rawName: place.rawName }),
-      })),
+      files: Array.from(entries.values(), ({ file }) => file),
       read: async (name) => {
         const entry = entries.get(name)
         return entry === undefined ? undefined : readEntry(zip, name, entry)
@@ -76,19 +70,11 @@ const saysUtf8 = 0x800
 /** An extra field with the name in UTF-8. */
 const unicodePath = 0x7075
 
-/** The fields needed for reading a file. The rest of an entry may have up to 192 KiB, and is not kept. */
-type EntryPosition = Pick<
-  Entry,
-  | 'compressedSize'
-  | 'uncompressedSize'
-  | 'compressionMethod'
-  | 'crc32'
-  | 'generalPurposeBitFlag'
-  | 'relativeOffsetOfLocalHeader'
-> & {
-  readonly changedAtMs: number
+interface EntryPosition {
+  readonly file: ZipEntry
   readonly fault: 'a link' | 'twice' | undefined
-  readonly rawName?: Uint8Array
+  /** The fields needed for reading it. The rest of an entry may have up to 192 KiB, and is not kept. */
+  readonly fields: Partial<Entry>
 }
 
 async function directoryOf(zip: ZipFile): Promise<{
@@ -96,7 +82,13 @@ async function directoryOf(zip: ZipFile): Promise<{
   readonly strange: readonly string[]
 }> {
   const entries = new Map<string, EntryPosition>()
-  const strange = new StrangeNames()
+  const strange: string[] = []
+  let strangeCount = 0
+  const refuse = (name: string): void => {
+    if (++strangeCount > zipStrangeNamed) return
+    const shown = JSON.stringify(name.slice(0, zipStrangeChars))
+    strange.push(`${shown}: a name that leads out of the archive; it was left alone`)
+  }
   // defence: files-of-a-zip
   if (zip.entryCount > limits.exportFilesMax) {
     throw new ArchiveError(`it holds ${zip.entryCount} files, more than any export`)
@@ -118,27 +110,38 @@ async function directoryOf(zip: ZipFile): Promise<{
     const name = insideName(getFileNameLowLevel(flags, fileNameRaw, extraFields, false))
     if (name.endsWith('/')) continue
     // defence: names-of-a-zip
-    if (validateFileName(name) !== null) strange.add(name)
-    else entries.set(name, entryPosition(entry, entries.has(name)))
+    if (validateFileName(name) !== null) refuse(name)
+    else entries.set(name, entryPosition(name, entry, entries.has(name)))
   }
-  return { entries, strange: strange.told() }
+  const more = strangeCount - strange.length
+  if (more > 0) strange.push(`${counted(more, 'more name')} of this kind`)
+  return { entries, strange }
 }
 
 /** `/blog/a.md`, `C:\\blog\\a.md` and `./blog/a.md` are `blog/a.md`: nothing is written where such a name leads. */
 export const insideName = (name: string): string =>
   name.replace(/^(?:[a-z]:)?(?:\.?\/)+/i, '').replace(/\/(?:\.?\/)+/g, '/')
 
-function entryPosition(entry: Entry, isThere: boolean): EntryPosition {
+function entryPosition(name: string, entry: Entry, isThere: boolean): EntryPosition {
+  const { compressedSize, uncompressedSize, compressionMethod, crc32 } = entry
+  const { generalPurposeBitFlag, relativeOffsetOfLocalHeader } = entry
   return {
-    compressedSize: entry.compressedSize,
-    uncompressedSize: entry.uncompressedSize,
-    compressionMethod: entry.compressionMethod,
-    crc32: entry.crc32,
-    generalPurposeBitFlag: entry.generalPurposeBitFlag,
-    relativeOffsetOfLocalHeader: entry.relativeOffsetOfLocalHeader,
-    changedAtMs: entry.getLastModDate().getTime(),
+    file: {
+      name,
+      byteLength: uncompressedSize,
+      packedBytes: compressedSize,
+      changedAtMs: entry.getLastModDate().getTime(),
+      rawName: isNameless(entry) ? Buffer.from(entry.fileNameRaw) : undefined,
+    },
     fault: isThere ? 'twice' : isRegular(entry) ? undefined : 'a link',
-    ...(isNameless(entry) && { rawName: Buffer.from(entry.fileNameRaw) }),
+    fields: {
+      compressedSize,
+      uncompressedSize,
+      compressionMethod,
+      crc32,
+      generalPurposeBitFlag,
+      relativeOffsetOfLocalHeader,
+    },
   }
 }
 
@@ -157,17 +160,17 @@ function isRegular({ versionMadeBy, externalFileAttributes }: Entry): boolean {
 async function readEntry(
   zip: ZipFile,
   name: string,
-  { fault, ...place }: EntryPosition,
+  { fault, fields }: EntryPosition,
 ): Promise<AsyncIterable<Uint8Array>> {
   // Programs differ in which of two equal names they read.
   // defence: doubled-names-of-a-zip
   if (fault === 'twice') throw new ArchiveError(`${name} is in it more than once`)
   // defence: links-in-a-zip
   if (fault === 'a link') throw new ArchiveError(`${name} is not a regular file`)
-  const entry = Object.assign(new Entry(), place)
+  const entry = Object.assign(new Entry(), fields)
   if (entry.isEncrypted()) throw new ArchiveError(`${name} is encrypted`)
   try {
-    return checked(name, place.crc32, chunksOf(await zip.openReadStreamPromise(entry)))
+    return checked(name, entry.crc32, chunksOf(await zip.openReadStreamPromise(entry)))
   } catch (error) {
     throw inWords(error)
   }
@@ -185,24 +188,4 @@ async function* checked(
   }
   // defence: checksums-of-a-zip
   if (sum !== promised) throw new ArchiveError(`${name} is damaged: its checksum is another one`)
-}
-
-/** Reports the first ones by name, the others by number. */
-class StrangeNames {
-  readonly #sentences: string[] = []
-  #count = 0
-
-  add(name: string): void {
-    this.#count += 1
-    if (this.#count > zipStrangeNamed) return
-    const shown = JSON.stringify(name.slice(0, zipStrangeChars))
-    this.#sentences.push(`${shown}: a name that leads out of the archive; it was left alone`)
-  }
-
-  told(): readonly string[] {
-    const more = this.#count - this.#sentences.length
-    return more === 0
-      ? this.#sentences
-      : [...this.#sentences, `${counted(more, 'more name')} of this kind`]
-  }
 }

@@ -491,7 +491,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'names-of-a-zip': {
     against: 'A hostile export',
     by: 'names that lead out of a zip are none of its files',
-    without: 'entries.set(name, entryPosition(entry, entries.has(name)))',
+    without: 'entries.set(name, entryPosition(name, entry, entries.has(name)))',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
   'doubled-names-of-a-zip': {

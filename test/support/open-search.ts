@@ -1,12 +1,11 @@
 /** The search with its index in the thread of the test: the same letters, the same turns. */
 
 import type { Clock, Log, Thread, Threads, WholeFile } from '../../src/kernel/ports.ts'
-import { answerRequests } from '../../src/search/answer-requests.ts'
 import { openSearch, type Search } from '../../src/search/search.ts'
-import type { ThreadRequest, WorkerSettings } from '../../src/search/search-thread.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
+import { answerRequests, type ThreadRequest, type WorkerSettings } from '../../src/search/engine.ts'
 
 export interface SearchThreads extends Threads {
   /** How many were started. */

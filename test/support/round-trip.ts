@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect } from 'vitest'
 
 import { isAlive } from '../../src/terminal/processes.ts'
-import { exportTo, type PlacedExport } from '../../src/export/export-to.ts'
+import { exportTo, type ExportRequest } from '../../src/export/export-to.ts'
 import type { Manifest } from '../../src/export/format.ts'
 import { openOwnArchive } from '../../src/import/own/own-archive.ts'
 import { restoreExport, type RestoreReport } from '../../src/import/own/own-run.ts'
@@ -29,7 +29,7 @@ export interface Exported {
 export async function exported(
   blog: Blog,
   place: string,
-  options: Partial<PlacedExport> = {},
+  options: Partial<ExportRequest> = {},
 ): Promise<Exported> {
   const missing: string[] = []
   const manifest = await exportTo(place, {

@@ -52,7 +52,7 @@ export async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem
     ids.add(post.id)
     for (const slug of post.formerSlugs ?? []) if (!bySlug.has(slug)) bySlug.set(slug, post.id)
     for (const slug of [post.slug, post.id.toLowerCase()]) bySlug.set(slug, post.id)
-    for (const { to } of saidBy(source, post)) {
+    for (const { to } of relationsOfPost(source, post)) {
       if (!others.has(to)) others.set(to, nodeOfTarget(source, to, post))
     }
     yield { node: nodeOfPost(source, post) }
@@ -65,7 +65,7 @@ export async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem
   for await (const post of publishedPosts(source, () => undefined)) {
     // Published since the first pass, or met a second time.
     if (!ids.delete(post.id)) continue
-    for (const relation of saidBy(source, post)) {
+    for (const relation of relationsOfPost(source, post)) {
       const { type, to, properties } = relation
       // One that appeared since the first pass has no node.
       if (!others.has(to)) continue
@@ -98,7 +98,7 @@ async function* publishedPosts(
 
 const postsAtOnce = 32
 
-function saidBy({ url }: GraphSource, post: PostView): readonly Relation[] {
+function relationsOfPost({ url }: GraphSource, post: PostView): readonly Relation[] {
   const own = new URL(url).host
   return allRelationsOf(post, (host) => host === own)
 }

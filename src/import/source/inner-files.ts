@@ -47,8 +47,9 @@ export async function openParts(path: string): Promise<ZipFiles> {
     strange: opened.flatMap((part) => part.zip.strange),
     files: opened
       .flatMap((part) =>
-        ownFiles(part.zip).map(({ rawName: _rawName, ...file }) => ({
+        ownFiles(part.zip).map((file) => ({
           ...file,
+          rawName: undefined,
           name: part.start + file.name,
         })),
       )

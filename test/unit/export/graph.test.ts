@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
-import { cypherNode, cypherRelation } from '../../../src/export/graph/cypher.ts'
-import { graphTables, graphText, type GraphSource } from '../../../src/export/graph/graph-export.ts'
+import {
+  cypherNode,
+  cypherRelation,
+  graphTables,
+  graphText,
+} from '../../../src/export/graph/graph-export.ts'
+import type { GraphSource } from '../../../src/export/graph/graph-export.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
