@@ -18,10 +18,10 @@ import { field, WxrReader, type WxrItem } from '../wordpress/wxr-reader.ts'
 import { decodeUri } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import type { Note } from '../text/notes.ts'
-import { commentAuthor, commentBody } from '../html/comment-fields.ts'
 import { readDate } from '../text/dates.ts'
 import { printable } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
+import { commentAuthor, commentBody } from '../html/post-html.ts'
 
 /** A thread or comment of a Disqus export. */
 const disqusRecordCharsMax = 4_194_304

@@ -6,8 +6,7 @@
  */
 
 import type { Posts, PostView, PostAddress } from '../../store/blog/blog.ts'
-import { queryOf } from '../text/new-links.ts'
-import { pathOf } from '../text/slugs.ts'
+import { queryOf, pathOf } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { unique } from '../../kernel/text.ts'
 

@@ -6,8 +6,7 @@
  * `redirect_from`, `redirects`, a stated address of more than one part, and `/?p=42` of `wordpress_id`.
  */
 
-import { queryOf } from '../text/new-links.ts'
-import { pathOf } from '../text/slugs.ts'
+import { queryOf, pathOf } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
 import { withoutEnding } from '../source/text-names.ts'
@@ -27,7 +26,7 @@ export interface Addresses {
 export function addressesOf(head: HeadTable, path: string): Addresses {
   const aliases = new Set<string>()
   for (const name of ['aliases', 'alias', 'redirect_from', 'redirectfrom', 'redirects']) {
-    for (const text of textsOf(head.get(name))) addAlias(aliases, text)
+    for (const text of aliasesIn(head.get(name))) addAlias(aliases, text)
   }
   const number = head.get('wordpress_id')
   // Sites converted from WordPress: old links and Disqus threads use its post numbers.
@@ -97,12 +96,9 @@ function addAlias(aliases: Set<string>, text: string): void {
   if (isPath) aliases.add(path)
 }
 
-function textsOf(value: HeadValue | undefined): readonly string[] {
+function aliasesIn(value: HeadValue | undefined): readonly string[] {
   if (typeof value === 'string') return value.split(/[,\s]+/).filter((text) => text !== '')
   if (value === undefined || isTable(value)) return []
-  return value.flatMap((item) => {
-    if (typeof item === 'string') return [item]
-    const from = isTable(item) ? item.get('from') : undefined
-    return typeof from === 'string' ? [from] : []
-  })
+  const items = value.map((item) => (isTable(item) ? item.get('from') : item))
+  return items.filter((item) => typeof item === 'string')
 }

@@ -19,7 +19,8 @@
  * 11ty.dev/docs/data-frontmatter, Python-Markdown's meta extension, getnikola.com/handbook.
  */
 
-import { readHead, type FrontMatter, type HeadLanguage, type HeadValue } from './head-values.ts'
+import { readHead } from './head-values.ts'
+import type { FrontMatter, HeadLanguage, HeadValue, ReadHead } from './head-values.ts'
 
 /** Invisible text before a head. */
 const unseen = /^(?:[\s\u200B\u2060\uFEFF]+|<!--[^>]{0,2000}-->(?=\s*(?:---|\+\+\+)))*/
@@ -39,19 +40,19 @@ const programs =
 export function readFrontMatter(text: string): FrontMatter {
   const rest = text.slice(unseen.exec(text)?.[0].length)
   if (/^\{\s*"/.test(rest)) return readObject(rest)
-  const [ofClojure] = /^\{\s*:[a-z][\w?-]*\s[^]*?\}[ \t]*(?:\n|$)/.exec(rest) ?? []
-  if (ofClojure !== undefined) {
+  const [clojure] = /^\{\s*:[a-z][\w?-]*\s[^]*?\}[ \t]*(?:\n|$)/.exec(rest) ?? []
+  if (clojure !== undefined) {
     const reason = 'its front matter is data of Clojure (EDN)'
-    const body = withoutBlankLines(rest.slice(ofClojure.length))
-    return { kind: 'broken', reason, source: ofClojure, body, isTooMuch: false }
+    const body = withoutBlankLines(rest.slice(clojure.length))
+    return { kind: 'broken', reason, source: clojure, body, isTooMuch: false }
   }
   const opened = opening.exec(rest)
   if (opened === null) return readPlainHead(rest) ?? { kind: 'none', body: text }
   const [line, fence = '', named = ''] = opened
   const isProgram = programs.test(named)
-  const said = languages[named.toLowerCase()]
-  if (named !== '' && said === undefined && !isProgram) return { kind: 'none', body: text }
-  const language = said ?? languageOf(fence)
+  const stated = languages[named.toLowerCase()]
+  if (named !== '' && stated === undefined && !isProgram) return { kind: 'none', body: text }
+  const language = stated ?? languageOf(fence)
   const closed = closingOf(rest, line.length, fence)
   if (closed === undefined) return unclosed(text, rest.slice(line.length), language)
   const source = rest.slice(line.length, closed.start)
@@ -61,11 +62,18 @@ export function readFrontMatter(text: string): FrontMatter {
     return { kind: 'broken', reason, source, body, isTooMuch: false }
   }
   const isBare = language === 'JSON' && !/^\s*\{/.test(source)
-  const read = readHead(isBare ? `{${source}}` : source, language)
-  // Two thematic breaks of Markdown around prose.
-  if (read.kind === 'prose') return { kind: 'none', body: text }
-  if (read.kind === 'broken') return { ...read, source, body }
-  return { kind: 'head', head: read.table, body, odd: read.odd }
+  return (
+    withBody(readHead(isBare ? `{${source}}` : source, language), source, body) ?? {
+      kind: 'none',
+      body: text,
+    }
+  )
+}
+
+/** @returns undefined for prose, such as stands between two thematic breaks of Markdown. */
+function withBody(read: ReadHead, source: string, body: string): FrontMatter | undefined {
+  if (read.kind === 'prose') return undefined
+  return read.kind === 'broken' ? { ...read, source, body } : { ...read, body }
 }
 
 function languageOf(fence: string): HeadLanguage {
@@ -105,11 +113,7 @@ function readObject(text: string): FrontMatter {
   const closed = text[end] === '}' ? end + 1 : end
   const source = text.slice(0, closed)
   const body = text.slice(closed).replace(/^[ \t]*\n(?:[ \t]*\n)*/, '')
-  const read = readHead(source, 'JSON')
-  if (read.kind === 'broken') return { ...read, source, body }
-  return read.kind === 'prose'
-    ? { kind: 'none', body: text }
-    : { kind: 'head', head: read.table, body, odd: read.odd }
+  return withBody(readHead(source, 'JSON'), source, body) ?? { kind: 'none', body: text }
 }
 
 /** An opening line without a closing one is a thematic break, unless names with values follow. */
@@ -145,9 +149,9 @@ function readPlainHead(text: string): FrontMatter | undefined {
   const remark = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =
     remark === null ? text : (remark[1] ?? '').trimStart().replace(/^[ \t]+(?=\.\. )/gm, '')
-  const { lines, names, end } = headLines(inner)
-  const isHead =
-    names.some((name) => telling.test(name)) || names.filter((name) => known.test(name)).length > 1
+  const { lines, end } = headLines(inner)
+  const count = (names: RegExp): number => lines.filter(([name]) => names.test(name)).length
+  const isHead = count(telling) > 0 || count(known) > 1
   // A text above a row of `=` is a heading.
   if (!isHead || /^ {0,3}=+[ \t]*$/m.test(inner.slice(end, end + 80).split('\n', 1)[0] ?? '')) {
     return undefined
@@ -155,17 +159,14 @@ function readPlainHead(text: string): FrontMatter | undefined {
   const rest = remark === null ? text.slice(end) : text.slice(remark[0].length)
   const closed = /^\s*(?:-{3,}|;{3,})[ \t]*(?:\n|$)/.exec(rest)
   const body = (closed === null ? rest : rest.slice(closed[0].length)).replace(/^(?:[ \t]*\n)+/, '')
-  if (closed !== null && remark === null) {
-    const source = text.slice(0, end)
-    const read = readHead(source, 'YAML')
-    if (read.kind === 'table') return { kind: 'head', head: read.table, body, odd: read.odd }
-    if (read.kind === 'broken') return { ...read, source, body }
-  }
-  return { kind: 'head', head: tableOfLines(lines), body, odd: [] }
+  const source = text.slice(0, end)
+  const isYaml = closed !== null && remark === null
+  const yaml = isYaml ? withBody(readHead(source, 'YAML'), source, body) : undefined
+  return yaml ?? { kind: 'head', head: tableOfLines(lines), body }
 }
 
 const property = /^([^\s:][^:]{0,80}):(?:[ \t]+(.*))?$/
-const ofNotion = /^(?:created|last edited|owner)\b/i
+const notionName = /^(?:created|last edited|owner)\b/i
 /** Follows the name of a page to which a property leads. */
 const pageAddress = / \((?:https:\/\/(?:www\.)?notion\.so\/[^)]*|[^()]*\.md)\)/g
 
@@ -181,22 +182,18 @@ export function readProperties(text: string): FrontMatter | undefined {
     const [, name, value = ''] = property.exec(line.trimEnd()) ?? []
     return name === undefined ? [] : [[name.toLowerCase(), value.replace(pageAddress, '')]]
   })
-  const isKnown = lines.some(([name]) => [telling, known, ofNotion].some((one) => one.test(name)))
+  const isKnown = lines.some(([name]) => [telling, known, notionName].some((one) => one.test(name)))
   if (!isKnown || lines.length < below.split('\n').length) return undefined
   const body = `${title}\n${text.slice(found.length).trimStart()}`
-  return { kind: 'head', head: tableOfLines(lines), body, odd: [] }
+  return { kind: 'head', head: tableOfLines(lines), body }
 }
 
-interface HeadLines {
-  readonly lines: readonly (readonly [name: string, value: string])[]
-  readonly names: readonly string[]
-  /** Offset behind them. */
-  readonly end: number
-}
+type HeadLine = readonly [name: string, value: string]
 
 const linesMax = 200
 
-function headLines(text: string): HeadLines {
+/** @returns the lines, and the offset behind them. */
+function headLines(text: string): { lines: readonly HeadLine[]; end: number } {
   const lines: [string, string][] = []
   let end = 0
   while (end < text.length && lines.length < linesMax) {
@@ -213,11 +210,11 @@ function headLines(text: string): HeadLines {
     else break
     end = next
   }
-  return { lines, names: lines.map(([name]) => name), end }
+  return { lines, end }
 }
 
 /** A name that is given twice has a list as its value. */
-function tableOfLines(lines: HeadLines['lines']): ReadonlyMap<string, HeadValue> {
+function tableOfLines(lines: readonly HeadLine[]): ReadonlyMap<string, HeadValue> {
   const table = new Map<string, HeadValue>()
   for (const [name, value] of lines) {
     if (value === '') continue

@@ -24,7 +24,7 @@ export type FrontMatter =
       readonly head: HeadTable
       readonly body: string
       /** Lines that are not valid YAML, and were read leniently. */
-      readonly odd: readonly string[]
+      readonly odd?: readonly string[]
     }
   | { readonly kind: 'none'; readonly body: string }
   | (BrokenHead & {
@@ -41,12 +41,7 @@ interface BrokenHead {
 }
 
 export type ReadHead =
-  | {
-      readonly kind: 'table'
-      readonly table: HeadTable
-      /** Lines that are not valid YAML, and were read leniently. */
-      readonly odd: readonly string[]
-    }
+  | Omit<Extract<FrontMatter, { kind: 'head' }>, 'body'>
   | { readonly kind: 'prose' }
   | BrokenHead
 
@@ -62,15 +57,37 @@ export function readHead(source: string, language: HeadLanguage): ReadHead {
     return broken(`${language} front matter of ${source.length} characters is too long`, true)
   }
   const text = source.replace(/^\uFEFF/, '')
-  if (language === 'JSON') return parseJsonHead(text)
-  return language === 'TOML' ? parseTomlHead(text) : parseYamlHead(text)
+  try {
+    if (language !== 'TOML') return language === 'JSON' ? parseJson(text) : parseYaml(text)
+    return { kind: 'head', head: tableOf(parseToml(text, { integersAsBigInt: 'asNeeded' })) }
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error)
+    if (error instanceof TomlError) {
+      const sentence = message.replace(/^Invalid TOML document: |\n[^]*/g, '')
+      return broken(`broken TOML front matter, line ${error.line + 1}: ${sentence}`, isDeep(text))
+    }
+    // A RangeError is a stack overflow, from deeply nested lists.
+    const words = error instanceof RangeError ? tooDeep : message
+    return broken(`broken ${language} front matter: ${words}`, !(error instanceof SyntaxError))
+  }
 }
 
-/** Reads a configuration or data file. @returns the reason, in words, where it cannot be read. */
-export function readTable(source: string, language: HeadLanguage): HeadTable | string {
-  const read = readHead(source, language)
-  if (read.kind === 'table') return read.table
-  return read.kind === 'prose' ? 'it holds no names with values' : read.reason
+function parseJson(source: string): ReadHead {
+  const value: unknown = JSON.parse(source)
+  if (typeof value === 'object' && value !== null) return { kind: 'head', head: tableOf(value) }
+  return broken('the JSON front matter is no object', false)
+}
+
+function parseYaml(source: string): ReadHead {
+  if (isDeep(source)) return broken(`broken YAML front matter: ${tooDeep}`, true)
+  const plain = source
+    .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
+    .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
+  const value = strictYaml(plain)
+  if (Array.isArray(value))
+    return broken('the YAML front matter is a list, not names with values', false)
+  if (value === '' || typeof value === 'object') return { kind: 'head', head: tableOf(value || {}) }
+  return looseYaml(plain)
 }
 
 /** `Title:` and `title:` are the same name; the first one counts. */
@@ -84,63 +101,11 @@ export function tableOf(value: object): HeadTable {
   return table
 }
 
-function tableRead(value: object): ReadHead {
-  return { kind: 'table', table: tableOf(value), odd: [] }
-}
-
 function broken(reason: string, isTooMuch: boolean): ReadHead {
   return { kind: 'broken', reason, isTooMuch }
 }
 
 const tooDeep = 'it is nested too deeply'
-
-/** A RangeError is a stack overflow, from deeply nested lists. */
-function notRead(language: HeadLanguage, error: unknown): ReadHead {
-  const isDeepOne = error instanceof RangeError
-  const words = isDeepOne ? tooDeep : error instanceof Error ? error.message : String(error)
-  const isSyntax = error instanceof SyntaxError
-  return broken(`broken ${language} front matter: ${words}`, !isSyntax)
-}
-
-function parseJsonHead(source: string): ReadHead {
-  try {
-    const value: unknown = JSON.parse(source)
-    if (typeof value === 'object' && value !== null) return tableRead(value)
-    return broken('the JSON front matter is no object', false)
-  } catch (error) {
-    return notRead('JSON', error)
-  }
-}
-
-function parseTomlHead(source: string): ReadHead {
-  try {
-    return tableRead(parseToml(source, { integersAsBigInt: 'asNeeded' }))
-  } catch (error) {
-    if (!(error instanceof TomlError)) return notRead('TOML', error)
-    const sentence = (error.message.split('\n', 1)[0] ?? '').replace(/^Invalid TOML document: /, '')
-    const reason = `broken TOML front matter, line ${error.line + 1}: ${sentence}`
-    return broken(reason, isDeep(source))
-  }
-}
-
-function parseYamlHead(source: string): ReadHead {
-  const plain = source
-    .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
-    .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
-  if (isDeep(source)) return broken(`broken YAML front matter: ${tooDeep}`, true)
-  try {
-    const value = strictYaml(plain)
-    if (value === undefined) return looseYaml(plain)
-    if (value === null || value === '') return tableRead({})
-    if (Array.isArray(value)) {
-      return broken('the YAML front matter is a list, not names with values', false)
-    }
-    if (typeof value === 'object') return tableRead(value)
-    return looksLikeHead(plain) ? looseYaml(plain) : { kind: 'prose' }
-  } catch (error) {
-    return notRead('YAML', error)
-  }
-}
 
 /** Non-breaking spaces, copied from a web page, where YAML needs spaces. */
 const nonBreaking =
@@ -177,7 +142,7 @@ function looksLikeHead(source: string): boolean {
 const oddLinesMax = 1_000
 
 /** Where one of these names is given twice, both values count, so that nothing becomes public by mistake. */
-const ofPublication = /^(?:draft|published|private|status)$/
+const publicationName = /^(?:draft|published|private|status)$/
 
 /**
  * Reads invalid YAML name by name: a value that is valid for itself is read as YAML, any other is the text behind the
@@ -195,34 +160,27 @@ function looseYaml(source: string): ReadHead {
     if (odd.length > oddLinesMax) return broken('broken YAML front matter: hardly a line is', true)
     const found = value === undefined ? toHeadValue(lenientValue(first, lines)) : read
     const before = table.get(name)
-    if (before !== undefined && ofPublication.test(name)) {
+    if (before !== undefined && publicationName.test(name)) {
       table.set(name, [before, found ?? []].flat())
     } else if (found === undefined) table.delete(name)
     else table.set(name, found)
   }
-  return { kind: 'table', table, odd }
+  return { kind: 'head', head: table, odd }
 }
 
 /** @returns undefined for empty values: null, `""`, YAML's `~`. */
 function toHeadValue(given: unknown): HeadValue | undefined {
-  if (given === null || given === undefined) return undefined
   if (typeof given === 'string') {
     const isNothing = given.trim() === '' || given === '~' || given === 'null'
     return isNothing ? undefined : given
   }
   // smol-toml's dates keep a missing time zone missing.
   if (given instanceof Date) return given.toISOString()
-  if (Array.isArray(given)) {
-    return given.flatMap((item: unknown) => {
-      const read = toHeadValue(item)
-      return read === undefined ? [] : [read]
-    })
-  }
-  if (typeof given === 'object') return tableOf(given)
-  if (typeof given === 'number' || typeof given === 'boolean' || typeof given === 'bigint') {
-    return String(given)
-  }
-  return undefined
+  if (Array.isArray(given)) return given.map(toHeadValue).filter((item) => item !== undefined)
+  if (typeof given === 'object' && given !== null) return tableOf(given)
+  const isScalar =
+    typeof given === 'number' || typeof given === 'boolean' || typeof given === 'bigint'
+  return isScalar ? String(given) : undefined
 }
 
 interface LenientEntry {

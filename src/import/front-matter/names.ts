@@ -1,8 +1,8 @@
-/** Authors and tags of front matter, in all forms in which they are written. */
+/** Reads the values of front matter and configurations: texts, lists, and authors and tags in all their forms. */
 
 import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
-import { plainWords } from '../html/plain-words.ts'
 import { unique } from '../../kernel/text.ts'
+import { plainWords } from '../html/html-tree.ts'
 
 /** All authors as one byline. `author` or `authors` may be a text, a list, or tables with a name. */
 export function authorOf(head: HeadTable): string {
@@ -45,8 +45,8 @@ export function namesOf(value: HeadValue | undefined): readonly string[] {
 /** Reads a file of authors: `ann: {name: Ann Bee}` gives `ann` → `Ann Bee`. */
 export function authorNames(table: HeadTable | undefined): ReadonlyMap<string, string> {
   return new Map(
-    [...(table ?? [])].flatMap(([key, said]) => {
-      const [name] = isTable(said) ? namesOf(said.get('name')) : []
+    [...(table ?? [])].flatMap(([key, entry]) => {
+      const [name] = isTable(entry) ? namesOf(entry.get('name')) : []
       return name === undefined ? [] : [[key, name] as const]
     }),
   )
@@ -60,4 +60,37 @@ export function withAuthorNames(head: HeadTable, names: ReadonlyMap<string, stri
     return known.length === 0 ? [] : [[key, known] as const]
   })
   return new Map([...head, ...named])
+}
+
+/** Front matter, of which empty values are no part. */
+export function headWith(entry: Readonly<Record<string, HeadValue>>): HeadTable {
+  return new Map(Object.entries(entry).filter(([, value]) => value !== ''))
+}
+
+export function textAt(table: HeadTable | undefined, name: string): string | undefined {
+  const value = table?.get(name)
+  return typeof value === 'string' ? value.trim() : undefined
+}
+
+export function tableAt(table: HeadTable | undefined, name: string): HeadTable | undefined {
+  const value = table?.get(name)
+  return isTable(value) ? value : undefined
+}
+
+export function listAt(table: HeadTable | undefined, name: string): readonly HeadValue[] {
+  const value = table?.get(name)
+  if (value === undefined || isTable(value)) return []
+  return typeof value === 'string' ? [value] : value
+}
+
+export const textsAt = (table: HeadTable | undefined, name: string): readonly string[] =>
+  listAt(table, name).filter((each) => typeof each === 'string')
+
+export function isYes(value: HeadValue | undefined): boolean {
+  return typeof value === 'string' && /^(?:true|yes|on)$/i.test(value.trim())
+}
+
+/** Adds defaults for names that the front matter does not have. */
+export function withDefaults(head: HeadTable, defaults: HeadTable): HeadTable {
+  return defaults.size === 0 ? head : new Map([...defaults, ...head])
 }

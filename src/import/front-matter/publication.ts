@@ -14,8 +14,8 @@ import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { oneLine } from '../../kernel/text.ts'
 import { cut } from '../text/plain-text.ts'
-import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
-import { namesOf } from './names.ts'
+import type { HeadTable } from './head-values.ts'
+import { namesOf, tableAt, textsAt } from './names.ts'
 
 const yes = /^(?:true|yes|y|on|1)$/i
 const no = /^(?:false|no|n|off|0|never|none)$/i
@@ -28,20 +28,20 @@ export function withReason(head: HeadTable, reason: string | undefined): HeadTab
 }
 
 /** Any value but "no" makes a draft. */
-const ofDrafts = ['draft', 'isdraft', 'drafts', 'unpublished', 'wip']
-const ofPublished = ['published', 'publish', 'ispublished', 'public', 'ispublic', 'dgpublish']
-/** A "yes" makes a draft. */
-const hiding: readonly (readonly [kind: string, names: readonly string[]])[] = [
-  ['private texts', ['private', 'isprivate', 'secret', 'internal', 'membersonly']],
-  ['texts that no list showed', ['hidden', 'hide', 'ishidden']],
-  ['texts that no list showed', ['eleventyexcludefromcollections']],
-  ['texts of which their site made no page', ['headless']],
-  ['texts with a password', ['encrypt', 'encrypted', 'protected']],
-]
-/** A "no" makes a draft. */
-const showing: readonly (readonly [kind: string, names: readonly string[]])[] = [
-  ['texts that no list showed', ['visible', 'discoverable']],
-  ['texts of which their site made no page', ['render', 'output', 'permalink', 'build']],
+const draftNames = ['draft', 'isdraft', 'drafts', 'unpublished', 'wip']
+const publishedNames = ['published', 'publish', 'ispublished', 'public', 'ispublic', 'dgpublish']
+/** Names that make a draft: what such texts are, the value that does it, and the names. */
+const hiding: readonly (readonly [kind: string, value: RegExp, names: readonly string[]])[] = [
+  ['private texts', yes, ['private', 'isprivate', 'secret', 'internal', 'membersonly']],
+  [
+    'texts that no list showed',
+    yes,
+    ['hidden', 'hide', 'ishidden', 'eleventyexcludefromcollections'],
+  ],
+  ['texts of which their site made no page', yes, ['headless']],
+  ['texts with a password', yes, ['encrypt', 'encrypted', 'protected']],
+  ['texts that no list showed', no, ['visible', 'discoverable']],
+  ['texts of which their site made no page', no, ['render', 'output', 'permalink', 'build']],
 ]
 const passwords = ['password', 'passwd', 'passphrase', 'postpassword']
 const ends = ['expirydate', 'unpublishdate', 'expires', 'expireson', 'expiresat', 'expirationdate']
@@ -51,7 +51,7 @@ const draftWords =
   'drafts?|wip|unfinished|entwurf|entw(?:ü|ue)rfe|brouillons?|borrador(?:es)?|rascunhos?|bozz[ae]|concepten|utkast|' +
   'udkast|kladder?|luonno(?:s|kset)|szkice?|robocze|koncepty?|piszkozat(?:ok)?|vázlat(?:ok)?|taslak(?:lar)?|(?:bản )?nháp|' +
   'черновики?|чернетк[аи]|πρόχειρ[οα]|مسود(?:ة|ات)|טיוט(?:ה|ות)|پیش\u200c?نویس(?:\u200cها)?|草稿|下書き|초안'
-const ofDraft = new RegExp(
+const draftState = new RegExp(
   `^(?:${draftWords}|auto-draft|unpublished|not published|not started|pending|incomplete)$`,
   'iu',
 )
@@ -66,11 +66,11 @@ const draftPath = new RegExp(
 
 /** @param path - in the imported folder. @param notes - receives why it is a draft. */
 export function statusOf(head: HeadTable, path: string, nowMs: number, notes: Note[]): PostStatus {
-  const said = plainNames(head)
-  if (isCalledDraft(said) || draftPath.test(path.normalize('NFC'))) return 'draft'
-  const reason = reasonOf(said, nowMs)
+  const plain = plainNames(head)
+  if (isCalledDraft(plain) || draftPath.test(path.normalize('NFC'))) return 'draft'
+  const reason = reasonOf(plain, nowMs)
   if (reason === undefined) {
-    for (const [name, text] of textsAt(said, ends)) {
+    for (const [name, text] of namedTexts(plain, ends)) {
       const kind = 'texts that were to go on a day, and stay here until somebody takes them back'
       notes.push({ kind, text: `its ${name} is ${cut(oneLine(text), 60)}` })
     }
@@ -83,11 +83,10 @@ export function statusOf(head: HeadTable, path: string, nowMs: number, notes: No
 
 /** Closed comments as Jekyll and Hugo themes say it; pins of Hexo, Chirpy, Astro themes; `unlisted` of Docusaurus. */
 export function flagsInHead(head: HeadTable): Flags {
-  const said = plainNames(head)
+  const plain = plainNames(head)
   const says = (pattern: RegExp, ...names: readonly string[]): boolean =>
-    textsAt(said, names).some(([, text]) => pattern.test(text))
-  const build = said.get('build')
-  const [list = ''] = isTable(build) ? namesOf(build.get('list')) : []
+    namedTexts(plain, names).some(([, text]) => pattern.test(text))
+  const [list = ''] = namesOf(tableAt(plain, 'build')?.get('list'))
   return {
     commentsClosed:
       says(no, 'comments', 'comment', 'allowcomments') ||
@@ -109,66 +108,45 @@ export function plainNames(head: HeadTable): HeadTable {
 }
 
 /** Names with their texts; each text of a list counts. */
-function textsAt(
-  said: HeadTable,
-  names: readonly string[],
-): readonly (readonly [string, string])[] {
-  return names.flatMap((name) => {
-    const value: HeadValue = said.get(name) ?? []
-    const texts = isTable(value) ? [] : [value].flat()
-    return texts.flatMap((text) => (typeof text === 'string' ? [[name, text.trim()] as const] : []))
-  })
+function namedTexts(head: HeadTable, names: readonly string[]): readonly [string, string][] {
+  return names.flatMap((name) =>
+    textsAt(head, name).map((text) => [name, text.trim()] as [string, string]),
+  )
 }
 
-function isCalledDraft(said: HeadTable): boolean {
+function isCalledDraft(plain: HeadTable): boolean {
   return (
-    textsAt(said, ofDrafts).some(([, text]) => !no.test(text)) ||
-    textsAt(said, ofPublished).some(([, text]) => no.test(text) || ofDraft.test(text)) ||
-    textsAt(said, states).some(([, text]) => ofDraft.test(text)) ||
+    namedTexts(plain, draftNames).some(([, text]) => !no.test(text)) ||
+    namedTexts(plain, publishedNames).some(([, text]) => no.test(text) || draftState.test(text)) ||
+    namedTexts(plain, states).some(([, text]) => draftState.test(text)) ||
     // Old versions of Nikola.
-    textsAt(said, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
+    namedTexts(plain, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
   )
 }
 
 type Reason = readonly [kind: string, text: string]
 
-function reasonOf(said: HeadTable, nowMs: number): Reason | undefined {
-  const [ofSite] = textsAt(said, [notPublicName.replace(' ', '')])
-  if (ofSite !== undefined) return ['texts that their site did not show', ofSite[1]]
-  if (said.has('ignorepublish') && !said.has('id')) {
+function reasonOf(plain: HeadTable, nowMs: number): Reason | undefined {
+  const [hidden] = namedTexts(plain, [notPublicName.replace(' ', '')])
+  if (hidden !== undefined) return ['texts that their site did not show', hidden[1]]
+  if (plain.has('ignorepublish') && !plain.has('id')) {
     return ['texts that were never published', 'Qiita has given it no id']
   }
-  for (const [name, text] of textsAt(said, states)) {
+  for (const [name, text] of namedTexts(plain, states)) {
     if (notPublic.test(text)) return ['private texts', `its ${name} is ${text}`]
   }
-  for (const [name, text] of textsAt(said, passwords)) {
+  for (const [name, text] of namedTexts(plain, passwords)) {
     if (!no.test(text)) return ['texts with a password', `it has a ${name}`]
   }
-  for (const [kinds, pattern] of [
-    [hiding, yes],
-    [showing, no],
-  ] as const) {
-    for (const [kind, names] of kinds) {
-      const found = textsAt(said, names).find(([, text]) => pattern.test(text))
-      if (found !== undefined) return [kind, `${found[0]} is ${found[1]}`]
-    }
+  for (const [kind, value, names] of hiding) {
+    const found = namedTexts(plain, names).find(([, text]) => value.test(text))
+    if (found !== undefined) return [kind, `${found[0]} is ${found[1]}`]
   }
-  return ofBuild(said) ?? ofEnd(said, nowMs)
-}
-
-/** Hugo's `build: {render: never}`. */
-function ofBuild(said: HeadTable): Reason | undefined {
-  const build = said.get('build')
-  if (!isTable(build)) return undefined
-  const [render] = namesOf(build.get('render'))
-  if (render !== undefined && (no.test(render) || render === 'link')) {
+  // Hugo's `build: {render: never}`.
+  const [render = ''] = namesOf(tableAt(plain, 'build')?.get('render'))
+  if (no.test(render) || render === 'link')
     return ['texts of which their site made no page', `build.render is ${render}`]
-  }
-  return undefined
-}
-
-function ofEnd(said: HeadTable, nowMs: number): Reason | undefined {
-  for (const [name, text] of textsAt(said, ends)) {
+  for (const [name, text] of namedTexts(plain, ends)) {
     const end = readDate(text)
     const isOver = end === undefined ? !no.test(text) : Date.parse(end.iso) <= nowMs
     if (isOver) return ['texts whose time was over', `its ${name} is ${cut(oneLine(text), 60)}`]

@@ -54,9 +54,9 @@ export function statedDate(head: HeadTable): StatedDate | undefined {
 }
 
 function statedIn(head: HeadTable, names: readonly string[]): readonly StatedDate[] {
-  const said = plainNames(head)
+  const plain = plainNames(head)
   return names.flatMap((name) => {
-    const stated = said.get(name)
+    const stated = plain.get(name)
     // Material for MkDocs has `date: { created: …, updated: … }`.
     const value = isTable(stated) ? stated.get('created') : stated
     // In Jekyll and on dev.to `published: true` is no date.
@@ -84,36 +84,33 @@ function dateIn(head: HeadTable, names: readonly string[]): string | undefined {
     .find((date) => date !== undefined)
 }
 
+/** @param file - what is known of the text's file and of its blog. */
 export function dateOfText(
-  text: {
-    readonly head: HeadTable
-    readonly path: string
-    readonly status: PostStatus
-    readonly nowMs: number
-  },
-  file: FileTimes,
-  habits: DateHabits,
+  head: HeadTable,
+  path: string,
+  status: PostStatus,
+  file: FileTimes & DateHabits & { readonly nowMs: number },
   notes: Note[],
 ): TextDate {
-  const { head, path, status, nowMs } = text
+  const { nowMs } = file
   for (const stated of statedIn(head, dateNames)) {
-    const date = ofFile(stated.text, file, nowMs) ?? understood(stated, habits, notes)
-    if (date !== undefined) return fromFirstDay(date, head, nowMs, habits, notes)
+    const date = dateOfFile(stated.text, file, nowMs) ?? understood(stated, file, notes)
+    if (date !== undefined) return fromFirstDay(date, head, nowMs, file, notes)
   }
-  const ofPath = dateOfPlace(head, path) ?? dateIn(head, ['aliases', 'redirect_from'])
-  if (ofPath !== undefined) {
-    const written = ofPath.slice(0, 19)
-    return { publishedAt: momentOf(written, habits.zone) ?? ofPath, dateSource: 'path', written }
+  const pathDate = dateOfPlace(head, path) ?? dateIn(head, ['aliases', 'redirect_from'])
+  if (pathDate !== undefined) {
+    const written = pathDate.slice(0, 19)
+    return { publishedAt: momentOf(written, file.zone) ?? pathDate, dateSource: 'path', written }
   }
   for (const changed of statedIn(head, changeNames)) {
-    const date = understood(changed, habits, notes)
+    const date = understood(changed, file, notes)
     if (date === undefined) continue
     const kind = 'texts without a date, which have that of their last change'
     notes.push({ kind, text: `${changed.name} is ${cut(oneLine(changed.text), 60)}` })
     return date
   }
   if (status === 'draft') return { publishedAt: null, dateSource: 'none' }
-  return ofMtime(file.changedAtMs, nowMs)
+  return dateOfMtime(file.changedAtMs, nowMs)
 }
 
 /** A text dated today and published next month is one of next month; one that is public already keeps its date. */
@@ -151,8 +148,8 @@ function understood(
     const words = `the ${name} "${oneLine(text)}" was read as ${date.readAs}: ${date.written.slice(0, 10)}`
     notes.push({ kind: `dates read as ${date.readAs}`, text: words })
   }
-  const ofZone = date.isLocal ? momentOf(date.written, habits.zone) : undefined
-  return { publishedAt: ofZone ?? date.iso, dateSource: 'stated', written: date.written }
+  const zoned = date.isLocal ? momentOf(date.written, habits.zone) : undefined
+  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', written: date.written }
 }
 
 function momentOf(written: string, zone: string | undefined): string | undefined {
@@ -160,7 +157,7 @@ function momentOf(written: string, zone: string | undefined): string | undefined
 }
 
 /** Eleventy's `Last Modified`, `Created` and `git Created`. */
-function ofFile(text: string, file: FileTimes, nowMs: number): TextDate | undefined {
+function dateOfFile(text: string, file: FileTimes, nowMs: number): TextDate | undefined {
   const [, git, word] = /^(git )?(last modified|created)$/i.exec(text.trim()) ?? []
   if (word === undefined) return undefined
   const isFirst = /^created$/i.test(word)
@@ -169,11 +166,11 @@ function ofFile(text: string, file: FileTimes, nowMs: number): TextDate | undefi
     const publishedAt = new Date(isFirst ? firstMs : lastMs).toISOString()
     return { publishedAt, dateSource: 'stated', written: publishedAt.slice(0, 19) }
   }
-  return ofMtime(isFirst ? (file.createdAtMs ?? file.changedAtMs) : file.changedAtMs, nowMs)
+  return dateOfMtime(isFirst ? (file.createdAtMs ?? file.changedAtMs) : file.changedAtMs, nowMs)
 }
 
 /** A file time in the future would schedule the post. */
-function ofMtime(ms: number, nowMs: number): TextDate {
+function dateOfMtime(ms: number, nowMs: number): TextDate {
   const changed = new Date(Math.max(0, Math.floor(Math.min(ms, nowMs) / 1000) * 1000))
   return { publishedAt: changed.toISOString(), dateSource: 'mtime' }
 }

@@ -5,10 +5,9 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { plainLine } from '../html/html-tree.ts'
+import { plainLine, wordsInJson } from '../html/html-tree.ts'
 import { escapeText, escapeAttribute, linkHtml } from '../html/escape-html.ts'
 import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
-import { wordsInJson } from '../html/plain-words.ts'
 import type { JsonObject } from '../../kernel/json.ts'
 
 /** A part of a text: HTML from the editor becomes Markdown; Markdown and HTML cards (`own html`) stay so. */

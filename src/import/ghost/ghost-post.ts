@@ -7,16 +7,15 @@ import type { SourcePost } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { plainLine } from '../html/html-tree.ts'
-import { bylineOf, cut, printable, postTitle } from '../text/plain-text.ts'
-import { importTags } from '../text/tag-names.ts'
+import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
 import type { GhostPost } from './ghost-export.ts'
 import { readLexical } from './lexical.ts'
 import { readMobiledoc } from './mobiledoc.ts'
 import { escapeAttribute } from '../html/escape-html.ts'
 import { type Piece } from './cards.ts'
 import { stringOf } from '../text/json-values.ts'
-import { textOfHtml } from '../html/html-block.ts'
 import { fromDialect } from '../text/dialects.ts'
+import { textOfHtml } from '../html/post-html.ts'
 
 export function isPage({ fields }: GhostPost): boolean {
   return fields['type'] === 'page' || fields['page'] === 1 || fields['page'] === true

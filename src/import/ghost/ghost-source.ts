@@ -11,18 +11,17 @@ import type {
 } from '../source/import-source.ts'
 import { filesOf, resolveFiles, type FormatOptions, type OldSite } from '../source/resolve-files.ts'
 import { InlineFiles } from '../text/inline-files.ts'
-import { plainHost, withNewLinks } from '../text/new-links.ts'
-import { pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
-import { zoneNamed } from '../text/time-zones.ts'
+import { plainHost, withNewLinks, pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { behindPassword, ghostDate, isPage, originOf, readGhostPost } from './ghost-post.ts'
 import type { Placed } from './ghost-post.ts'
 import { listOf, objectOf, stringOf } from '../text/json-values.ts'
-import { TagAddresses } from '../text/tag-names.ts'
 import { parse } from 'yaml'
 import type { Note } from '../text/notes.ts'
 import { isJsonObject, parsedJson } from '../../kernel/json.ts'
+import { zoneNamed } from '../text/dates.ts'
+import { TagAddresses } from '../text/plain-text.ts'
 
 interface PlannedPost {
   readonly post: GhostPost

@@ -8,24 +8,16 @@
  *     a⟨b⟩(c)⟨/b⟩d     ──▶  a<strong>(c)</strong>d      (CommonMark 0.31 §6.2, flanking runs)
  */
 
-interface Mark {
-  readonly open: string
-  readonly close: string
-  readonly sign: string
-  readonly tag: string
-}
-
-export type MarkName = 'strong' | 'em' | 'del'
-
-const marks: Readonly<Record<MarkName, Mark>> = {
+/** The control characters, the Markdown and the HTML of each mark. */
+const marks = {
   strong: { open: '\u0001', close: '\u0002', sign: '**', tag: 'strong' },
   em: { open: '\u0003', close: '\u0004', sign: '*', tag: 'em' },
   del: { open: '\u0005', close: '\u0006', sign: '~~', tag: 'del' },
 }
+export type MarkName = 'strong' | 'em' | 'del'
+
 const all = Object.values(marks)
 const anyMark = /[\u0001-\u0006]/
-const opens = '\u0001\u0003\u0005'
-const closes = '\u0002\u0004\u0006'
 
 export function wrapMark(name: MarkName, inner: string): string {
   const { open, close } = marks[name]
@@ -45,8 +37,8 @@ export function resolveMarks(line: string, hasTags: boolean): string {
       if (sign === mark.open) openAt = at
       if (sign !== mark.close || openAt < 0) continue
       const isPlain =
-        canOpen(signs, openAt) &&
-        canClose(signs, at) &&
+        isFlanking(signs, openAt, 1) &&
+        isFlanking(signs, at, -1) &&
         isCertain(signs, openAt, at) &&
         !isCrowded(signs, openAt, at)
       made[openAt] = isPlain ? mark.sign : hasTags ? `<${mark.tag}>` : ''
@@ -105,29 +97,34 @@ const isPunctuation = (sign: string | undefined): boolean =>
   sign !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(sign)
 
 /** The nearest character that is no mark. */
-function beyond(signs: readonly string[], from: number, step: 1 | -1): string | undefined {
+function beyond(signs: readonly string[], from: number, step: number): string | undefined {
   let at = from + step
   while (anyMark.test(signs[at] ?? '')) at += step
   return signs[at]
 }
 
-/** Whether another kind of mark stands beside it: asterisks may run together only where all open, or all close. */
-function touchesOther(signs: readonly string[], at: number, kind: string): boolean {
-  return [signs[at - 1], signs[at + 1]].some(
-    (sign) => sign !== undefined && anyMark.test(sign) && !kind.includes(sign),
-  )
+/**
+ * Whether asterisks there can open or close. They may run together with others only where all open, or all close.
+ *
+ * @param inward - 1 for an opening mark, -1 for a closing one.
+ */
+function isFlanking(signs: readonly string[], at: number, inward: 1 | -1): boolean {
+  const others = inward === 1 ? /[\u0002\u0004\u0006]/ : /[\u0001\u0003\u0005]/
+  const inner = beyond(signs, at, inward)
+  if (others.test(`${signs[at - 1] ?? ''}${signs[at + 1] ?? ''}`) || isSpace(inner)) return false
+  return !isPunctuation(inner) || isEdge(beyond(signs, at, -inward))
 }
 
-function canOpen(signs: readonly string[], at: number): boolean {
-  const before = beyond(signs, at, -1)
-  const after = beyond(signs, at, 1)
-  if (touchesOther(signs, at, opens) || isSpace(after)) return false
-  return !isPunctuation(after) || isEdge(before)
-}
-
-function canClose(signs: readonly string[], at: number): boolean {
-  const before = beyond(signs, at, -1)
-  const after = beyond(signs, at, 1)
-  if (touchesOther(signs, at, closes) || isSpace(before)) return false
-  return !isPunctuation(before) || isEdge(after)
+/** The elements that become marks. */
+export const markOf: Readonly<Record<string, MarkName>> = {
+  b: 'strong',
+  strong: 'strong',
+  em: 'em',
+  i: 'em',
+  cite: 'em',
+  dfn: 'em',
+  var: 'em',
+  del: 'del',
+  s: 'del',
+  strike: 'del',
 }

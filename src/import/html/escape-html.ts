@@ -37,19 +37,15 @@ export const leadHtml = (address: string, alt: string): string =>
 
 const opening = /<(pre|code)(\s[^<>]{0,2000})?>/gi
 /** `lang="php" line="1"`, `class="brush: php"`, `class="lang:php decode:true"`. */
-const ofPlugin = /\s(?:lang|line|escaped)\s*=|\sclass\s*=\s*["'][^"']*(?:brush:|lang:)/i
+const pluginAttribute = /\s(?:lang|line|escaped)\s*=|\sclass\s*=\s*["'][^"']*(?:brush:|lang:)/i
 const isEscaped = /&(?:lt|gt|amp|quot|#\d{1,7});/
 
 export function escapeCode(html: string): string {
-  return replaceEnclosed(
-    html,
-    opening,
-    ([, name = '']) => `</${name}>`,
-    ({ open: [tag, name = '', attributes = ''], inner }) => {
-      const isRaw = ofPlugin.test(attributes) && (inner.includes('<') || !isEscaped.test(inner))
-      return `${tag}${isRaw ? asWords(inner) : withoutStrangeTags(inner)}</${name}>`
-    },
-  )
+  return replaceEnclosed(html, opening, '</$1>', (inner, [tag, name = '', attributes = '']) => {
+    const isRaw =
+      pluginAttribute.test(attributes) && (inner.includes('<') || !isEscaped.test(inner))
+    return `${tag}${isRaw ? asWords(inner) : withoutStrangeTags(inner)}</${name}>`
+  })
 }
 
 /** Escapes brackets as well, so that code contains no shortcodes. */
@@ -71,3 +67,21 @@ function withoutStrangeTags(code: string): string {
     return isTag || found === '<!--' ? found : `&lt;${found.slice(1)}`
   })
 }
+
+/** Escapes text and attribute values. `>` stays, as it does in texts that were imported with `--html keep`. */
+export function quoted(text: string): string {
+  return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
+}
+
+/** A table whose cells hold HTML. @param headRows - how many of the first rows are its head. */
+export function tableHtml(rows: readonly (readonly string[])[], headRows: number): string {
+  const lines = rows.map((row, at) => {
+    const name = at < headRows ? 'th' : 'td'
+    return `<tr>${row.map((cell) => `<${name}>${cell}</${name}>`).join('')}</tr>`
+  })
+  return `<table>${lines.join('')}</table>`
+}
+
+/** An element around HTML; empty without that. */
+export const elementHtml = (name: string, inner: string): string =>
+  inner === '' ? '' : `<${name}>${inner}</${name}>`

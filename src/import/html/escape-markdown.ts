@@ -8,7 +8,7 @@
  */
 
 /** Not escaped: renderers turn it into a link, and a backslash would become a part of its address. */
-const address = /(?:https?|ftp):\/\/[^\s<>]+/g
+const address = /((?:https?|ftp):\/\/[^\s<>]+)/
 const meant = /[\\`*[\]~]|<(?=[a-z/!?])|&(?=#\d{1,7};|#x[\da-f]{1,6};|[a-z][a-z\d]{1,31};)/gi
 
 /** Text between two tags. Line starts are escaped later, when the lines are known (`escapeLineStarts`). */
@@ -83,13 +83,9 @@ function withAddresses(
   addressOf: (found: string) => string,
   wordsOf: (words: string) => string,
 ): string {
-  let at = 0
-  const parts: string[] = []
-  for (const found of text.matchAll(address)) {
-    parts.push(wordsOf(text.slice(at, found.index)), addressOf(found[0]))
-    at = found.index + found[0].length
-  }
-  parts.push(wordsOf(text.slice(at)))
+  const parts = text
+    .split(address)
+    .map((part, at) => (at % 2 === 0 ? wordsOf(part) : addressOf(part)))
   return parts.join('')
 }
 

@@ -6,8 +6,7 @@
  */
 
 import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
-import { replaceOutside } from '../text/fences.ts'
-import { codeRanges } from '../text/links.ts'
+import { replaceOutside, codeRanges } from '../text/fences.ts'
 
 /** Indented code is passed over whole. */
 const formula =

@@ -5,7 +5,8 @@
  *       <figure><img>…</figure> …       ──▶  ![B](b.jpg)
  *     </figure>
  *
- * A gallery that contains other text than captions is converted like any other element.
+ * A gallery that contains other text than captions is converted like any other element. Tables are read here as well,
+ * as some are a picture with its caption.
  */
 
 import { destination, escapeMarkdown, titlePart } from './escape-markdown.ts'
@@ -19,6 +20,11 @@ import {
   rawText,
   writeHtml,
   hasContent,
+  asElement,
+  onlyOf,
+  withAllBelow,
+  blockNames,
+  hasOnlyPicture,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
@@ -73,20 +79,14 @@ function collect(
 /** A picture with the link or figure around it; classic galleries use `<dl>` as figure. */
 function pictureIn(node: HtmlElement): GalleryPicture | undefined {
   if (node.name === 'img') return { image: node, link: undefined, caption: [] }
-  const inner = childrenOf(node).filter(hasContent)
   if (node.name === 'a') {
-    const [only] = inner
-    const image = only !== undefined && isElement(only) && only.name === 'img' ? only : undefined
-    return image === undefined || inner.length !== 1
-      ? undefined
-      : { image, link: node, caption: [] }
+    const image = asElement(onlyOf(node.children), 'img')
+    return image && { image, link: node, caption: [] }
   }
   if (!/^(?:figure|dl|li|div|dt|p)$/.test(node.name)) return undefined
-  const words = inner.filter((child) => isElement(child) && /^(?:figcaption|dd)$/.test(child.name))
-  const rest = inner.filter((child) => !words.includes(child))
-  const [only] = rest
-  if (rest.length !== 1 || only === undefined || !isElement(only)) return undefined
-  const found = pictureIn(only)
+  const words = node.children.filter((child) => asElement(child, 'figcaption', 'dd'))
+  const only = onlyOf(node.children.filter((child) => !words.includes(child)))
+  const found = only && isElement(only) ? pictureIn(only) : undefined
   if (found === undefined || words.length === 0) return found
   return { ...found, caption: words.flatMap(childrenOf) }
 }
@@ -111,4 +111,36 @@ function htmlOf({ image, link, caption }: GalleryPicture): string {
   const picture = link === undefined ? openTag(image) : `${openTag(link)}${openTag(image)}</a>`
   const words = caption.length === 0 ? '' : `<figcaption>${writeHtml(caption)}</figcaption>`
   return `<figure>${picture}${words}</figure>`
+}
+
+/** @returns the cells of each row; undefined for a table with joined cells or a caption, or without rows. */
+export function tableRows(table: HtmlElement): readonly (readonly HtmlElement[])[] | undefined {
+  const rows: HtmlElement[][] = []
+  const isCell = ({ name, attribs: { colspan = '', rowspan = '' } }: HtmlElement): boolean =>
+    /^t[dh]$/.test(name) && /^1?$/.test(colspan) && /^1?$/.test(rowspan)
+  const visit = (node: HtmlNode): boolean => {
+    if (!isElement(node)) return !hasContent(node)
+    if (/^(?:thead|tbody|tfoot)$/.test(node.name)) return node.children.every(visit)
+    if (node.name !== 'tr') return node.name === 'colgroup' || node.name === 'col'
+    const cells = node.children.filter(isElement)
+    if (cells.length > 0) rows.push(cells)
+    return cells.every(isCell)
+  }
+  return table.children.every(visit) && rows.length > 0 ? rows : undefined
+}
+
+/** Blogger and old editors write a picture and its caption as a table of two rows. @returns whether it is a figure now. */
+export function turnIntoFigure(table: HtmlElement): boolean {
+  const rows = tableRows(table) ?? []
+  const [picture, words, other] = rows.flat()
+  if (rows.length !== 2 || picture === undefined || words === undefined || other !== undefined)
+    return false
+  const isCaption = withAllBelow(words.children).every(
+    ({ name }) => !blockNames.has(name) && name !== 'img',
+  )
+  if (!isCaption || !hasOnlyPicture(picture.children)) return false
+  words.name = 'figcaption'
+  table.name = 'figure'
+  table.children = [...picture.children, words]
+  return true
 }

@@ -27,10 +27,10 @@ import {
   resolveSigns,
   titlePart,
 } from './escape-markdown.ts'
-import { blockNames, keptBlocks, keptInline, markOf } from './element-names.ts'
-import { wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
-import { galleryIn, pictureMarkdown } from './gallery.ts'
+import { markOf, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
+import { galleryIn, pictureMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
 import {
+  blockNames,
   attribute,
   childrenOf,
   isElement,
@@ -43,14 +43,21 @@ import {
   hasContent,
   hasOnlyPicture,
   withAllBelow,
+  asElement,
+  onlyOf,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { withShownInstead } from './shown-instead.ts'
-import { asFigure, isCaptioned, tableRows } from './table-rows.ts'
-import { withGists } from '../text/gists.ts'
+import { withGists } from '../text/links.ts'
+import { quoted } from './escape-html.ts'
 
 /** `post`: with HTML where Markdown is not enough. `comment`: Markdown only, where a line feed is a line break. */
 export type Flavour = 'post' | 'comment'
+
+/** These stay as HTML tags, with Markdown inside. */
+const keptInline = /^(?:sub|sup|abbr|kbd|mark|q|small|u|ins|samp|time|bdo|bdi|ruby|rt|rp)$/
+/** These stay HTML with all their content. */
+const keptBlock = /^(?:dl|details|iframe|video|audio|embed|object)$/
 
 interface Context {
   readonly flavour: Flavour
@@ -106,10 +113,11 @@ function blocks(nodes: readonly HtmlNode[], context: Context): readonly string[]
 }
 
 /** Whether it is a block element, or an inline element around one, such as `<a><div>`. */
-function holdsBlock(node: HtmlElement): boolean {
+function holdsBlock(node: HtmlNode): boolean {
+  if (!isElement(node)) return false
   if (blockNames.has(node.name)) return true
   if (notText.has(node.name) || node.name === 'button') return false
-  return childrenOf(node).some((child) => isElement(child) && holdsBlock(child))
+  return node.children.some(holdsBlock)
 }
 
 /** Drops an inline element around blocks, so that text at its edges joins the text beside it. */
@@ -119,7 +127,7 @@ function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
     !blockNames.has(node.name) &&
     holdsBlock(node) &&
     anchorOf(node, context) === ''
-  return isAround ? childrenOf(node).flatMap((each) => unwrap(each, context)) : [node]
+  return isAround ? node.children.flatMap((each) => unwrap(each, context)) : [node]
 }
 
 /** Two adjacent lists would become one: the second gets other markers. */
@@ -134,19 +142,13 @@ function separated(made: readonly string[]): readonly string[] {
 }
 
 function blockOf(node: HtmlElement, context: Context): readonly string[] {
-  const children = childrenOf(node)
+  const children = node.children
   if (notText.has(node.name)) return []
-  if (context.flavour === 'post' && keptBlocks.has(node.name)) return [writeHtml([node])]
+  if (context.flavour === 'post' && keptBlock.test(node.name)) return [writeHtml([node])]
   const gallery = context.flavour === 'post' ? galleryIn(node) : undefined
   if (gallery !== undefined) return [gallery.pictures, ...blocks(gallery.caption, context)]
+  if (/^h[1-6]$/.test(node.name)) return [heading(node, context)]
   switch (node.name) {
-    case 'h1':
-    case 'h2':
-    case 'h3':
-    case 'h4':
-    case 'h5':
-    case 'h6':
-      return [heading(node, context)]
     case 'hr':
       return ['***']
     case 'pre':
@@ -165,7 +167,7 @@ function blockOf(node: HtmlElement, context: Context): readonly string[] {
     case 'blockquote':
       return [prefixed(blocks(children, context).join('\n\n'), '> ', '> ')]
     case 'table':
-      return isCaptioned(node) ? figure(asFigure(node), context) : table(node, context)
+      return turnIntoFigure(node) ? figure(node, context) : table(node, context)
     case 'figure':
       return figure(node, context)
     default: {
@@ -179,12 +181,8 @@ function blockOf(node: HtmlElement, context: Context): readonly string[] {
 }
 
 function paragraph(nodes: readonly HtmlNode[], context: Context): string {
-  const written = { endsInBlank: true }
   const isOfPictures = rawText(nodes).trim() === ''
-  const hasTags = context.flavour === 'post'
-  const made = resolveSigns(inline(nodes, { ...context, isOfPictures, written }), hasTags)
-  const text = resolveMarks(made, hasTags)
-  const lines = text
+  const lines = finished(nodes, { ...context, isOfPictures })
     .trim()
     .split('\n')
     .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
@@ -192,24 +190,20 @@ function paragraph(nodes: readonly HtmlNode[], context: Context): string {
   return /^[\s\u00a0]*$/.test(lines) ? '' : escapeLineStarts(lines)
 }
 
-function oneLine(nodes: readonly HtmlNode[], context: Context): string {
-  const text = inline(nodes, { ...context, isLine: true, written: { endsInBlank: true } })
+/** A paragraph, heading or cell, without the control characters of `inline`. */
+function finished(nodes: readonly HtmlNode[], context: Context): string {
+  const text = inline(nodes, { ...context, written: { endsInBlank: true } })
   const hasTags = context.flavour === 'post'
-  return resolveMarks(resolveSigns(text, hasTags), hasTags).replace(/\s+/g, ' ').trim()
+  return resolveMarks(resolveSigns(text, hasTags), hasTags)
 }
 
 /** One paragraph, with control characters for marks. Line feeds are line breaks. */
 function inline(nodes: readonly HtmlNode[], context: Context): string {
-  const parts: string[] = []
-  for (const node of nodes) {
-    if (isText(node)) {
-      const text = collapseBlanks(node.data, context)
-      if (text !== '') parts.push(context.isInLink ? escapeLinkWords(text) : escapeLine(text))
-      continue
-    }
-    if (!isElement(node) || notText.has(node.name)) continue
-    parts.push(inlineOf(node, context))
-  }
+  const escape = context.isInLink ? escapeLinkWords : escapeLine
+  const parts = nodes.map((node) => {
+    if (isText(node)) return escape(collapseBlanks(node.data, context))
+    return isElement(node) && !notText.has(node.name) ? inlineOf(node, context) : ''
+  })
   return parts.join('')
 }
 
@@ -221,7 +215,7 @@ function collapseBlanks(words: string, { written }: Context): string {
 }
 
 function inlineOf(node: HtmlElement, context: Context): string {
-  const children = childrenOf(node)
+  const children = node.children
   const mark = markOf[node.name]
   if (mark !== undefined) {
     const inner = inline(children, context)
@@ -229,7 +223,7 @@ function inlineOf(node: HtmlElement, context: Context): string {
     const parts = context.flavour === 'comment' ? tidyMarks(inner).split(/(\n\s*\n)/) : [inner]
     return parts.map((part, at) => (at % 2 === 0 ? wrapMark(mark, part) : part)).join('')
   }
-  if (context.flavour === 'post' && keptInline.has(node.name)) {
+  if (context.flavour === 'post' && keptInline.test(node.name)) {
     return around(tidyMarks(inline(children, context)), openTag(node), `</${node.name}>`)
   }
   switch (node.name) {
@@ -249,8 +243,7 @@ function inlineOf(node: HtmlElement, context: Context): string {
       const title = attribute(node, 'title')
       const inner = inline(children, context)
       if (context.flavour === 'comment' || title === '') return inner
-      const said = title.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
-      return around(tidyMarks(inner), `<abbr title="${said}">`, '</abbr>')
+      return around(tidyMarks(inner), `<abbr title="${quoted(title)}">`, '</abbr>')
     }
     default:
       return anchorOf(node, context) + inline(children, context)
@@ -259,7 +252,7 @@ function inlineOf(node: HtmlElement, context: Context): string {
 
 /** MathML, which pages make readable. Its signs are references, as `*` and `_` are marks. */
 function formula(node: HtmlElement, context: Context): string {
-  if (context.flavour === 'comment') return inline(childrenOf(node), context)
+  if (context.flavour === 'comment') return inline(node.children, context)
   context.written.endsInBlank = false
   return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (sign) => `&#${sign.codePointAt(0) ?? 0};`)
 }
@@ -298,11 +291,11 @@ function codeTag(written: string, flavour: Flavour): string {
 
 function link(node: HtmlElement, context: Context): string {
   const href = attribute(node, 'href').trim()
-  const words = inline(childrenOf(node), { ...context, isLine: true, isInLink: true })
+  const words = inline(node.children, { ...context, isLine: true, isInLink: true })
   const anchor = anchorOf(node, context)
   if (href === '' || /^(?:javascript|vbscript|data):/i.test(href)) return anchor + words
   if (words.trim() === '') return anchor + words
-  const isItself = rawText(childrenOf(node)).trim() === href && /^https?:\/\/[^\s<>]+$/.test(href)
+  const isItself = rawText(node.children).trim() === href && /^https?:\/\/[^\s<>]+$/.test(href)
   const text = resolveMarks(words, context.flavour === 'post')
   if (isItself && attribute(node, 'title') === '') {
     const [before, , after] = edgesOf(text)
@@ -316,8 +309,8 @@ function image(node: HtmlElement, context: Context): string {
   context.written.endsInBlank = false
   const src = attribute(node, 'src').trim()
   const title = context.isOfPictures ? '' : attribute(node, 'title')
-  const said = attribute(node, 'alt') || (context.isOfPictures ? attribute(node, 'title') : '')
-  const alt = said.replace(/\s+/g, ' ').trim()
+  const words = attribute(node, 'alt') || (context.isOfPictures ? attribute(node, 'title') : '')
+  const alt = words.replace(/\s+/g, ' ').trim()
   if (src === '') return ''
   if (context.flavour === 'comment') return `[${escapeMarkdown(alt || src)}](${destination(src)})`
   return `${pictureBegins}[${escapeMarkdown(alt)}](${destination(src)}${titlePart(title)})`
@@ -331,14 +324,16 @@ function anchorOf(node: HtmlElement, context: Context): string {
 }
 
 function heading(node: HtmlElement, context: Context): string {
-  const words = oneLine(childrenOf(node), context)
+  const words = finished(node.children, { ...context, isLine: true })
+    .replace(/\s+/g, ' ')
+    .trim()
   if (words === '') return ''
   const text = anchorOf(node, context) + words.replace(/(#+)$/, '\\$1')
   return `${'#'.repeat(Number(node.name.slice(1)))} ${text}`
 }
 
 function preformatted(node: HtmlElement): string {
-  const code = rawText(childrenOf(node))
+  const code = rawText(node.children)
     .replace(/^(?:[ \t]*\n)+/, '')
     .replace(/\s+$/, '')
   return code.trim() === '' ? '' : codeBlock(code, languageOf(node))
@@ -346,23 +341,19 @@ function preformatted(node: HtmlElement): string {
 
 /** As set by WordPress, its plugins, Prism and highlight.js. */
 function languageOf(pre: HtmlElement): string {
-  const inner = childrenOf(pre).find((child) => isElement(child) && child.name === 'code')
-  const said = [pre, ...(inner !== undefined && isElement(inner) ? [inner] : [])].flatMap(
-    (node) => [
-      attribute(node, 'data-lang'),
-      attribute(node, 'data-language'),
-      attribute(node, 'data-enlighter-language'),
-      attribute(node, 'lang'),
-      ...[/(?:language|lang)[-:]([\w+#-]+)/, /brush:\s*([\w+#-]+)/].map(
-        (pattern) => pattern.exec(attribute(node, 'class'))?.[1] ?? '',
-      ),
-    ],
-  )
-  return said.find((name) => /^[\w+#-]+$/.test(name))?.toLowerCase() ?? ''
+  const code = pre.children.flatMap((child) => asElement(child, 'code') ?? []).slice(0, 1)
+  const names = [pre, ...code].flatMap((node) => [
+    ...['data-lang', 'data-language', 'data-enlighter-language', 'lang'].map((name) =>
+      attribute(node, name),
+    ),
+    /(?:language|lang)[-:]([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
+    /brush:\s*([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
+  ])
+  return names.find((name) => /^[\w+#-]+$/.test(name))?.toLowerCase() ?? ''
 }
 
 function list(node: HtmlElement, context: Context): string {
-  const items = childrenOf(node).filter(hasContent)
+  const items = node.children.filter(hasContent)
   const first = Number.parseInt(attribute(node, 'start') || '1', 10)
   const isNumbered = node.name === 'ol'
   let number = Number.isSafeInteger(first) && first >= 0 && first < 1e8 ? first : 1
@@ -391,9 +382,8 @@ function list(node: HtmlElement, context: Context): string {
 
 /** The checkbox at the beginning of an item. */
 function boxOf(item: HtmlElement): '' | '[x] ' | '[ ] ' {
-  const first = childrenOf(item).find(hasContent)
-  if (first === undefined || !isElement(first) || first.name !== 'input') return ''
-  if (attribute(first, 'type').toLowerCase() !== 'checkbox') return ''
+  const first = asElement(item.children.find(hasContent), 'input')
+  if (first === undefined || attribute(first, 'type').toLowerCase() !== 'checkbox') return ''
   return 'checked' in first.attribs ? '[x] ' : '[ ] '
 }
 
@@ -417,17 +407,15 @@ function prefixed(text: string, first: string, rest: string): string {
 
 function table(node: HtmlElement, context: Context): readonly string[] {
   const rows = tableRows(node)
-  const isPlain = rows?.every((row) => row.every((cell) => !cell.children.some(isBlock)))
-  if (rows === undefined || isPlain !== true) {
-    return context.flavour === 'post' ? [writeHtml([node])] : blocks(cellsOf(node), context)
-  }
+  const isPlain = rows?.every((row) => row.every((cell) => !cell.children.some(holdsBlock)))
   if (context.flavour === 'comment') return blocks(cellsOf(node), context)
+  if (rows === undefined || isPlain !== true) return [writeHtml([node])]
   const width = Math.max(...rows.map((row) => row.length))
   const lines = rows.map((row) => {
     const cells = row.map((cell) => cellText(cell.children, context))
     return `| ${[...cells, ...Array<string>(width - cells.length).fill('')].join(' | ')} |`
   })
-  const hasHead = rows[0]?.every((cell) => cell.isHead) === true
+  const hasHead = rows[0]?.every((cell) => cell.name === 'th') === true
   const head = hasHead ? [] : [`|${'   |'.repeat(width)}`]
   lines.splice(hasHead ? 1 : 0, 0, ...head, `|${' --- |'.repeat(width)}`)
   return [lines.join('\n')]
@@ -435,21 +423,16 @@ function table(node: HtmlElement, context: Context): readonly string[] {
 
 /** A cell has no lines of its own: its line breaks are tags. */
 function cellText(nodes: readonly HtmlNode[], context: Context): string {
-  const text = inline(nodes, { ...context, written: { endsInBlank: true } })
-  return resolveMarks(resolveSigns(text, true), true)
+  return finished(nodes, context)
     .trim()
     .replace(/[^\S\n]*\n\s*/g, '<br>')
     .replace(/\s+/g, ' ')
     .replace(/\|/g, '\\|')
 }
 
-function isBlock(node: HtmlNode): boolean {
-  return isElement(node) && holdsBlock(node)
-}
-
 /** The content of all cells, one after another. */
 function cellsOf(node: HtmlElement): readonly HtmlNode[] {
-  return childrenOf(node).flatMap((child) =>
+  return node.children.flatMap((child) =>
     isElement(child) && /^(?:t(?:head|body|foot|r)|caption)$/.test(child.name)
       ? cellsOf(child)
       : [child],
@@ -458,19 +441,13 @@ function cellsOf(node: HtmlElement): readonly HtmlNode[] {
 
 /** A picture with its caption as title; of another figure the content, then the caption. */
 function figure(node: HtmlElement, context: Context): readonly string[] {
-  const caption = childrenOf(node).find((child) => isElement(child) && child.name === 'figcaption')
-  const shown = childrenOf(node).filter((child) => child !== caption && hasContent(child))
+  const caption = node.children.find((child) => asElement(child, 'figcaption'))
+  const shown = node.children.filter((child) => child !== caption && hasContent(child))
   const words = caption === undefined ? [] : childrenOf(caption)
   const isComment = context.flavour === 'comment'
-  const [only, ...others] = shown
-  const isPicture = only !== undefined && isElement(only) && only.name === 'img'
-  if (
-    isPicture &&
-    others.length === 0 &&
-    (isComment || (words.length > 0 && words.every(isText)))
-  ) {
-    return [pictureMarkdown(only, words)]
-  }
+  const only = asElement(onlyOf(shown), 'img')
+  const isPlain = isComment || (words.length > 0 && words.every(isText))
+  if (only !== undefined && isPlain) return [pictureMarkdown(only, words)]
   if (!isComment && words.length > 0 && hasOnlyPicture(shown)) return [writeHtml([node])]
   return [...blocks(shown, context), ...blocks(words, context)]
 }

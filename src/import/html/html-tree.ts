@@ -2,6 +2,8 @@
 
 import { DomHandler, Parser } from 'htmlparser2'
 import { escapeAttribute, escapeText } from './escape-html.ts'
+import { oneLine } from '../../kernel/text.ts'
+import { isJsonObject } from '../../kernel/json.ts'
 
 export type HtmlNode = DomHandler['root']['children'][number]
 export type HtmlElement = Extract<HtmlNode, { readonly attribs: unknown }>
@@ -49,7 +51,8 @@ class CountedTree extends DomHandler {
   override onopentag(tag: string, attributes: Record<string, string>): void {
     this.depth += 1
     const classes = attributes['class'] ?? ''
-    const isUnseen = unseen.test(classes) && !this.tagStack.some((each) => isLink(each))
+    const isUnseen =
+      unseen.test(classes) && !this.tagStack.some((each) => asElement(each, 'a', 'button'))
     const isLeft = isUnseen || drawnAgain.test(classes) || added.test(classes)
     const name = isLeft ? 'template' : tag
     // Pictures that a script loads when they are scrolled into view.
@@ -65,9 +68,6 @@ class CountedTree extends DomHandler {
   }
 }
 
-const isLink = (node: HtmlNode | DomHandler['root']): boolean =>
-  'name' in node && /^(?:a|button)$/.test(node.name)
-
 function isTooDeep(nodes: readonly HtmlNode[]): boolean {
   let level: readonly HtmlNode[] = nodes
   for (let depth = 0; level.length > 0; depth += 1) {
@@ -79,6 +79,20 @@ function isTooDeep(nodes: readonly HtmlNode[]): boolean {
 
 export function isElement(node: HtmlNode): node is HtmlElement {
   return 'attribs' in node
+}
+
+/** The node, if it is an element with one of these names. */
+export function asElement(
+  node: HtmlNode | undefined,
+  ...names: readonly string[]
+): HtmlElement | undefined {
+  return node !== undefined && isElement(node) && names.includes(node.name) ? node : undefined
+}
+
+/** The one node among blanks; undefined where there are none, or several. */
+export function onlyOf(nodes: readonly HtmlNode[]): HtmlNode | undefined {
+  const [only, other] = nodes.filter(hasContent)
+  return other === undefined ? only : undefined
 }
 
 export function isText(node: HtmlNode): node is HtmlText {
@@ -165,8 +179,36 @@ export function writeHtml(nodes: readonly HtmlNode[], isPre = false): string {
 
 /** Whether a picture stands there alone, with a link or without. */
 export function hasOnlyPicture(nodes: readonly HtmlNode[]): boolean {
-  const all = nodes.filter(hasContent)
-  const [only] = all
-  if (all.length !== 1 || only === undefined || !isElement(only)) return false
-  return only.name === 'img' || (only.name === 'a' && hasOnlyPicture(childrenOf(only)))
+  const only = asElement(onlyOf(nodes), 'img', 'a')
+  return only !== undefined && (only.name === 'img' || hasOnlyPicture(only.children))
 }
+
+/** Only these are tags in a title: `Vec<T>` is text. */
+const inlineTags =
+  /<\/?(?:a|abbr|b|big|br|cite|code|del|em|font|i|ins|kbd|mark|q|s|small|span|strong|sub|sup|tt|u|wbr)(?:\s[^<>]{0,500})?\/?>/gi
+
+/** Generators insert front matter into HTML unescaped: `Fish &amp; <em>chips</em>` → `Fish & chips`. */
+export function plainWords(text: string): string {
+  if (!/[<&]/.test(text)) return oneLine(text)
+  return plainLine(text.replace(inlineTags, '').replace(/</g, '&lt;'))
+}
+
+const wordsDepthMax = 16
+
+/** Texts of more than one word, and web addresses. */
+export function wordsInJson(value: unknown, depth = 0): readonly string[] {
+  if (depth > wordsDepthMax) return []
+  if (typeof value === 'string') {
+    const plain = plainLine(value)
+    return /\s|^https?:/.test(plain) ? [plain] : []
+  }
+  if (Array.isArray(value)) return value.flatMap((each) => wordsInJson(each, depth + 1))
+  if (!isJsonObject(value)) return []
+  return Object.values(value).flatMap((each) => wordsInJson(each, depth + 1))
+}
+
+export const blockNames: ReadonlySet<string> = new Set(
+  `address article aside audio blockquote body caption center dd details dialog dir div dl dt embed
+  fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup hr html iframe legend li main
+  menu nav object ol p pre section summary table tbody td tfoot th thead tr ul video`.split(/\s+/),
+)

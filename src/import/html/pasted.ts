@@ -16,10 +16,10 @@ import {
   notText,
   rawText,
   readHtml,
-  type HtmlElement,
-  type HtmlNode,
   withAllBelow,
+  asElement,
 } from './html-tree.ts'
+import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
 /** For HTML that an app sends, which needs no tidying. */
 export { htmlToMarkdown } from './html-to-markdown.ts'
@@ -63,22 +63,22 @@ function saysMore(nodes: readonly HtmlNode[]): boolean {
 
 function tidied(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlNode[] {
   const made: HtmlNode[] = []
-  const lists = new WordLists(made)
+  let lists: HtmlElement[] = []
   for (const node of nodes) {
     if (isText(node)) {
-      if (node.data.trim() !== '') lists.end()
+      if (node.data.trim() !== '') lists = []
       made.push(node)
     }
     if (!isElement(node) || notText.has(node.name)) continue
     const style = attribute(node, 'style')
     if (/display:\s*none|mso-list:\s*Ignore/i.test(style)) continue
     const level = /mso-list:\s*l\d+\s+level([1-9])/i.exec(style)?.[1]
-    const numbered = level !== undefined && isNumbered(node)
+    const list = level !== undefined && isNumbered(node) ? 'ol' : 'ul'
     const kept = tidiedElement(node, style, ancestors)
     if (level === undefined) {
-      if (!/^(?:o:p|meta|link)$/.test(node.name)) lists.end()
+      if (!/^(?:o:p|meta|link)$/.test(node.name)) lists = []
       made.push(...kept)
-    } else lists.add(Number(level), numbered, kept)
+    } else addItem(made, lists, Number(level), list, kept)
   }
   return made
 }
@@ -156,13 +156,12 @@ function tidiedTable(node: HtmlElement, inner: HtmlNode[]): HtmlElement {
 }
 
 function unwrapped(node: HtmlNode): HtmlNode[] {
-  const isLine = isElement(node) && /^(?:p|div)$/.test(node.name)
-  return isLine ? [...(childrenOf(node) as HtmlNode[]), element('br', [])] : [node]
+  return asElement(node, 'p', 'div') ? [...childrenOf(node), element('br', [])] : [node]
 }
 
 function element(name: string, children: HtmlNode[]): HtmlElement {
-  const [made] = readHtml(`<${name}></${name}>`) ?? []
-  if (made === undefined || !isElement(made)) throw new Error(`no element: ${name}`)
+  const made = asElement(readHtml(`<${name}></${name}>`)?.[0], name)
+  if (made === undefined) throw new Error(`no element: ${name}`)
   made.children = children
   return made
 }
@@ -175,31 +174,23 @@ function isNumbered(item: HtmlElement): boolean {
   return mark !== undefined && /^[\s\u00a0]*\(?(?:\d+|[a-z]{1,4})[.)]/i.test(rawText([mark]))
 }
 
-/** Makes lists of Word's paragraphs that follow one another. */
-class WordLists {
-  readonly #made: HtmlNode[]
-  /** The open lists, the innermost last. */
-  #open: HtmlElement[] = []
-
-  constructor(made: HtmlNode[]) {
-    this.#made = made
+/** Makes lists of Word's paragraphs that follow one another. @param open - the open lists, the innermost last. */
+function addItem(
+  made: HtmlNode[],
+  open: HtmlElement[],
+  level: number,
+  list: string,
+  content: HtmlNode[],
+): void {
+  open.splice(level)
+  while (open.length < level) {
+    const inner = element(list, [])
+    const around = open.at(-1)
+    const item = asElement(around?.children.at(-1), 'li')
+    if (around === undefined) made.push(inner)
+    else if (item === undefined) around.children.push(element('li', [inner]))
+    else item.children.push(inner)
+    open.push(inner)
   }
-
-  end(): void {
-    this.#open = []
-  }
-
-  add(level: number, numbered: boolean, content: HtmlNode[]): void {
-    this.#open = this.#open.slice(0, level)
-    while (this.#open.length < level) {
-      const list = element(numbered ? 'ol' : 'ul', [])
-      const around = this.#open.at(-1)
-      const item = around?.children.at(-1)
-      if (around === undefined) this.#made.push(list)
-      else if (item !== undefined && isElement(item)) item.children.push(list)
-      else around.children.push(element('li', [list]))
-      this.#open.push(list)
-    }
-    this.#open.at(-1)?.children.push(element('li', content))
-  }
+  open.at(-1)?.children.push(element('li', content))
 }

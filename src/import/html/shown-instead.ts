@@ -11,14 +11,9 @@ import type { Range } from '../text/fences.ts'
 /** @param code - of Markdown: it stays. @returns the same without `noscript`, and without pictures of signs. */
 export function withShownInstead(text: string, code: readonly Range[] = []): string {
   if (!/<noscript|<img\b[^<>]{0,4000}(?:emoji|smil)/i.test(text)) return text
-  const parts: string[] = []
-  let at = 0
-  for (const [start, end] of code) {
-    if (start < at) continue
-    parts.push(shownIn(text.slice(at, start)), text.slice(start, end))
-    at = end
-  }
-  return parts.join('') + shownIn(text.slice(at))
+  const bounds = [0, ...code.flat(), text.length]
+  const parts = bounds.slice(1).map((end, at) => text.slice(bounds[at], end))
+  return parts.map((part, at) => (at % 2 === 0 ? shownIn(part) : part)).join('')
 }
 
 function shownIn(html: string): string {
@@ -43,13 +38,13 @@ function signOf(tag: string): string | undefined {
       source,
     )
   if (!isSign) return undefined
-  const said = attributeOf(tag, 'alt')
-  if (/[^\x00-\x7f]/.test(said)) return said
+  const alt = attributeOf(tag, 'alt')
+  if (/[^\x00-\x7f]/.test(alt)) return alt
   const [, codes] =
     /\/(?:emoji_u)?([\da-f]{4,5}(?:[-_][\da-f]{2,5})*)(?:\/\d+)?\.(?:svg|png|gif)/i.exec(source) ??
     []
   const sign = codes?.split(/[-_]/).map((code) => String.fromCodePoint(Number.parseInt(code, 16)))
-  return sign?.join('') ?? (said === '' ? undefined : said)
+  return sign?.join('') ?? (alt === '' ? undefined : alt)
 }
 
 const picture = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
@@ -57,12 +52,7 @@ const picture = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
 /** A script that loads pictures late has the same beside it, and one that counts readers shows nothing. */
 function withoutNoscript(html: string): string {
   const replaced = (replace: (inner: string) => string): string =>
-    replaceEnclosed(
-      html,
-      /<noscript\b[^<>]{0,400}>/gi,
-      () => '</noscript>',
-      ({ inner }) => replace(inner),
-    )
+    replaceEnclosed(html, /<noscript\b[^<>]{0,400}>/gi, '</noscript>', replace)
   const outside = new Set(
     (replaced(() => '').match(picture) ?? []).flatMap((tag) =>
       Array.from(tag.matchAll(/=\s*["']([^"']*)/g), ([, value = '']) => value)

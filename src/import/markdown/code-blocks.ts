@@ -7,7 +7,7 @@
  */
 
 import { escapeMarkdown } from '../html/escape-markdown.ts'
-import { fencedRanges } from '../text/fences.ts'
+import { fencedRanges, edited, type Edit } from '../text/fences.ts'
 
 const opening = /^([ \t]*)([`~]{3,})([^\n]*)/
 /** VuePress has `js:no-line-numbers`. */
@@ -17,18 +17,18 @@ const named = /(?:^|[\s{,])(?:title|filename)=(?:"([^"]+)"|'([^']+)'|([^\s"'{},]
 const inBrackets = /[ \t]\[([^[\]]*\p{L}[^[\]]*)\]/u
 
 export function withCodeTitles(text: string): string {
-  let made = ''
-  let from = 0
-  for (const [start] of fencedRanges(text, 'indented')) {
+  const edits = fencedRanges(text, 'indented').map(([start]): Edit => {
     const [line = '', indent = '', fence = '', info = ''] = opening.exec(text.slice(start)) ?? []
     const { title, rest } = titleIn(info.trim())
-    if (title === '') continue
-    const before = text.slice(from, start)
-    const gap = /\S[^\n]*\n$/.test(before) ? '\n' : ''
-    made += `${before}${gap}${indent}*${escapeMarkdown(title)}*\n\n${indent}${fence}${rest}`
-    from = start + line.length
-  }
-  return made + text.slice(from)
+    if (title === '') return [start, start, undefined]
+    const gap = text.slice(text.lastIndexOf('\n', start - 2) + 1, start).trim() === '' ? '' : '\n'
+    return [
+      start,
+      start + line.length,
+      `${gap}${indent}*${escapeMarkdown(title)}*\n\n${indent}${fence}${rest}`,
+    ]
+  })
+  return edited(text, edits)
 }
 
 function titleIn(info: string): { readonly title: string; readonly rest: string } {

@@ -9,11 +9,10 @@
 
 import { decodeUri } from '../../kernel/text.ts'
 import type { Note } from '../text/notes.ts'
-import { destinationsOf, withDestinations, codeRanges, playerTag } from '../text/links.ts'
+import { withDestinations, playerTag, targetsOf, isPicture } from '../text/links.ts'
 import { insideFolder } from './pictures.ts'
 import { isMarkdownName, mentionsMarkdown, withoutEnding } from '../source/text-names.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
-import { isInside, replaceOutside } from '../text/fences.ts'
+import { codeRanges, replaceOutside, matchesOutsideCode } from '../text/fences.ts'
 
 /** New addresses of posts, by their files. */
 export interface PostAddresses {
@@ -59,9 +58,8 @@ export function linkedToPosts(
     (name) => typeof addresses.byName.get(linkNameOf(name)) === 'string',
   )
   if (!mentionsMarkdown(body)) return body
-  const destinations = destinationsOf(body)
   const replacements = new Map<string, string>()
-  for (const target of new Set(destinations.map((destination) => destination.target))) {
+  for (const target of targetsOf(body)) {
     const [file = '', fragment] = target.split('#', 2)
     if (!isMarkdownName(file) || /^[a-z][a-z\d+.-]*:|^\/\//i.test(file)) continue
     const address = find(file, path, addresses)
@@ -73,7 +71,7 @@ export function linkedToPosts(
     replacements.set(target, fragment === undefined ? address : `${address}#${fragment}`)
   }
   if (replacements.size === 0) return body
-  const linked = withDestinations(body, destinations, replacements)
+  const linked = withDestinations(body, (target) => replacements.get(target))
   return linked.replace(/(?<!!)\[\]\(([^()\s]{1,2000})\)/g, (link, address: string) => {
     const title = addresses.titles.get(address)?.replace(/[[\]\\]/g, '\\$&')
     return title === undefined ? link : `[${title}](${address})`
@@ -130,8 +128,7 @@ function linkOf([whole, written = '', part = '', words = '']: RegExpExecArray): 
   // The plugin for drawings saves a picture of each.
   if (isEmbedded && /\.excalidraw(?:\.md)?$/.test(name))
     return `![](<${target.replace(/\.md$/, '')}.svg>)`
-  if (contentTypeOf(name)?.startsWith('image/') === true)
-    return `![${`|${words}`.replace(size, '').slice(1)}](<${target}>)`
+  if (isPicture(name)) return `![${`|${words}`.replace(size, '').slice(1)}](<${target}>)`
   const player = isEmbedded ? playerTag(target) : undefined
   if (player !== undefined) return player
   const shown = words || (name === '' ? part.slice(1) : name + part.replace('#', ' > '))
@@ -160,9 +157,5 @@ const tag =
 
 /** `#garden`, and `#[[two words]]` of Logseq. */
 export function tagsInNote(text: string): readonly string[] {
-  if (!text.includes('#')) return []
-  const code = codeRanges(text)
-  return [...text.matchAll(tag)].flatMap(({ 1: words, 2: word = '', index }) =>
-    isInside(code, index) ? [] : [words ?? word],
-  )
+  return matchesOutsideCode(text, tag).map(([, words, word = '']) => words ?? word)
 }

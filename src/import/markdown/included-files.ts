@@ -14,15 +14,24 @@ import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { insideFolder } from './pictures.ts'
 import { codeBlock, escapeMarkdown } from '../html/escape-markdown.ts'
-import { fencedRanges, isInside } from '../text/fences.ts'
+import { fencedRanges, isInside, editOf, edited, type Edit } from '../text/fences.ts'
 import { markdownOfNotebook } from './notebook.ts'
+import { firstOf } from '../sites/site.ts'
 
 const includedWords =
   /\{\{< *include +([^\s<>]{1,300}) *>\}\}|\{%-? *include_relative +([^\s%]{1,300}) *-?%\}|<!-- *@include: *([^\s>]{1,300}) *-->|^[ \t]*--8<-- +"([^"\n]{1,300})"|\{\{#include +([^\s}]{1,300})\}\}|<([A-Z]\w{0,99})\b[^<>]{0,300}\/>/gm
 const partial = /^import +(\w+) +from +['"]([^'"\n]+\.mdx?)['"]/gm
 
 /** @param path - of the text. Files that are included by others are not looked into. */
-export async function withIncludedTexts(
+export async function withIncludedFiles(
+  folder: SourceFolder,
+  path: string,
+  text: string,
+): Promise<string> {
+  return withIncludedCode(folder, await withIncludedTexts(folder, path, text))
+}
+
+async function withIncludedTexts(
   folder: SourceFolder,
   path: string,
   text: string,
@@ -42,15 +51,14 @@ async function replaceEach(
   pattern: RegExp,
   read: (found: RegExpExecArray) => Promise<string | undefined> | undefined,
 ): Promise<string> {
-  let made = ''
-  let from = 0
+  const edits: Edit[] = []
+  let added = 0
   for (const found of text.matchAll(pattern)) {
-    const content = made.length > limits.importTextCharsMax ? undefined : await read(found)
-    if (content === undefined) continue
-    made += text.slice(from, found.index) + content
-    from = found.index + found[0].length
+    const content = found.index + added > limits.importTextCharsMax ? undefined : await read(found)
+    added += content?.length ?? 0
+    edits.push(editOf(found, content))
   }
-  return made + text.slice(from)
+  return edited(text, edits)
 }
 
 async function includedText(
@@ -58,12 +66,9 @@ async function includedText(
   path: string,
   target: string,
 ): Promise<string | undefined> {
-  for (const place of [path, 'text', 'docs/text']) {
-    const file = insideFolder(place, target)
-    const text = file === undefined ? undefined : await folder.readData(file)
-    if (text !== undefined) return readFrontMatter(text.replace(/\r\n?/g, '\n')).body.trim()
-  }
-  return undefined
+  const places = [path, 'text', 'docs/text'].flatMap((place) => insideFolder(place, target) ?? [])
+  const found = await firstOf(folder, places)
+  return found && readFrontMatter(found.text.replace(/\r\n?/g, '\n')).body.trim()
 }
 
 /*
@@ -81,7 +86,7 @@ const codeFolders = ['source/downloads/code/', 'content/downloads/code/', 'downl
 const notebookFolders = ['content/', 'content/notebooks/', 'notebooks/', '']
 const sourceFolders = ['', 'docs/', 'src/']
 
-export async function withIncludedCode(folder: SourceFolder, text: string): Promise<string> {
+async function withIncludedCode(folder: SourceFolder, text: string): Promise<string> {
   if (!/include_code|%\s*notebook |^<<< /m.test(text)) return text
   const code = fencedRanges(text)
   return replaceEach(text, includedCode, ({ 1: tag, 2: notebook, 3: path = '', index }) => {
@@ -93,14 +98,14 @@ export async function withIncludedCode(folder: SourceFolder, text: string): Prom
 
 async function plainFile(folder: SourceFolder, target: string): Promise<string | undefined> {
   const path = target.replace(/(?:#[\w-]+)?(?:\{[^{}]*\})?$/, '')
-  const text = await firstOf(folder, sourceFolders, path)
+  const text = await textIn(folder, sourceFolders, path)
   return text === undefined ? undefined : fenced(text, languageOf(path))
 }
 
 async function notebookFile(folder: SourceFolder, tag: string): Promise<string | undefined> {
   const [, path = '', from = '', to = ''] =
     /^(\S+)(?:\s+cells\[(\d*):(\d*)\])?/.exec(tag.replace(/["']/g, '')) ?? []
-  const json = await firstOf(folder, notebookFolders, path)
+  const json = await textIn(folder, notebookFolders, path)
   const cells = [Number(from), to === '' ? undefined : Number(to)] as const
   const text = json === undefined ? undefined : markdownOfNotebook(json, cells)
   return text === undefined ? undefined : `\n\n${text}\n`
@@ -114,7 +119,7 @@ async function taggedFile(folder: SourceFolder, tag: string): Promise<string | u
     return name === undefined
   })
   for (const path of new Set([words.at(-1) ?? '', words[0] ?? ''])) {
-    const text = await firstOf(folder, codeFolders, path)
+    const text = await textIn(folder, codeFolders, path)
     if (text === undefined) continue
     const title = words.filter((word) => word !== path).join(' ')
     const plain = title.replace(/^"(.*)"$/, '$1')
@@ -130,18 +135,14 @@ async function taggedFile(folder: SourceFolder, tag: string): Promise<string | u
   return undefined
 }
 
-async function firstOf(
+async function textIn(
   folder: SourceFolder,
   places: readonly string[],
   target: string,
 ): Promise<string | undefined> {
   const path = insideFolder('', target) ?? ''
-  if (!/\.\w+$/.test(path)) return undefined
-  for (const place of places) {
-    const text = await folder.readData(place + path)
-    if (text !== undefined) return text
-  }
-  return undefined
+  const paths = /\.\w+$/.test(path) ? places.map((place) => place + path) : []
+  return (await firstOf(folder, paths))?.text
 }
 
 const languageOf = (path: string): string => /\.(\w+)$/.exec(path)?.[1] ?? ''

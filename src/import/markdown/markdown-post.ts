@@ -6,43 +6,41 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import type { SourcePost } from '../source/import-source.ts'
+import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { withShownInstead } from '../html/shown-instead.ts'
-import { codeRanges } from '../text/links.ts'
+import { isPicture } from '../text/links.ts'
 import { oneLine } from '../../kernel/text.ts'
-import { bylineOf, cut, postTitle, printable, titleLine } from '../text/plain-text.ts'
+import { bylineOf, cut, postTitle, printable, titleLine, importTags } from '../text/plain-text.ts'
 import { slugify } from '../../../buckets/slug-text.ts'
-import { importTags } from '../text/tag-names.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { addressesOf, saysNothing, statedAddress, titleOfFile } from '../front-matter/addresses.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { FrontMatter, HeadTable } from '../front-matter/head-values.ts'
 import { withoutCells } from './notebook.ts'
 import { withCodeLanguages, withCodeTitles } from './code-blocks.ts'
 import { fromDialect } from '../text/dialects.ts'
-import { firstHeading, openingHeading } from './heading.ts'
-import { markdownOfHtml } from './html-text.ts'
 import { withAlerts } from './note-boxes.ts'
 import { withMarkdownInHtml } from '../text/whole-blocks.ts'
 import { leadPictureOf, type LeadPicture } from './pictures.ts'
-import { withoutLeftShortcodes } from './left-shortcodes.ts'
 import { hasJsx, withoutComponents } from './mdx.ts'
-import { authorOf, tagsOf } from '../front-matter/names.ts'
-import { plainWords } from '../html/plain-words.ts'
+import { authorOf, tagsOf, isYes, headWith } from '../front-matter/names.ts'
 import { isRest, markdownOfRest } from '../rest/rest-to-markdown.ts'
 import { flagsInHead, statusOf } from '../front-matter/publication.ts'
-import { isYes } from '../sites/site-config.ts'
 import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/site.ts'
 import { fromPandoc } from './pandoc.ts'
-import { withoutTemplateTags } from './template-tags.ts'
+import { withoutTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
 import { changeOf, dateOfText, type DateHabits } from '../front-matter/text-date.ts'
 import type { FileTimes } from '../source/commit-times.ts'
 import { isHtmlName, isMarkdownName } from '../source/text-names.ts'
 import { tagsInNote, withoutMarksOfNotes, withoutWikiLinks } from './file-links.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import { replaceBlocks, type BlockTags } from '../text/enclosed.ts'
+import { codeRanges, fencedRanges, isInside } from '../text/fences.ts'
+import { htmlToMarkdown } from '../html/html-to-markdown.ts'
+import { escapeText } from '../html/escape-html.ts'
+import { withoutLeftShortcodes } from './theme-tags.ts'
+import { plainWords } from '../html/html-tree.ts'
 
 export interface SourceText extends FileTimes, DateHabits {
   /** Relative to the imported folder, `/` between its parts. */
@@ -80,59 +78,94 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const whole = printable(source.text.replace(/^\uFEFF/, ''), notes)
   const text = isRest(path, whole) ? markdownOfRest(whole) : whole
   const read = site?.readHead?.(text, path) ?? readFrontMatter(text)
-  if (read.kind === 'none' && !isMarkdownName(path)) return { kind: 'left out', reason: headless }
-  if (read.kind === 'broken' && read.isTooMuch) return odd(read.reason)
-  const { head: own, body } = read.kind === 'broken' ? asDraft(read, notes) : headOf(read, notes)
+  if (read.kind === 'none' && !isMarkdownName(path))
+    return { kind: 'left out', reason: leftOut.headless }
+  if (read.kind === 'broken' && read.isTooMuch) return { kind: 'odd', reason: read.reason }
+  const { head: own, body } = headAndBody(read, notes)
   if (isContents(path, body)) return { kind: 'left out', reason: leftOut.contents }
   if (isOfPlugin(own ?? noHead)) return { kind: 'left out', reason: leftOut.drawings }
-  const placed = site?.place({ path, head: own, body })
+  const placed = site?.place({ path, head: own, body }) ?? {
+    head: own ?? noHead,
+    kind: 'post',
+    path,
+  }
   if (typeof placed === 'string') return { kind: 'left out', reason: placed }
-  if (text.trim() === '') return odd('the file is empty')
-  const head = placed?.head ?? own ?? noHead
-  const plain = markdownOf({ path, head, body }, notes, site)
-  const titled = titleOf(head, plain) ?? untitled(placed?.path ?? path, plain, notes)
+  if (text.trim() === '') return { kind: 'odd', reason: 'the file is empty' }
+  return postOfText(source, placed, body, site, notes)
+}
+
+function postOfText(
+  source: SourceText,
+  placed: ClassifiedText,
+  text: string,
+  site: Site | undefined,
+  notes: Note[],
+): MarkdownPost {
+  const { head, path, language } = placed
+  const plain = markdownOf({ path: source.path, head, body: text }, notes, site)
+  const titled = titleOf(head, plain) ?? untitled(path, plain, notes)
   const title = titleLine(titled.title, notes)
-  const tags = site?.isVault === true ? tagsInNote(body) : []
-  return post({ source, head, placed, site, titled: { ...titled, title }, tags, notes })
+  const status = statusOf(head, source.path, source.nowMs, notes)
+  const addresses = addressesOf(head, path)
+  const id = idOfPath(source.path)
+  const { publishedAt, dateSource, written } = dateOfText(head, path, status, source, notes)
+  const kind = isPage(head) ? 'page' : placed.kind
+  const byline = authorOf(head)
+  const siteAuthor = byline === '' && kind === 'post' ? plainWords(site?.author ?? '') : ''
+  const stated = { title, slug: addresses.isStated ? addresses.slug : '', written }
+  const address = addresses.isWhole ? statedAddress(head) : (placed.address?.(stated) ?? '')
+  const day = (written ?? publishedAt ?? '').slice(0, 10)
+  // Programs that make Markdown of a blog write what its feeds called a post.
+  const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(address, day) : '')
+  const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
+  const ownTags = site?.isVault === true ? tagsInNote(text) : []
+  return {
+    kind: 'post',
+    post: {
+      id,
+      origin: source.path,
+      title,
+      body: titled.body,
+      summary: summaryOf(head, notes),
+      ...importTags([...tagsOf(head), ...ownTags, language ?? ''], notes),
+      slug: addresses.slug || slugify(title) || id.toLowerCase(),
+      isSlugStated: addresses.isStated,
+      status,
+      ...flagsInHead(head),
+      kind,
+      author: bylineOf(byline || siteAuthor),
+      ...(siteAuthor === '' ? {} : { isAuthorOfSite: true }),
+      publishedAt,
+      dateSource,
+      ...knownToFeeds(feedId, changeOf(head, source)),
+      aliases: addresses.aliases.slice(0, limits.aliasesMax),
+      notes,
+    },
+    isSlugOfTitle: addresses.slug === '',
+    picture: leadPictureOf(head, titled.body),
+    oldAddress: addresses.isWhole ? undefined : address,
+    language,
+  }
 }
 
 /** Excalidraw, Kanban and other plugins of Obsidian keep their data in notes. */
 const isOfPlugin = (head: HeadTable): boolean =>
   [...head.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
 
-const headless = 'files of HTML or plain text that have no front matter'
-
-function odd(reason: string): ReadPost {
-  return { kind: 'odd', reason }
-}
-
-interface TextParts {
-  readonly head: HeadTable | undefined
-  readonly body: string
-}
-
-function headOf(read: Exclude<FrontMatter, { kind: 'broken' }>, notes: Note[]): TextParts {
-  if (read.kind === 'none') return { head: undefined, body: read.body }
-  const kind = 'lines of front matter that are no YAML, and were read as they stand'
-  for (const line of read.odd) notes.push({ kind, text: cut(oneLine(line), 100) })
-  return read
-}
-
 /** Unreadable front matter may have said that the text is not public: the post is a draft that begins with it. */
-function asDraft(
-  { reason, source, body }: Extract<FrontMatter, { kind: 'broken' }>,
-  notes: Note[],
-): TextParts {
-  notes.push({ kind: 'drafts, because their front matter cannot be read', text: reason })
-  const named = (name: string): readonly [string, string][] => {
-    const pattern = new RegExp(`\\b${name}["']?[ \\t]*[:=][ \\t]*([^\\n]{1,1000})`, 'i')
-    const value = (pattern.exec(source)?.[1] ?? '').replace(/[,;\s]+$/, '')
-    const plain = value.replace(/^(["'`])(.*)\1$/, '$2')
-    return plain === '' ? [] : [[name, plain]]
+function headAndBody(read: FrontMatter, notes: Note[]): { head?: HeadTable; body: string } {
+  if (read.kind === 'none') return read
+  if (read.kind === 'head') {
+    const kind = 'lines of front matter that are no YAML, and were read as they stand'
+    for (const line of read.odd ?? []) notes.push({ kind, text: cut(oneLine(line), 100) })
+    return read
   }
+  notes.push({ kind: 'drafts, because their front matter cannot be read', text: read.reason })
+  const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
+  const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {
-    head: new Map([...named('title'), ['draft', 'true']]),
-    body: `${codeBlock(source.trim(), '')}\n\n${body}`,
+    head: headWith({ title, draft: 'true' }),
+    body: `${codeBlock(read.source.trim(), '')}\n\n${read.body}`,
   }
 }
 
@@ -152,24 +185,22 @@ function markdownOf(
   const written = withoutRemarks(body, isVault)
   const seen = withShownInstead(written, isHtmlName(path) ? [] : codeRanges(written))
   const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(seen))
-  const said = withoutLeftShortcodes(seen, isHtml)
-  if (isHtml) return markdownOfHtml(said, notes, tags)
+  const content = withoutLeftShortcodes(seen, isHtml)
+  if (isHtml) return markdownOfHtml(content, notes, tags)
   const isRun = /\.(?:qmd|rmd|rmarkdown)$/i.test(path)
   const isPandoc = isRun || site?.isPandoc === true
-  const shown = isPandoc ? fromPandoc(withoutCells(said, head, notes)) : said
+  const shown = isPandoc ? fromPandoc(withoutCells(content, head, notes)) : content
   const isMdx = /\.mdx$/i.test(path) || hasJsx(shown)
   const bare = isMdx ? withoutComponents(shown, notes) : shown
   const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
   // Elsewhere `file-links.ts` knows which brackets name a post.
   const linked = withoutWikiLinks(
     isVault ? withoutMarksOfNotes(plain) : plain,
-    hasWikiLinks ? undefined : isPictureName,
+    hasWikiLinks ? undefined : isPicture,
   )
   const tagless = withoutTemplateTags(linked, notes, { ...tags, hasBoxes: true })
   return fromDialect(withAlerts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
 }
-
-const isPictureName = (name: string): boolean => contentTypeOf(name)?.startsWith('image/') === true
 
 /** What an editor for HTML wrote in a plain text: each paragraph is in a tag. */
 const isAllTags = (text: string): boolean =>
@@ -183,87 +214,13 @@ interface Titled {
   readonly body: string
 }
 
-function post(read: {
-  readonly source: SourceText
-  readonly head: HeadTable
-  readonly placed: ClassifiedText | undefined
-  readonly site: Site | undefined
-  readonly titled: Titled
-  /** Tags within the text. */
-  readonly tags: readonly string[]
-  readonly notes: Note[]
-}): MarkdownPost {
-  const { source, head, placed, titled, notes } = read
-  const path = placed?.path ?? source.path
-  const status = statusOf(head, source.path, source.nowMs, notes)
-  const addresses = addressesOf(head, path)
-  const id = idOfPath(source.path)
-  const { publishedAt, dateSource, written } = dateOfText(
-    { head, path, status, nowMs: source.nowMs },
-    source,
-    source,
-    notes,
-  )
-  const language = placed?.language
-  const kind = isPage(head) ? 'page' : (placed?.kind ?? 'post')
-  const byline = authorOf(head)
-  const ofSite = byline === '' && kind === 'post' ? plainWords(read.site?.author ?? '') : ''
-  const stated = { title: titled.title, slug: addresses.isStated ? addresses.slug : '', written }
-  const address = addresses.isWhole ? statedAddress(head) : (placed?.address?.(stated) ?? '')
-  const feedId = read.site?.feedIdAt?.(address, (written ?? publishedAt ?? '').slice(0, 10))
-  return {
-    kind: 'post',
-    post: {
-      id,
-      origin: source.path,
-      title: titled.title,
-      body: titled.body,
-      summary: summaryOf(head, notes),
-      ...importTags([...tagsOf(head), ...read.tags, language ?? ''], notes),
-      slug: addresses.slug || slugify(titled.title) || id.toLowerCase(),
-      isSlugStated: addresses.isStated,
-      status,
-      ...flagsInHead(head),
-      kind,
-      author: bylineOf(byline || ofSite),
-      ...(ofSite === '' ? {} : { isAuthorOfSite: true }),
-      publishedAt,
-      dateSource,
-      ...knownToFeeds(head, source, status === 'published' ? feedId : undefined),
-      aliases: addresses.aliases.slice(0, limits.aliasesMax),
-      notes,
-    },
-    isSlugOfTitle: addresses.slug === '',
-    picture: leadPictureOf(head, titled.body),
-    oldAddress: addresses.isWhole ? undefined : address,
-    language,
-  }
-}
-
-/** Programs that make Markdown of a blog write what its feeds called a post. */
-function knownToFeeds(
-  head: HeadTable,
-  habits: DateHabits,
-  ofSite: string | undefined,
-): Pick<SourcePost, 'feedId' | 'revisedAt'> {
-  const guid = head.get('guid') ?? ofSite
-  const revisedAt = changeOf(head, habits)
-  const isText = typeof guid === 'string' && guid !== '' && guid.length <= limits.urlCharsMax
-  return {
-    ...(isText ? { feedId: oneLine(guid) } : {}),
-    ...(revisedAt === undefined ? {} : { revisedAt }),
-  }
-}
-
 function titleOf(head: HeadTable, body: string): Titled | undefined {
   const stated = head.get('title')
   const heading = firstHeading(body)
   const title = typeof stated === 'string' ? plainWords(stated) : ''
-  if (title !== '') {
-    // Many texts repeat their title as a heading, for themes that do not show it.
-    return { title, body: heading?.title === title ? heading.rest : body }
-  }
-  return heading === undefined ? undefined : { title: heading.title, body: heading.rest }
+  if (title === '') return heading
+  // Many texts repeat their title as a heading, for themes that do not show it.
+  return heading?.title === title ? heading : { title, body }
 }
 
 /** A text without a title is named after its file, as programs for notes do. */
@@ -271,7 +228,7 @@ function untitled(path: string, body: string, notes: Note[]): Titled {
   const title = titleOfFile(path) || 'Untitled'
   if (saysNothing(title)) {
     const heading = openingHeading(body)
-    if (heading !== undefined) return { title: heading.title, body: heading.rest }
+    if (heading !== undefined) return heading
     const words = (): string =>
       plainWords(body.replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1').replace(/[*_`#>]/g, ''))
     return { title: postTitle('', notes, words), body }
@@ -310,7 +267,7 @@ const remarks: readonly BlockTags[] = [
   { opens: /\{#(?=\s)/g, closes: /#\}/g },
   { opens: /\{::comment\}/g, closes: /\{:\/(?:comment)?\}/g },
 ]
-const ofObsidian: BlockTags = { opens: /%%/g, closes: /%%/g }
+const obsidianRemark: BlockTags = { opens: /%%/g, closes: /%%/g }
 
 /**
  * Removes comments of template languages, which never reached readers and which Markdown would show.
@@ -326,10 +283,89 @@ const ofObsidian: BlockTags = { opens: /%%/g, closes: /%%/g }
  * @param isVault - an Obsidian vault: only there `%%` marks a comment.
  */
 function withoutRemarks(text: string, isVault: boolean): string {
-  const all = isVault ? [...remarks, ofObsidian] : remarks
+  const all = isVault ? [...remarks, obsidianRemark] : remarks
   return all.reduce(
     (rest, tags) =>
       rest.search(tags.opens) < 0 ? rest : replaceBlocks(rest, tags, codeRanges(rest), () => ''),
     text,
   )
+}
+
+/** The first heading of level 1: `# Title`, a line above `===`, or `<h1>`; or one of level 2 that begins a text with such. */
+function firstHeading(text: string): Titled | undefined {
+  const fences = fencedRanges(text)
+  const heading =
+    /^ {0,3}#[ \t]+(\S.*?)(?:[ \t]+#+)?[ \t]*$|^ {0,3}(\S[^\n]*)\n {0,3}=+[ \t]*$|<h1\b[^>\n]{0,300}>([^\n]{0,500}?)<\/h1>/gim
+  for (const found of text.matchAll(heading)) {
+    if (isInside(fences, found.index)) continue
+    const title = openingHeading(text) ?? titleAt(found, text)
+    if (title !== undefined) return title
+  }
+  return undefined
+}
+
+/** A heading of level 2 that begins the text. */
+function openingHeading(text: string): Titled | undefined {
+  const found = /^\s*##[ \t]+(\S.*)/.exec(text)
+  return found === null ? undefined : titleAt(found, text)
+}
+
+function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
+  const title = plainWords(withoutMarkup(found[1] ?? found[2] ?? found[3] ?? ''))
+  if (title === '') return undefined
+  // The page shows the title above the text: the heading would repeat it.
+  const isOpening = text.slice(0, found.index).trim() === ''
+  const rest = isOpening ? text.slice(found.index + found[0].length).replace(/^\s*\n/, '') : text
+  return { title, body: rest }
+}
+
+/** Removes Markdown and tags from a heading; links and pictures become their text. */
+function withoutMarkup(markdown: string): string {
+  return markdown
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/!?\[([^\]]*)\]\[[^\]]*\]/g, '$1')
+    .replace(/<\/?[a-z][^>]*>/gi, '')
+    .replace(/(\*\*|__|~~)(.+?)\1/g, '$2')
+    .replace(/(?<![\w\\])([*_])(?=\S)(.+?)(?<=\S)\1(?!\w)/g, '$2')
+    .replace(/`+([^`]+)`+/g, '$1')
+    .replace(/\\([\\`*_{}[\]()#+\-.!<>~|])/g, '$1')
+    .replace(/[ \t]*\{#[\w-]+\}$/, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+}
+
+/* Converts HTML files with front matter, such as Jekyll's importer writes, to Markdown. */
+
+/** Code blocks of Jekyll and Hexo. */
+const codeTags = {
+  opens: /\{%-?\s*(?:highlight|codeblock|code)\b([^%{}]{0,300})%\}/g,
+  closes: /\{%-?\s*end(?:highlight|codeblock|code)\s*-?%\}/g,
+}
+
+function markdownOfHtml(html: string, notes: Note[], options: TemplateOptions): string {
+  // Further down, it is in an example of HTML.
+  const isDocument = /^\s*<(?:!doctype|html|head|body)\b/i.test(html)
+  const body = isDocument ? /<body\b[^>]{0,1000}>([^]*?)(?:<\/body>|$)/i.exec(html) : null
+  const inner = body?.[1] ?? html
+  const plain = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => codeOf(info, code))
+  const tags: string[] = []
+  const named = plain.replace(anyTag, (tag, ...[, , , at]: (string | number)[]) => {
+    const name = `${mark}${tags.push(tag)}z`
+    const isAlone = /(?:^|\n)[ \t]*$/.test(plain.slice(0, Number(at)))
+    return isAlone ? `<p>${name}</p>` : name
+  })
+  const text = htmlToMarkdown(named) ?? named
+  const tagged = text.replace(marked, (_, number: string) => tags[Number(number) - 1] ?? '')
+  return withoutTemplateTags(tagged, notes, options)
+}
+
+/** Stands for a tag while the HTML around it becomes Markdown. */
+const mark = 'tagoftemplatex'
+const marked = new RegExp(`${mark}(\\d+)z`, 'g')
+
+function codeOf(info: string, code: string): string {
+  const language = /(?:lang:)?([\w+#.-]{1,40})/.exec(info)?.[1] ?? ''
+  // Template tags within code are code.
+  const escaped = escapeText(code.replace(/^[ \t]*\n/, '')).replace(/\{(?=[{%])/g, '&#123;')
+  return `<pre><code class="language-${language}">${escaped}</code></pre>`
 }

@@ -14,9 +14,8 @@ import type {
 } from '../source/import-source.ts'
 import { resolveFiles } from '../source/resolve-files.ts'
 import { InlineFiles } from '../text/inline-files.ts'
-import type { Note } from '../text/notes.ts'
 import { pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
-import { linkedToPosts, postAddresses, type PostAddresses } from './file-links.ts'
+import { linkedToPosts, postAddresses } from './file-links.ts'
 import {
   database,
   isHtmlName,
@@ -25,18 +24,18 @@ import {
   drawing,
   type SourceFile,
 } from '../source/text-names.ts'
-import { withIncludedCode, withIncludedTexts } from './included-files.ts'
-import { withLeadPicture, findPicture, type LeadPicture } from './pictures.ts'
-import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
+import { withIncludedFiles } from './included-files.ts'
+import { withLeadPicture, findPicture } from './pictures.ts'
+import { readMarkdownPost, type MarkdownPost } from './markdown-post.ts'
 import type { DateHabits } from '../front-matter/text-date.ts'
 import { isNotebook, markdownOfNotebook } from './notebook.ts'
 import { openSite } from '../sites/open-site.ts'
 import { leftOut, type Site } from '../sites/site.ts'
-import { isFoundBySlug } from '../sites/permalink.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
-import { zoneNamed, zoneOfOffsets, type OffsetTime } from '../text/time-zones.ts'
 import { parsedJson } from '../../kernel/json.ts'
 import { objectOf, stringOf } from '../text/json-values.ts'
+import { isFoundBySlug } from '../sites/patterns.ts'
+import { zoneNamed, zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
 
 /** Texts kept in memory between the two passes; the rest of a large blog is read twice. */
 const heldCharsMax = 33_554_432
@@ -58,14 +57,12 @@ interface PlannedPost {
   readonly isDraft: boolean
 }
 
-interface Folder {
+interface Folder extends TargetBlog {
   readonly files: SourceFolder
   /** Undefined: no site generator was recognised. */
   readonly site: Site | undefined
   readonly listener: SourceListener
-  readonly nowMs: number
   readonly habits: DateHabits
-  readonly importedSlug: TargetBlog['importedSlug']
 }
 
 export function markdownSource(files: SourceFolder): ImportSource {
@@ -83,7 +80,10 @@ export function markdownSource(files: SourceFolder): ImportSource {
       const folder = { files, site, listener, nowMs, habits, importedSlug }
       const { planned, leftOut } = await plan(folder)
       nameForeign(folder)
-      if (planned.length === 0 && leftOut === files.files.length) sayNothingFound(folder)
+      if (planned.length === 0 && leftOut === files.files.length) {
+        const origin = site?.seen.origin ?? counted(leftOut, 'file')
+        listener.noted(origin, { kind: 'nothing found', text: adviceFor(files, site) })
+      }
       const total = files.files.length - leftOut
       return { total, timeZone: zone, posts: () => inOrder(folder, planned) }
     },
@@ -95,12 +95,9 @@ function nameForeign(folder: Folder): void {
   const { files, site, listener } = folder
   const head = new Map([['title', 'any']])
   for (const [path, format] of files.foreign) {
-    // Most programs that have one have no posts in it.
-    if (format === database) continue
-    if (format === drawing) {
-      leaveOut(folder, path, leftOut.drawings)
-      continue
-    }
+    if (format === drawing) leaveOut(folder, path, leftOut.drawings)
+    // Most programs that have a database have no posts in it.
+    if (format === database || format === drawing) continue
     if (typeof site?.place({ path, head, body: 'any' }) === 'string') continue
     const text = `it is ${format}: save it as Markdown, as pandoc does`
     listener.noted(path, { kind: 'left out: texts in other formats', text, isLeftOut: true })
@@ -121,9 +118,8 @@ async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
   const step = Math.ceil(files.length / datesSeenMax)
   const times: OffsetTime[] = []
   const firsts = new Set<boolean>()
-  for (const { path } of files.filter(
-    ({ problem }, at) => at % step === 0 && problem === undefined,
-  )) {
+  for (const [at, { path, problem }] of files.entries()) {
+    if (at % step !== 0 || problem !== undefined) continue
     const read = await folder.readText(path)
     const beginning = read.kind === 'text' ? read.text.slice(0, 4_096) : ''
     const [, first, , second] = numericDate.exec(beginning) ?? []
@@ -139,13 +135,7 @@ async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
   return { zone: zoneOfOffsets(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
 }
 
-function sayNothingFound({ files, site, listener }: Folder): void {
-  const where = site === undefined ? 'this folder' : 'the folders in which its program has texts'
-  const origin = site?.seen.origin ?? counted(files.files.length, 'file')
-  listener.noted(origin, { kind: 'nothing found', text: adviceFor(files, where) })
-}
-
-function adviceFor({ files, foreign }: SourceFolder, where: string): string {
+function adviceFor({ files, foreign }: SourceFolder, site: Site | undefined): string {
   const formats = [...new Set(foreign.values())].filter((each) => each !== drawing).join(', ')
   if (formats === database) {
     return 'its texts are in a database, which only its own program can read: import the feed that it makes'
@@ -157,6 +147,7 @@ function adviceFor({ files, foreign }: SourceFolder, where: string): string {
   if (paths.some(isHtmlName) && !paths.some(isMarkdownName)) {
     return 'these are pages that a program made of texts: import those, or the feed of the site'
   }
+  const where = site === undefined ? 'this folder' : 'the folders in which its program has texts'
   return `no post was found in ${where}: import the folder that holds them`
 }
 
@@ -175,8 +166,7 @@ async function plan(
     folder.listener.read(index, files.length)
     if (file.problem !== undefined) {
       if (await isCopy(folder.files, file)) {
-        const kind = 'left out: copies, whose names differ only in how accents are stored'
-        folder.listener.noted(file.path, { kind, text: 'it was left out', isLeftOut: true })
+        leaveOut(folder, file.path, 'copies, whose names differ only in how accents are stored')
         leftOut += 1
       } else folder.listener.failed(file.path, file.problem)
       continue
@@ -187,7 +177,7 @@ async function plan(
     if (read === 'left out') leftOut += 1
     if (read === undefined || read === 'left out') continue
     const { post, language } = read
-    const ofTitle = read.isSlugOfTitle
+    const titleSlug = read.isSlugOfTitle
       ? await slugOfTitle(post.title, post.id, folder.importedSlug)
       : ''
     const isHeld = heldChars + post.body.length <= heldCharsMax
@@ -197,7 +187,7 @@ async function plan(
       date: post.publishedAt ?? '9999',
       kind: post.kind,
       title: post.title,
-      slug: ofTitle || post.slug,
+      slug: titleSlug || post.slug,
       read: isHeld ? read : undefined,
       language,
       isDraft: post.status === 'draft',
@@ -217,8 +207,7 @@ async function plan(
 
 async function isCopy(folder: SourceFolder, { path, twinOf }: SourceFile): Promise<boolean> {
   if (twinOf === undefined) return false
-  const one = await folder.readText(path)
-  const other = await folder.readText(twinOf)
+  const [one, other] = await Promise.all([folder.readText(path), folder.readText(twinOf)])
   return one.kind === 'text' && other.kind === 'text' && one.text === other.text
 }
 
@@ -235,42 +224,24 @@ async function* inOrder(
   for (const { path, slug, read: held } of planned) {
     const read = held ?? (await readPost(folder, path))
     if (read === 'left out') folder.listener.failed(path, 'it changed while it was read')
-    if (read !== undefined && read !== 'left out')
-      yield sourceItem(folder, path, { ...read, slug }, addresses)
+    if (read === undefined || read === 'left out') continue
+    const { files, site } = folder
+    const { post, picture, oldAddress, inline } = read
+    const notes = [...post.notes]
+    const body = linkedToPosts(post.body, path, addresses, notes)
+    yield {
+      post: { ...post, slug, body, notes, aliases: withOldAddress(post, slug, oldAddress) },
+      resolveFiles: async () => {
+        const shown =
+          picture === undefined ? body : await withLeadPicture(files, path, body, picture)
+        return resolveFiles(
+          shown,
+          (target, found) => findPicture(files, path, target, found, site?.isVault),
+          inline,
+        )
+      },
+    }
   }
-}
-
-function sourceItem(
-  { files, site }: Folder,
-  path: string,
-  { post, picture, oldAddress, slug, inline }: ReadFile & { readonly slug: string },
-  addresses: PostAddresses,
-): SourceItem {
-  const notes = [...post.notes]
-  const body = linkedToPosts(post.body, path, addresses, notes)
-  return {
-    post: { ...post, slug, body, notes, aliases: withOldAddress(post, slug, oldAddress) },
-    resolveFiles: async () => {
-      const lead = picture && (await placedPicture(files, path, picture))
-      const shown = lead === undefined ? body : withLeadPicture(body, lead)
-      const find = (target: string, found: Note[]): ReturnType<typeof findPicture> =>
-        findPicture(files, path, target, found, site?.isVault)
-      return resolveFiles(shown, find, inline)
-    },
-  }
-}
-
-/** Some themes resolve the path from the site's root even without a leading slash. */
-async function placedPicture(
-  files: SourceFolder,
-  path: string,
-  picture: LeadPicture,
-): Promise<LeadPicture | undefined> {
-  if (/^https?:/i.test(picture.target)) return picture
-  for (const target of [picture.target, `/${picture.target}`]) {
-    if ((await findPicture(files, path, target, [])) !== undefined) return { ...picture, target }
-  }
-  return undefined
 }
 
 /** Adds a redirect from the old address, unless the blog finds the post there without one. */
@@ -287,17 +258,30 @@ function withOldAddress(
 
 /** @returns undefined where the file has been reported as failed. */
 async function readPost(folder: Folder, path: string): Promise<ReadFile | 'left out' | undefined> {
-  const { files, listener, nowMs } = folder
+  const { files, site, listener, nowMs, habits } = folder
+  const fail = (reason: string): undefined => void listener.failed(path, reason)
+  const source = await files.readText(path)
+  if (source.kind === 'odd') return fail(source.reason)
+  const whole = isNotebook(path)
+    ? markdownOfNotebook(source.text)
+    : await withIncludedFiles(files, path, await withResults(files, path, source.text))
+  if (whole === undefined) return fail('it is no notebook')
+  const isAlone = site !== undefined || files.files.length === 1
+  if (!isAlone && isAboutFolder(path, whole)) return leaveOut(folder, path, leftOut.outside)
   const inline = new InlineFiles()
-  const read = await readFile(folder, path, inline)
-  if (read.kind === 'post') {
-    return { ...read, inline, post: await withCommitDate(read.post, files, path, nowMs) }
+  const text = inline.takeFrom(whole)
+  if (inline.tooLong !== undefined) return fail(inline.tooLong)
+  const read = readMarkdownPost({ path, nowMs, ...habits, ...source, text }, site)
+  if (read.kind !== 'post')
+    return read.kind === 'odd' ? fail(read.reason) : leaveOut(folder, path, read.reason)
+  // The files of a repository that was just copied are of today: their first commits tell more.
+  const commits = read.post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
+  if (commits === undefined || commits.firstMs > nowMs) return { ...read, inline }
+  return {
+    ...read,
+    inline,
+    post: { ...read.post, publishedAt: new Date(commits.firstMs).toISOString() },
   }
-  if (read.kind === 'odd') {
-    listener.failed(path, read.reason)
-    return undefined
-  }
-  return leaveOut(folder, path, read.reason)
 }
 
 function leaveOut({ listener }: Folder, path: string, reason: string): 'left out' {
@@ -313,47 +297,11 @@ async function isSourceOf(folder: SourceFolder, path: string): Promise<boolean> 
   return (await Promise.all(made)).some((text) => text !== undefined && /^\s*---/.test(text))
 }
 
-/** @param inline - takes the files that stand in the text itself. */
-async function readFile(
-  { files, site, nowMs, habits }: Folder,
-  path: string,
-  inline: InlineFiles,
-): Promise<ReadPost> {
-  const source = await files.readText(path)
-  if (source.kind === 'odd') return source
-  const whole = isNotebook(path)
-    ? markdownOfNotebook(source.text)
-    : await withOtherFiles(files, path, source.text)
-  if (whole === undefined) return { kind: 'odd', reason: 'it is no notebook' }
-  const isAlone = site !== undefined || files.files.length === 1
-  if (!isAlone && isAboutFolder(path, whole)) return { kind: 'left out', reason: leftOut.outside }
-  const text = inline.takeFrom(whole)
-  if (inline.tooLong !== undefined) return { kind: 'odd', reason: inline.tooLong }
-  return readMarkdownPost({ path, nowMs, ...habits, ...source, text }, site)
-}
-
-async function withOtherFiles(files: SourceFolder, path: string, text: string): Promise<string> {
-  const words = await withIncludedTexts(files, path, await withResults(files, path, text))
-  return withIncludedCode(files, words)
-}
-
 /** What repositories have beside their texts, unless it has front matter. */
 const isAboutFolder = (path: string, text: string): boolean =>
   /^(?:LICEN[CS]E|CHANGELOG|CONTRIBUTING|CODE_OF_CONDUCT|SECURITY|TODO|AUTHORS|HISTORY|AGENTS|CLAUDE)\.(?:md|rst)$/.test(
     path,
   ) && !/^\s*(?:---|\+\+\+)/.test(text)
-
-/** The files of a repository that was just copied are of today: their first commits tell more. */
-async function withCommitDate(
-  post: SourcePost,
-  files: SourceFolder,
-  path: string,
-  nowMs: number,
-): Promise<SourcePost> {
-  const commits = post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
-  if (commits === undefined || commits.firstMs > nowMs) return post
-  return { ...post, publishedAt: new Date(commits.firstMs).toISOString() }
-}
 
 /**
  * Quarto keeps a text with the results of its code, as readers saw it:

@@ -15,8 +15,17 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { fencedRanges, isInside, replaceOutside } from '../text/fences.ts'
-import { codeRanges, markdownLink } from '../text/links.ts'
+import {
+  fencedRanges,
+  isInside,
+  replaceOutside,
+  codeRanges,
+  matchesOutsideCode,
+  editOf,
+  edited,
+} from '../text/fences.ts'
+import type { Edit } from '../text/fences.ts'
+import { markdownLink } from '../text/links.ts'
 
 const moduleLine =
   /^import\s+(?:[\w$*{}\s,]+\s+from\s+)?['"][^'"\n]+['"];?[ \t]*(?:\n|$)|^export\s+(?:const|let|var|function|default|async|\*|\{)[^\n]*(?:\n(?![ \t]*\n)[^\n]*)*(?:\n|$)/gm
@@ -39,12 +48,7 @@ interface Open {
 
 /** Sites of React read MDX in other files as well: `<span style={{ color: 'red' }}>`. */
 export function hasJsx(text: string): boolean {
-  const tag = /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/i
-  if (!tag.test(text)) return false
-  const code = codeRanges(text)
-  return Array.from(text.matchAll(new RegExp(tag, 'gi'))).some(
-    ({ index }) => !isInside(code, index),
-  )
+  return matchesOutsideCode(text, /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/gi).length > 0
 }
 
 /** @param notes - receives the components that were left out. */
@@ -66,27 +70,17 @@ function closedUp(text: string): string {
 
 /** Removes comments, and replaces `{'text'}` by the text. Other braces stay. */
 function withoutExpressions(text: string): string {
-  const code = codeRanges(text)
-  const parts: string[] = []
-  let at = 0
   let commentEnd = 0
-  for (const found of text.matchAll(/\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g)) {
-    const { index } = found
-    if (index < at || isInside(code, index)) continue
-    const isComment = found[0] === '{/*'
-    if (isComment && commentEnd < index) commentEnd = endOf(text, '*/}', index)
-    if (isComment && commentEnd === Number.POSITIVE_INFINITY) continue
-    parts.push(text.slice(at, index), found[2] ?? '')
-    at = isComment ? commentEnd : index + found[0].length
-  }
-  parts.push(text.slice(at))
-  return parts.join('')
-}
-
-/** @returns infinity where the text does not contain it any more. */
-function endOf(text: string, sign: string, from: number): number {
-  const at = text.indexOf(sign, from)
-  return at < 0 ? Number.POSITIVE_INFINITY : at + sign.length
+  const edits = matchesOutsideCode(text, /\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g).map(
+    (found): Edit => {
+      if (found[0] !== '{/*') return editOf(found, found[2])
+      // An end is searched for once, also where there is none.
+      if (commentEnd !== -1 && commentEnd < found.index + 1)
+        commentEnd = text.indexOf('*/}', found.index)
+      return [found.index, commentEnd + 3, commentEnd === -1 ? undefined : '']
+    },
+  )
+  return edited(text, edits)
 }
 
 function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: Note[]): string {
@@ -102,7 +96,8 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
     if (tag === undefined) broken += 1
     // Each broken tag costs a search of up to 10,000 characters.
     if (broken > brokenTagsMax) break
-    if (tag === undefined || !isOfInterest(tag)) continue
+    // HTML tags stay, unless they have expressions, which are no valid HTML.
+    if (tag === undefined || (!/^[A-Z]/.test(tag.name) && tag.expressions.size === 0)) continue
     const lineStart = startOfLine(text, index)
     // Drops the indentation before a component.
     parts().push(text.slice(at, Math.max(at, lineStart ?? index)))
@@ -112,13 +107,13 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
       if (open.some(({ name }) => name === tag.name)) closeUntil(tag.name, open, whole)
       continue
     }
-    const shown = componentText(tag, files)
-    if (tag.isEmpty || shown.isWhole) {
-      if (shown.text === '') noteGone(tag, notes)
-      parts().push(shown.text)
+    const [words, close] = componentText(tag, files)
+    if (tag.isEmpty || close === undefined) {
+      if (words === '') noteGone(tag, notes)
+      parts().push(words)
     } else if (open.length < openTagsMax) {
       const isBox = boxName.test(tag.name) && lineStart !== undefined
-      open.push({ name: tag.name, parts: [shown.text], close: shown.close, isBox })
+      open.push({ name: tag.name, parts: [words], close, isBox })
     }
   }
   parts().push(text.slice(at))
@@ -140,61 +135,49 @@ function closeUntil(name: string, open: Open[], whole: string[]): void {
   for (let last = open.pop(); last !== undefined; last = open.pop()) {
     const into = open.at(-1)?.parts ?? whole
     const content = outdented(last.parts.join(''))
-    into.push(last.isBox ? quoted(content) : content, last.close)
+    into.push(last.isBox ? asQuotation(content) : content, last.close)
     if (last.name === name) return
   }
 }
 
-function quoted(text: string): string {
+function asQuotation(text: string): string {
   return `${closedUp(text).trim().replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
 }
 
-/** Components, and HTML tags with expressions, which are no valid HTML. */
-function isOfInterest({ name, hasExpressions }: JsxTag): boolean {
-  return /^[A-Z]/.test(name) || hasExpressions
-}
-
-interface ComponentText {
-  readonly text: string
-  /** Text behind its content. */
-  readonly close: string
-  /** Its content is not shown. */
-  readonly isWhole: boolean
-}
-
-function componentText(tag: JsxTag, files: ReadonlyMap<string, string>): ComponentText {
-  const whole = (text: string): ComponentText => ({ text, close: '', isWhole: true })
+/** @returns what stands before its content, and behind it; without the latter, it encloses nothing. */
+function componentText(
+  tag: JsxTag,
+  files: ReadonlyMap<string, string>,
+): readonly [words: string, close?: string] {
   const { name, texts, expressions } = tag
   const source = texts.get('src') ?? fileOf(expressions.get('src'), files)
   if (/(?:^img|Image|Img|Picture|Figure)$/.test(name) && source !== undefined) {
     const caption = texts.get('caption') ?? ''
-    return whole(`!${markdownLink(texts.get('alt') ?? caption, source, caption)}`)
+    return [`!${markdownLink(texts.get('alt') ?? caption, source, caption)}`]
   }
   const id = texts.get('id') ?? texts.get('videoId') ?? texts.get('videoid') ?? ''
   if (/^(?:\w*YouTube|\w*Youtube)$/.test(name) && /^[\w-]{1,40}$/.test(id)) {
-    return whole(`<https://www.youtube.com/watch?v=${id}>`)
+    return [`<https://www.youtube.com/watch?v=${id}>`]
   }
-  if (/Vimeo$/.test(name) && /^\d{1,20}$/.test(id)) return whole(`<https://vimeo.com/${id}>`)
-  const ofTab = name === 'TabItem' ? texts.get('value') : undefined
-  const given = texts.get('title') ?? texts.get('label') ?? texts.get('summary') ?? ofTab ?? ''
+  if (/Vimeo$/.test(name) && /^\d{1,20}$/.test(id)) return [`<https://vimeo.com/${id}>`]
+  const tabValue = name === 'TabItem' ? texts.get('value') : undefined
+  const given = texts.get('title') ?? texts.get('label') ?? texts.get('summary') ?? tabValue ?? ''
   // Titles without letters are icons.
   const title = /[\p{L}\p{N}]/u.test(given) ? given : ''
   const address = texts.get('href') ?? texts.get('to') ?? texts.get('url')
   if (address !== undefined && /^[A-Z]/.test(name)) {
     const target = `<${address.replace(/[<>\n]/g, '')}>`
-    if (!tag.isEmpty) return { text: '[', close: `](${target})`, isWhole: false }
-    return whole(
-      title === '' && /^https?:/.test(address) ? target : title && `[${title}](${target})`,
-    )
+    if (!tag.isEmpty) return ['[', `](${target})`]
+    return [title === '' && /^https?:/.test(address) ? target : title && `[${title}](${target})`]
   }
   // An HTML tag keeps its plain attributes.
   if (!/^[A-Z]/.test(name)) {
     const kept = [...texts].map(
       ([key, value]) => ` ${key === 'className' ? 'class' : key}="${value}"`,
     )
-    return whole(`<${name}${kept.join('')}>`)
+    return [`<${name}${kept.join('')}>`]
   }
-  return { text: title && `**${title}**\n\n`, close: '', isWhole: false }
+  return [title && `**${title}**\n\n`, '']
 }
 
 /** The file of `{map}`, `{map.src}` or `{import('./map.png')}`. */
@@ -203,8 +186,8 @@ function fileOf(
   files: ReadonlyMap<string, string>,
 ): string | undefined {
   if (expression === undefined) return undefined
-  const quoted = /^(?:(?:await\s+)?import\(|require\()?\s*["'`]([^"'`]+)["'`]/.exec(expression)?.[1]
-  return quoted ?? files.get(/^([\w$]+)(?:\.(?:src|default))?$/.exec(expression)?.[1] ?? '')
+  const path = /^(?:(?:await\s+)?import\(|require\()?\s*["'`]([^"'`]+)["'`]/.exec(expression)?.[1]
+  return path ?? files.get(/^([\w$]+)(?:\.(?:src|default))?$/.exec(expression)?.[1] ?? '')
 }
 
 /** Removes the common indentation, which Markdown would read as code. */
@@ -229,7 +212,6 @@ interface JsxTag {
   readonly isClosing: boolean
   /** `<Name />` */
   readonly isEmpty: boolean
-  readonly hasExpressions: boolean
   /** Attributes in quotes. */
   readonly texts: ReadonlyMap<string, string>
   /** Attributes in braces, without them. */
@@ -255,15 +237,9 @@ function readTag(text: string, at: number): JsxTag | undefined {
   while (reached < inner.length) {
     const sign = inner.charAt(reached)
     if (sign === '>') {
-      return {
-        name,
-        end: at + opening.length + reached + 1,
-        isClosing: slash === '/',
-        isEmpty: inner.charAt(reached - 1) === '/',
-        hasExpressions: expressions.size > 0,
-        texts,
-        expressions,
-      }
+      const end = at + opening.length + reached + 1
+      const isEmpty = inner.charAt(reached - 1) === '/'
+      return { name, end, isClosing: slash === '/', isEmpty, texts, expressions }
     }
     if (sign === '<') return undefined
     if (sign !== '"' && sign !== "'" && sign !== '{') {

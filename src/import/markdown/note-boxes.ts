@@ -123,28 +123,14 @@ function withoutBoxes(text: string): string {
 function begunBy(line: string, column: number, hasContent: boolean): Open | undefined {
   const [isFenced, within = '', stated = ''] = fencedBox.exec(line) ?? []
   if (isFenced !== undefined) {
-    return {
-      ...named(stated),
-      line,
-      indent: within,
-      column: column + within.length,
-      isIndented: false,
-      lines: [],
-    }
+    const at = { line, indent: within, column: column + within.length }
+    return { ...named(stated), ...at, isIndented: false, lines: [] }
   }
   const [, indent = '', mark = '', info = ''] = indentedBox.exec(line) ?? []
   if (info === '' || !hasContent) return undefined
   const { name, title } = named(info)
-  return {
-    name: mark === '===' ? '' : name,
-    title,
-    isFolded: mark === '???',
-    line,
-    indent,
-    column: column + indent.length + 4,
-    isIndented: true,
-    lines: [],
-  }
+  const box = { name: mark === '===' ? '' : name, title, isFolded: mark === '???' }
+  return { ...box, line, indent, column: column + indent.length + 4, isIndented: true, lines: [] }
 }
 
 const indentOf = (line: string): number => /^ */.exec(line)?.[0].length ?? 0
@@ -181,12 +167,7 @@ function boxLines(
 ): readonly string[] {
   if (name === unseen) return []
   // Quarto has the title as a heading.
-  const [first = '', ...rest] = all.slice(
-    Math.max(
-      0,
-      all.findIndex((line) => line.trim() !== ''),
-    ),
-  )
+  const [first = '', ...rest] = fromFirstWords(all)
   const [, heading] =
     stated === '' && alertOf(name) ? (/^#{1,6}[ \t]+(.+?)[ \t#]*$/.exec(first) ?? []) : []
   const title = heading ?? stated
@@ -201,7 +182,11 @@ function boxLines(
   const bold = title === '' ? [] : [`**${title}**`, '']
   // Another box only places its content.
   if (alert === undefined) return ['', ...bold, ...lines, '']
-  const from = lines.findIndex((line) => line.trim() !== '')
-  const said = [`[!${alert}]`, ...bold, ...lines.slice(Math.max(0, from))].join('\n').trimEnd()
-  return ['', ...said.split('\n').map((line) => `> ${line}`.trimEnd()), '']
+  const content = [`[!${alert}]`, ...bold, ...fromFirstWords(lines)].join('\n').trimEnd()
+  return ['', ...content.split('\n').map((line) => `> ${line}`.trimEnd()), '']
+}
+
+function fromFirstWords(lines: readonly string[]): readonly string[] {
+  const first = lines.findIndex((line) => line.trim() !== '')
+  return lines.slice(Math.max(0, first))
 }

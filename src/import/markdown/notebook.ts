@@ -11,7 +11,7 @@
 
 import { isTable, type HeadTable } from '../front-matter/head-values.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
-import { fencedRanges } from '../text/fences.ts'
+import { fencedRanges, edited, type Edit } from '../text/fences.ts'
 import type { Note } from '../text/notes.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
@@ -50,8 +50,7 @@ export function withoutCells(text: string, head: HeadTable, notes: Note[]): stri
   const areHidden =
     (isTable(execute) && execute.get('echo') === 'false') ||
     /opts_chunk\$set\([^)]*\becho\s*=\s*F/.test(text)
-  let made = ''
-  let from = 0
+  const edits: Edit[] = []
   let computed = 0
   for (const [start, end] of fencedRanges(text, 'indented')) {
     const [found, indent = '', raw, plain, language = '', info = ''] =
@@ -66,14 +65,13 @@ export function withoutCells(text: string, head: HeadTable, notes: Note[]): stri
     if (isRun && hasOutput) computed += 1
     const block = code === undefined ? '' : codeBlock(code, language.toLowerCase())
     const shown = raw === '' ? block : language === 'html' ? source : ''
-    made += text.slice(from, start) + shown.replace(/^(?=.)/gm, indent)
-    from = end
+    edits.push([start, end, shown.replace(/^(?=.)/gm, indent)])
   }
   if (computed > 0) {
     const text = `what ${counted(computed, 'piece')} of code made is not in this file`
     notes.push({ kind: 'results of code, which only another program computes', text })
   }
-  return made + text.slice(from)
+  return edited(text, edits)
 }
 
 /*

@@ -12,8 +12,7 @@
  */
 
 import { drawnTable, type DrawnTable } from '../rest/rest-tables.ts'
-import { fencedRanges, isInside, replaceOutside, type Range } from '../text/fences.ts'
-import { codeRanges } from '../text/links.ts'
+import { fencedRanges, isInside, replaceOutside, codeRanges, type Range } from '../text/fences.ts'
 
 /** Formulas first: they have the same signs. */
 const marks =

@@ -11,7 +11,7 @@ import type { ImportedFile } from '../source/import-source.ts'
 import type { FoundFile, SourceFolder } from '../source/source-folder.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import type { Note } from '../text/notes.ts'
-import { destinationsOf, markdownLink } from '../text/links.ts'
+import { destinationsOf, markdownLink, isPicture } from '../text/links.ts'
 import { isTable, type HeadTable } from '../front-matter/head-values.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
@@ -62,18 +62,30 @@ async function fileMeant(
   inside: string,
   isVault: boolean,
 ): Promise<FoundFile | undefined> {
+  const published = (file: string | undefined, site = ''): readonly string[] =>
+    file === undefined ? [] : ['', ...rootFolders].map((root) => site + root + file)
   const isRooted = target.startsWith('/')
-  const named = await findFile(folder, inside, isRooted)
-  if (named !== undefined) return named
-  if (isRooted) {
-    // The site may be in a subfolder.
-    const below = await findFile(folder, inside, true, /^[^/]+\//.exec(path)?.[0])
-    return below ?? (isVault ? byName(folder, target) : undefined)
+  const places: (string | undefined)[] = isRooted
+    ? // The site may be in a subfolder.
+      [...published(inside), ...published(inside, /^[^/]+\//.exec(path)?.[0])]
+    : // Hexo keeps the files of `trip.md` in `trip/`, and publishes them beside it.
+      [inside, belowText(path, target), atAddress(path, target)]
+  if (isVault) places.push(byName(folder, target))
+  // The text was read at `/2021/porto/`, where `../../images/a.png` is `/images/a.png`.
+  else if (!isRooted)
+    places.push(...published(insideFolder('', target.replace(/^(?:\.\.?\/)*/, '/'))))
+  for (const place of new Set(places)) {
+    const file = place === undefined ? undefined : await folder.find(place)
+    if (file !== undefined) return file
   }
-  // Hexo keeps the files of `trip.md` in `trip/`, and publishes them beside it.
-  const asset = await findFile(folder, ofText(path, target) ?? '', false)
-  const found = asset ?? (await atAddress(folder, path, target))
-  return found ?? (isVault ? byName(folder, target) : fromPage(folder, target))
+  return undefined
+}
+
+/** Hugo and Zola publish `static/blog/trip/a.png` beside `content/blog/trip.md`. */
+function atAddress(path: string, target: string): string | undefined {
+  const address = path.replace(/^((?:[^/]+\/)?)content\//, '$1static/')
+  if (address === path) return undefined
+  return /\/index\.\w+$/i.test(address) ? insideFolder(address, target) : belowText(address, target)
 }
 
 /** A picture without an ending (`![Map](map)`) is recognised by its bytes. */
@@ -90,48 +102,14 @@ async function withoutEndingIn(
   return { hash: await file.hash(), name, contentType, bytes: () => file.bytes() }
 }
 
-/** Hugo and Zola publish `static/blog/trip/a.png` beside `content/blog/trip.md`. */
-async function atAddress(
-  folder: SourceFolder,
-  path: string,
-  target: string,
-): Promise<FoundFile | undefined> {
-  const address = path.replace(/^((?:[^/]+\/)?)content\//, '$1static/')
-  if (address === path) return undefined
-  const isIndex = /\/index\.\w+$/i.test(address)
-  const inside = isIndex ? insideFolder(address, target) : ofText(address, target)
-  return inside === undefined ? undefined : folder.find(inside)
-}
-
-/** The text was read at `/2021/porto/`, where `../../images/a.png` is `/images/a.png`. */
-async function fromPage(folder: SourceFolder, target: string): Promise<FoundFile | undefined> {
-  const inside = insideFolder('', target.replace(/^(?:\.\.?\/)*/, '/'))
-  return inside === undefined ? undefined : findFile(folder, inside, true)
-}
-
-async function byName(folder: SourceFolder, target: string): Promise<FoundFile | undefined> {
+function byName({ pictures }: SourceFolder, target: string): string | undefined {
   const name = insideFolder('', target) ?? ''
-  const path = folder.pictures.get(name.replace(/^.*\//, ''))
-  return path?.endsWith(`/${name}`) === true ? folder.find(path) : undefined
+  const path = pictures.get(name.replace(/^.*\//, ''))
+  return path?.endsWith(`/${name}`) === true ? path : undefined
 }
 
-function ofText(path: string, target: string): string | undefined {
+function belowText(path: string, target: string): string | undefined {
   return insideFolder(`${withoutEnding(path)}/any`, target)
-}
-
-async function findFile(
-  folder: SourceFolder,
-  inside: string,
-  isRooted: boolean,
-  root = '',
-): Promise<FoundFile | undefined> {
-  const found = await folder.find(root + inside)
-  if (found !== undefined || !isRooted) return found
-  for (const rootFolder of rootFolders) {
-    const file = await folder.find(root + rootFolder + inside)
-    if (file !== undefined) return file
-  }
-  return undefined
 }
 
 /** @returns the target's path in the folder; undefined for one that leads out of it. */
@@ -169,7 +147,7 @@ export function leadPictureOf(head: HeadTable, body: string): LeadPicture | unde
     const isPreview = name === 'image' && table === undefined
     const target =
       table === undefined ? value : (table.get('src') ?? table.get('url') ?? table.get('image'))
-    if (isPreview || typeof target !== 'string' || !isPicture(target)) continue
+    if (isPreview || typeof target !== 'string' || !mayBePicture(target)) continue
     const file = target.slice(target.lastIndexOf('/') + 1)
     if (destinationsOf(body).some((shown) => shown.target.includes(file))) return undefined
     const words = table?.get('alt') ?? head.get(`${name}alt`) ?? head.get(`${name}_alt`)
@@ -178,13 +156,23 @@ export function leadPictureOf(head: HeadTable, body: string): LeadPicture | unde
   return undefined
 }
 
-export function withLeadPicture(body: string, { target, words }: LeadPicture): string {
-  return `!${markdownLink(words.replace(/\s+/g, ' '), target)}\n\n${body}`
+/** Addresses of image services have no ending. */
+function mayBePicture(target: string): boolean {
+  const path = target.replace(/[?#].*$/s, '')
+  return /^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path) || isPicture(path)
 }
 
-/** Addresses of image services have no ending. */
-function isPicture(target: string): boolean {
-  const path = target.replace(/[?#].*$/s, '')
-  if (/^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path)) return true
-  return contentTypeOf(path)?.startsWith('image/') === true
+/** Puts the picture above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
+export async function withLeadPicture(
+  folder: SourceFolder,
+  path: string,
+  body: string,
+  { target, words }: LeadPicture,
+): Promise<string> {
+  for (const each of [target, `/${target}`]) {
+    const isThere =
+      /^https?:/i.test(each) || (await findPicture(folder, path, each, [])) !== undefined
+    if (isThere) return `!${markdownLink(words.replace(/\s+/g, ' '), each)}\n\n${body}`
+  }
+  return body
 }

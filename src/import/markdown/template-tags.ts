@@ -17,12 +17,12 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { fencedRanges, isInside } from '../text/fences.ts'
+import { fencedRanges, isInside, codeRanges } from '../text/fences.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
-import { codeRanges, markdownLink, playerTag, filmPlaces } from '../text/links.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { markdownLink, playerTag, filmPlaces, isPicture } from '../text/links.ts'
 import { boxLine, codeHead, hexoWords, quotation, shownByInclude } from './theme-tags.ts'
-import { valueIn, type KnownValues } from './template-values.ts'
+import type { HeadTable, HeadValue } from '../front-matter/head-values.ts'
+import { isTable } from '../front-matter/head-values.ts'
 
 interface Tag {
   readonly start: number
@@ -63,8 +63,8 @@ export interface TemplateOptions {
   readonly hasTags?: boolean
   /** Boxes become lines that `note-boxes.ts` reads; otherwise only their words stay. */
   readonly hasBoxes?: boolean
-  /** For `{{ page.title }}` of Liquid, and `{{< param title >}}` of Hugo. */
-  readonly values?: KnownValues | undefined
+  /** The front matter and the site's configuration, for `{{ page.title }}` of Liquid and `{{< param title >}}` of Hugo. */
+  readonly values?: { readonly page: HeadTable; readonly site: HeadTable }
 }
 
 /** What the conversion of one tag needs to know of the others. */
@@ -132,7 +132,10 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
       replace(start, end, '')
       open.pop()
       const { name: kind, rest } = quoted.tag
-      const author = rest.startsWith('(') ? authorIn(rest) : rest
+      // Zola names its arguments.
+      const author = rest.startsWith('(')
+        ? namedIn(rest, 'author', 'by', 'source', 'cite').join(', ')
+        : rest
       parts().push(quotation(kind, author, quoted.parts.join('')))
     } else {
       const shown = replacementOf(tag, conversion)
@@ -157,9 +160,17 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   // Its caption stands between it and its end.
   if (words?.startsWith('![') === true && closed.has(name)) return `${words}\n\n`
   if (words !== undefined) return hasCaption.test(words) ? onOwnLines(tag, words, text) : words
-  if (name === '') return isLiquid ? variableValue(tag, conversion) : undefined
+  if (name === '') {
+    const variable = isLiquid ? variableIn(tag.rest, conversion) : undefined
+    if (variable === undefined || variable.value !== undefined) return variable?.value
+    notes.push({
+      kind: 'values that only another program knows, left out',
+      text: variable.name.slice(0, 60),
+    })
+    return ''
+  }
   const key = name === 'param' ? tag.rest.replace(/["']/g, '') : ''
-  const param = conversion.values && valueIn(key, conversion.values)?.value
+  const param = variableIn(key, conversion)?.value
   if (param !== undefined) return param
   const title = titleOfBox(tag, closed)
   if (title !== undefined) {
@@ -172,25 +183,29 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   return apart(text, tag, sentencesIn(tag)) || hidden(text, tag, isLiquid)
 }
 
-/** `{{ page.title }}`: nothing, where only the program knows it. */
-function variableValue({ rest }: Tag, { values, notes }: Conversion): string | undefined {
-  const found = values && valueIn(rest, values)
-  if (found === undefined || found.value !== undefined) return found?.value
-  const kind = 'values that only another program knows, left out'
-  notes.push({ kind, text: found.name.slice(0, 60) })
-  return ''
+/** Reads `site.author.email` or `page.title | escape`. Without a `value`, only the other program knows it. */
+function variableIn(
+  inner: string,
+  { values }: Conversion,
+): { name: string; value?: string } | undefined {
+  const [, name] = /^([a-z_][\w-]*(?:\.[\w-]+)*)\s*(?:\|[^"']*)?$/i.exec(inner.trim()) ?? []
+  if (name === undefined || values === undefined) return undefined
+  const parts = name.toLowerCase().split('.')
+  let value: HeadValue | undefined = parts[0] === 'site' ? values.site : values.page
+  for (const part of /^(?:site|page)$/.test(parts[0] ?? '') ? parts.slice(1) : parts) {
+    value = isTable(value) ? value.get(part) : undefined
+  }
+  return typeof value === 'string' ? { name, value } : { name }
 }
-
-const titleNames = ['title', 'summary', 'name', 'header', 'label', 'tabname']
 
 /** The title of an unknown block around text; undefined: the tag opens no block. */
 function titleOfBox({ name, rest }: Tag, closed: ReadonlySet<string>): string | undefined {
   const plain = name.replace(closing, '')
   if (!closed.has(plain) || control.test(plain)) return undefined
   if (name !== plain) return ''
-  const { first, named } = argumentsOf(rest)
-  const stated = titleNames.map((key) => named.get(key)).find((each) => each !== undefined)
-  const title = stated ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? first : undefined) ?? ''
+  const [stated] = namedIn(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
+  const title =
+    stated ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? argumentsOf(rest).first : '') ?? ''
   return title === '' ? (unnamedPicture(rest) ?? '') : `**${title}**\n\n`
 }
 
@@ -201,9 +216,10 @@ function boxOf(
 ): string | undefined {
   const plain = name.replace(closing, '')
   const isBegin = name === plain && closed.has(name)
-  const address = isBegin && /^(?:button|btn)$/.test(name) ? addressIn(rest) : undefined
+  const [address] =
+    isBegin && /^(?:button|btn)$/.test(name) ? namedIn(rest, 'href', 'url', 'link', 'relref') : []
   if (address !== undefined) {
-    open.push({ name, end: `](<${address}>)` })
+    open.push({ name, end: `](<${address.replace(/[<>\n]/g, '')}>)` })
     return '['
   }
   const line = isBegin ? boxLine(name, rest) : undefined
@@ -214,18 +230,6 @@ function boxOf(
   const isBegun = /(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, start - 100), start))
   const isEnded = /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 100))
   return `${isBegun ? '' : '\n'}${shown}${isEnded ? '' : '\n'}`
-}
-
-function addressIn(rest: string): string | undefined {
-  const { named } = argumentsOf(rest)
-  const address = named.get('href') ?? named.get('url') ?? named.get('link') ?? named.get('relref')
-  return address?.replace(/[<>\n]/g, '')
-}
-
-/** The author of a quotation in Zola's syntax. */
-function authorIn(rest: string): string {
-  const { named } = argumentsOf(rest)
-  return ['author', 'by', 'source', 'cite'].flatMap((name) => named.get(name) ?? []).join(', ')
 }
 
 function tagsOf(text: string): readonly Tag[] {
@@ -241,9 +245,11 @@ function tagsOf(text: string): readonly Tag[] {
       .replace(/^\/\s+/, '/')
     const named = /^(\/?[\w.-]+)/.exec(inner)?.[1] ?? ''
     // `{{ … }}` is text unless it calls something known.
-    const said = output === undefined ? named : outputName(inner, named)
-    const isEnd = liquid !== undefined && said === 'end'
-    const name = isEnd ? `end${(isInside(code, found.index) ? undefined : open.pop()) ?? ''}` : said
+    const stated = output === undefined ? named : outputName(inner, named)
+    const isEnd = liquid !== undefined && stated === 'end'
+    const name = isEnd
+      ? `end${(isInside(code, found.index) ? undefined : open.pop()) ?? ''}`
+      : stated
     const isBlock = /^(?:\/|end)?(?:highlight|codeblock)$/.test(name)
     const isInCode = isInside(isBlock ? fences : code, found.index)
     const rest = output === undefined ? inner.slice(named.length).trim() : inner
@@ -267,8 +273,8 @@ function outputName(inner: string, named: string): string {
 function knownTagText({ name, rest, canBeBlock }: Tag): string | undefined {
   const card = addressOfCard(name, rest)
   if (card !== undefined) return `<${card}>`
-  const ofHexo = hexoWords(name, rest)
-  if (ofHexo !== undefined) return ofHexo
+  const hexo = hexoWords(name, rest)
+  if (hexo !== undefined) return hexo
   const { first, named } = argumentsOf(rest)
   const id = named.get('id') ?? first
   const isId = id !== undefined && /^[\w-]{1,40}$/.test(id)
@@ -315,9 +321,7 @@ function knownTagText({ name, rest, canBeBlock }: Tag): string | undefined {
 
 /** On dev.to: `embed https://a.example/b`, `github ann/oven`, `post ann/my-oven`. */
 function addressOfCard(name: string, rest: string): string | undefined {
-  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) {
-    return contentTypeOf(rest)?.startsWith('image/') === true ? undefined : rest
-  }
+  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) return isPicture(rest) ? undefined : rest
   const [, shown] = /\b(?:url|src)=["']?(https?:\/\/[^\s<>"']+)/.exec(rest) ?? []
   if (shown !== undefined && /^(?:media|o?embed)$/.test(name)) return shown
   const host = { github: 'github.com', post: 'dev.to' }[name]
@@ -331,7 +335,7 @@ function unnamedPicture(rest: string): string | undefined {
   const given = [...rest.matchAll(/"([^"]*)"|'([^']*)'|([^\s"',]+)/g)].map(
     ([, double, single, plain]) => double ?? single ?? plain ?? '',
   )
-  const at = given.findIndex((each) => contentTypeOf(each)?.startsWith('image/'))
+  const at = given.findIndex(isPicture)
   const next = given[at + 1] ?? ''
   const [, stated] = / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
   const alt = stated ?? (/^--|^\d+(?:px|%|em)?$/.test(next) ? '' : next)
@@ -342,8 +346,8 @@ function unnamedPicture(rest: string): string | undefined {
 function sentencesIn({ name, rest }: Tag): string {
   if (control.test(name) || /^(?:include\w*|assign|render|layout|import)$/.test(name)) return ''
   return [...rest.matchAll(/([=:]\s?)?"([^"]*)"/g)]
-    .flatMap(([, sign, said = '']) => (sign === undefined ? [said.trim()] : []))
-    .filter((said) => /\p{L}\s+\S*\p{L}/u.test(said))
+    .flatMap(([, sign, stated = '']) => (sign === undefined ? [stated.trim()] : []))
+    .filter((stated) => /\p{L}\s+\S*\p{L}/u.test(stated))
     .join(' ')
 }
 
@@ -403,17 +407,17 @@ function fileTarget(name: string, path: string | undefined): string | undefined 
 function included(named: ReadonlyMap<string, string>): string | undefined {
   const source = ['src', 'image_path', 'image', 'url', 'file', 'path', 'filename']
     .map((name) => named.get(name))
-    .find((value) => contentTypeOf(value ?? '')?.startsWith('image/'))
+    .find((value) => isPicture(value ?? ''))
   return source === undefined ? undefined : figure(new Map([...named, ['src', source]]))
 }
 
 function figure(named: ReadonlyMap<string, string>): string | undefined {
   const source = named.get('src')
   if (source === undefined) return undefined
-  const said = ['title', 'caption', 'credits', 'credit', 'attr'].flatMap(
-    (name) => named.get(name)?.replace(/\s+/g, ' ').trim() || [],
+  const lines = ['title', 'caption', 'credits', 'credit', 'attr'].map((name) =>
+    named.get(name)?.replace(/\s+/g, ' ').trim(),
   )
-  const caption = [...new Set(said)].join(said.length > 1 ? ' – ' : '')
+  const caption = [...new Set(lines)].filter(Boolean).join(' – ')
   const alt =
     named.get('alt') ??
     (named.get('caption') ?? named.get('title') ?? '').replace(
@@ -428,11 +432,14 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
   return isPlain ? shown : `${shown}\n\n*${caption}*`
 }
 
+/** The values of those of these arguments that are given. */
+function namedIn(rest: string, ...names: readonly string[]): readonly string[] {
+  const { named } = argumentsOf(rest)
+  return names.flatMap((name) => named.get(name) ?? [])
+}
+
 /** Reads `"a b" id=x title='y'`: the first argument without a name, and all named ones. */
-function argumentsOf(rest: string): {
-  readonly first: string | undefined
-  readonly named: ReadonlyMap<string, string>
-} {
+function argumentsOf(rest: string): { first: string | undefined; named: Map<string, string> } {
   const named = new Map<string, string>()
   let first: string | undefined
   const inner = rest.replace(/^\w*\s?\((.*)\)$/s, '$1')

@@ -13,6 +13,7 @@
 
 import { markdownLink, filmPlaces } from '../text/links.ts'
 import { isAlertName } from './note-boxes.ts'
+import { replaceOutside, codeRanges } from '../text/fences.ts'
 
 const picture = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico|tiff?)(?:[?#]\S*)?$/i
 
@@ -84,9 +85,9 @@ function image(words: readonly string[]): string | undefined {
   const at = named < 0 ? words.findIndex((word) => word.includes('/')) : named
   const source = words[at]
   if (source === undefined) return undefined
-  const said = words.slice(at + 1)
-  while (/^\d+(?:px|%|em|auto)?$|^auto$/.test(said[0] ?? '')) said.shift()
-  return `!${markdownLink(said.join(' '), source)}`
+  const title = words.slice(at + 1)
+  while (/^\d+(?:px|%|em|auto)?$|^auto$/.test(title[0] ?? '')) title.shift()
+  return `!${markdownLink(title.join(' '), source)}`
 }
 
 /** Splits `a "b c" 'd "e" "f"'`; the last form is Octopress's title with alternative text. */
@@ -117,8 +118,8 @@ export function quotation(name: string, rest: string, content: string): string {
   const [author = '', ...source] = who.split(',').map((part) => part.trim())
   const isQuoted = /^(?:block)?quote$/.test(name)
   const linked = address === undefined ? '' : `[${titled.trim() || address}](<${address}>)`
-  const said = [author && `**${author}**`, source.join(', '), linked].filter((part) => part !== '')
-  const whole = isQuoted && said.length > 0 ? `${text}\n\n— ${said.join(', ')}` : text
+  const parts = [author && `**${author}**`, source.join(', '), linked].filter((part) => part !== '')
+  const whole = isQuoted && parts.length > 0 ? `${text}\n\n— ${parts.join(', ')}` : text
   return `\n${whole.replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
 }
 
@@ -139,10 +140,7 @@ export function boxLine(name: string, rest: string): string | undefined {
   const isFold = folds.test(name)
   if (!isFold && !boxes.test(name)) return undefined
   const given = new Map(
-    Array.from(rest.matchAll(named), ([, key = '', double, single, plain]) => [
-      key,
-      double ?? single ?? plain ?? '',
-    ]),
+    Array.from(rest.matchAll(named), (found) => [found[1], found[2] ?? found[3] ?? found[4]]),
   )
   const others = rest.replace(named, '').trim()
   const [first = ''] = others.replace(/["']/g, '').split(/\s+/, 1)
@@ -185,8 +183,40 @@ export function shownByInclude(
   const place = filmPlaces[service]
   const id = named.get('id') ?? ''
   if (place !== undefined && /^[\w-]{1,40}$/.test(id)) return `<${place}${id}>`
-  const said = ['content', 'text', 'url', 'message'].map((key) => named.get(key) ?? '')
-  const address = said.find((each) => /^https?:\/\/[^\s<>]+$/.test(each))
+  const parts = ['content', 'text', 'url', 'message'].map((key) => named.get(key) ?? '')
+  const address = parts.find((each) => /^https?:\/\/[^\s<>]+$/.test(each))
   if (address !== undefined && (place !== undefined || name === 'video')) return `<${address}>`
-  return isAlertName(name) ? said.find((each) => each !== '') : undefined
+  return isAlertName(name) ? parts.find((each) => each !== '') : undefined
+}
+
+/*
+ * Shortcodes of WordPress that stand in texts which another program took over from there:
+ *
+ *     [caption width="250"]![](oven.png) The oven[/caption]  ──▶  ![](oven.png) The oven
+ *     [youtube 3IcwG0jUFxU]                                  ──▶  https://www.youtube.com/watch?v=3IcwG0jUFxU
+ */
+
+/** `[youtube ID]`, `[youtube=https://…v=ID&w=640]`, `[youtube]https://…[/youtube]` */
+const youtubeShortcode =
+  /^[ \t]*\[youtube[ =\]]"?(?:https?:\/\/[^\s[\]]{0,200}?(?:[?&;]v=|\/v\/|\.be\/|\/embed\/))?([\w-]{11})(?![\w-])[^[\]\n]{0,200}(?:\]|\[\/youtube\])[ \t]*$/gm
+const captionShortcode = /\[caption\s([^[\]]{1,4000})\]|\[\/caption\]/g
+
+export function withoutLeftShortcodes(text: string, isHtml: boolean): string {
+  if (!/\[(?:youtube|\/caption)/.test(text)) return text
+  const films = replaceOutside(text, codeRanges(text), youtubeShortcode, ([, id]) => {
+    const address = `https://www.youtube.com/watch?v=${id}`
+    return isHtml ? `<p>${address}</p>` : address
+  })
+  if (!films.includes('[/caption]')) return films
+  let words: string | undefined
+  return replaceOutside(films, codeRanges(films), captionShortcode, ([, attributes]) => {
+    if (attributes === undefined) {
+      const shown = words
+      words = undefined
+      return shown
+    }
+    const [, own] = /\bcaption="([^"]*)"/.exec(attributes) ?? []
+    words = own === undefined ? '' : ` ${own}`
+    return ''
+  })
 }

@@ -15,13 +15,10 @@ import {
 import { contentTypeOf, originalOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { plainHost } from '../text/new-links.ts'
 import { plainLine } from '../html/html-tree.ts'
-import { pathOf } from '../text/slugs.ts'
-import { TagAddresses } from '../text/tag-names.ts'
+import { plainHost, pathOf } from '../text/slugs.ts'
 import { filesOf, resolveFiles, type FormatOptions, type OldSite } from '../source/resolve-files.ts'
 import { InlineFiles } from '../text/inline-files.ts'
-import { zoneOfOffsets, type OffsetTime } from '../text/time-zones.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
 import { idAndSlugOf, Planner, type PostPlan } from './post-plan.ts'
@@ -29,6 +26,8 @@ import { readComments, isTag, leftOutAs, offsetOf, originOf, readPost } from './
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, type SourceFolder } from '../source/source-folder.ts'
+import { TagAddresses } from '../text/plain-text.ts'
+import { zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
 
 /** Reads all records, from the first one on. */
 export type ReadRecords = (listener?: SourceListener) => AsyncIterable<XmlPart<OldRecord>>

@@ -5,7 +5,14 @@
  * marks within a paragraph (`rest-inline.ts`).
  */
 
-import { escapeText, escapeAttribute, imageHtml, linkHtml } from '../html/escape-html.ts'
+import {
+  escapeText,
+  escapeAttribute,
+  imageHtml,
+  linkHtml,
+  tableHtml,
+  elementHtml,
+} from '../html/escape-html.ts'
 import { inlineHtml, noteBegins, noteEnds, noteName, type References } from './rest-inline.ts'
 import { drawnTable } from './rest-tables.ts'
 import { csvRows } from '../text/csv.ts'
@@ -110,16 +117,13 @@ const explicit: Block = (lines, at, text) => {
   const directive = /^\.\. +([\w:-]+)::(?: +(.*))?$/.exec(line)
   if (directive !== null) {
     const [, name = '', first = ''] = directive
-    const html = directiveHtml({ name, first, lines: inner.lines }, (body) =>
-      blocksHtml(body, text),
-    )
-    return { html, end: inner.end }
+    return { html: directiveHtml(name, first.trim(), inner.lines, text), end: inner.end }
   }
   const [, name, words = ''] = /^\.\. +\[(#[\w-]*|\*|[\w.-]+)\] *(.*)$/.exec(line) ?? []
   if (name !== undefined) {
-    const said = [words, ...inner.lines].join(' ').trim()
+    const content = [words, ...inner.lines].join(' ').trim()
     const mark = noteBegins + noteName(name, text.definitions) + noteEnds
-    return { html: `<p>${mark}: ${inlineHtml(said, text)}</p>`, end: inner.end }
+    return { html: `<p>${mark}: ${inlineHtml(content, text)}</p>`, end: inner.end }
   }
   const isMore = /^\.\. +(?:TEASER_END|more)\b/.test(line)
   return { html: isMore ? '<!--more-->' : '', end: inner.end }
@@ -132,14 +136,9 @@ const table: Block = (lines, at, text) => {
     const last = blankBehind(lines, at)
     return { html: `<pre>${escapeText(lines.slice(at, last).join('\n'))}</pre>`, end: last }
   }
-  const rows = drawn.rows.map((row, index) => {
-    const name = index < drawn.headRows ? 'th' : 'td'
-    const cells = row.map(
-      (cell) => `<${name}>${inlineHtml(cell.replace(/\s+/g, ' ').trim(), text)}</${name}>`,
-    )
-    return `<tr>${cells.join('')}</tr>`
-  })
-  return { html: `<table>${rows.join('')}</table>`, end: drawn.end }
+  const cellHtml = (cell: string): string => inlineHtml(cell.replace(/\s+/g, ' ').trim(), text)
+  const rows = drawn.rows.map((row) => row.map(cellHtml))
+  return { html: tableHtml(rows, drawn.headRows), end: drawn.end }
 }
 
 const lineBlock: Block = (lines, at, text) => {
@@ -216,9 +215,9 @@ function paragraph(lines: Lines, at: number, text: Text): HtmlBlock {
   const words = whole.replace(/\s*::$/, (colons) =>
     /^\s/.test(colons) || whole === '::' ? '' : ':',
   )
-  const said = words === '' ? '' : `<p>${inlineHtml(words, text)}</p>`
+  const content = words === '' ? '' : `<p>${inlineHtml(words, text)}</p>`
   return {
-    html: said + (code.end > end ? codeHtml(code.lines, '') : ''),
+    html: content + (code.end > end ? codeHtml(code.lines, '') : ''),
     end: Math.max(end, code.end),
   }
 }
@@ -228,14 +227,6 @@ function paragraph(lines: Lines, at: number, text: Text): HtmlBlock {
  *
  * Source: docutils (directives), Sphinx, getnikola.com/handbook, docs.getpelican.com.
  */
-
-export interface Directive {
-  readonly name: string
-  /** The rest of its first line. */
-  readonly first: string
-  /** What is indented below it. */
-  readonly lines: readonly string[]
-}
 
 /** Stand around the kind of a box until the text is Markdown. */
 export const boxBegins = '\uE012'
@@ -253,21 +244,22 @@ const unseen =
   /^(?:contents|sectnum|meta|class|rst-class|role|default-role|index|toctree|include|literalinclude|post-list|header|footer|target-notes|title|tags)$/
 const places: typeof filmPlaces = { ...filmPlaces, gist: 'https://gist.github.com/' }
 
-function directiveHtml(
-  { name: stated, first, lines }: Directive,
-  inner: (lines: readonly string[]) => string,
-): string {
+/** @param words - the rest of its first line. @param lines - what is indented below it. */
+function directiveHtml(stated: string, words: string, lines: Lines, text: Text): string {
+  const inner = (part: Lines): string => blocksHtml(part, text)
+  const title = (name: string, line: string): string =>
+    elementHtml('p', elementHtml(name, escapeText(line)))
   const name = stated.toLowerCase().replace(/^.*:/, '')
   const { options, body } = partsOf(lines)
   const place = places[name]
-  const words = first.trim()
   if (code.test(name)) {
-    const caption = options.get('caption') ?? ''
-    const title = caption === '' ? '' : `<p><em>${escapeText(caption)}</em></p>`
-    return title + (body.length === 0 ? '' : codeHtml(body, words.split(' ')[0] ?? ''))
+    return (
+      title('em', options.get('caption') ?? '') +
+      (body.length === 0 ? '' : codeHtml(body, words.split(' ')[0] ?? ''))
+    )
   }
   if (name === 'raw') return /^html/.test(words) ? body.join('\n') : ''
-  if (/^(?:image|figure|thumbnail)$/.test(name)) return pictureHtml(words, options, body, inner)
+  if (/^(?:image|figure|thumbnail)$/.test(name)) return pictureHtml(words, options, inner(body))
   if (place !== undefined) {
     const id = words.replace(/ .*$/, '')
     return `<p>${linkHtml(/^https?:/.test(id) ? id : place + id)}</p>`
@@ -275,25 +267,28 @@ function directiveHtml(
   const box = boxes[name]
   if (box !== undefined) {
     const isTitle = /^(?:admonition|topic)$/.test(name)
-    const title = isTitle && words !== '' ? `<p><strong>${escapeText(words)}</strong></p>` : ''
-    const said = isTitle ? body : [words, ...lines]
-    return `<blockquote><p>${boxBegins}${box}${boxEnds}</p>${title}${inner(said)}</blockquote>`
+    const content = isTitle ? title('strong', words) + inner(body) : inner([words, ...lines])
+    return `<blockquote><p>${boxBegins}${box}${boxEnds}</p>${content}</blockquote>`
   }
   if (quotes.test(name)) return `<blockquote>${inner([words, ...body])}</blockquote>`
   if (name === 'math') {
     return `<p>${escapeText(`$$${[words, ...body].join(' ').trim()}$$`)}</p>`
   }
-  if (name === 'csv-table') return tableHtml([options.get('header') ?? '', ...body].join('\n'))
+  if (name === 'csv-table') {
+    const rows = csvRows([options.get('header') ?? '', ...body].join('\n').trim())
+    return tableHtml(
+      rows.map((row) => row.map((cell) => escapeText(cell.trim()))),
+      1,
+    )
+  }
   if (unseen.test(name)) return ''
-  const title = /^(?:rubric|centered|sidebar|table)$/.test(name) ? words : ''
-  return `${title === '' ? '' : `<p><strong>${escapeText(title)}</strong></p>`}${inner(body)}`
+  return (
+    title('strong', /^(?:rubric|centered|sidebar|table)$/.test(name) ? words : '') + inner(body)
+  )
 }
 
 /** Options, such as `:alt: The sea`, stand above the text. */
-function partsOf(lines: readonly string[]): {
-  readonly options: ReadonlyMap<string, string>
-  readonly body: readonly string[]
-} {
+function partsOf(lines: Lines): { options: ReadonlyMap<string, string>; body: Lines } {
   const options = new Map<string, string>()
   let at = 0
   for (; at < lines.length; at += 1) {
@@ -305,28 +300,15 @@ function partsOf(lines: readonly string[]): {
   return { options, body: lines.slice(at) }
 }
 
-function pictureHtml(
-  source: string,
-  options: ReadonlyMap<string, string>,
-  body: readonly string[],
-  inner: (lines: readonly string[]) => string,
-): string {
+function pictureHtml(source: string, options: ReadonlyMap<string, string>, below: string): string {
   const picture = imageHtml(source.replace(/\s+/g, ''), options.get('alt') ?? '')
   const target = options.get('target') ?? ''
   const isLink = /^(?:https?:|\/|\.)/.test(target)
   const shown = isLink ? `<a href="${escapeAttribute(target)}">${picture}</a>` : picture
-  const caption = inner(body).replace(/^<p>|<\/p>$/g, '')
+  const caption = below.replace(/^<p>|<\/p>$/g, '')
   return caption === ''
     ? `<p>${shown}</p>`
     : `<figure>${shown}<figcaption>${caption}</figcaption></figure>`
-}
-
-function tableHtml(text: string): string {
-  const rows = csvRows(text.trim()).map((row, at) => {
-    const name = at === 0 ? 'th' : 'td'
-    return `<tr>${row.map((cell) => `<${name}>${escapeText(cell.trim())}</${name}>`).join('')}</tr>`
-  })
-  return `<table>${rows.join('')}</table>`
 }
 
 function codeHtml(lines: readonly string[], language: string): string {

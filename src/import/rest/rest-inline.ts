@@ -21,7 +21,7 @@ export const noteEnds = '\uE011'
 const marks = new RegExp(
   [
     '``(?<code>(?:[^`]|`(?!`))+)``',
-    ':(?<role>[a-z][\\w:.+-]{0,40}):`(?<said>[^`]+)`',
+    ':(?<role>[a-z][\\w:.+-]{0,40}):`(?<content>[^`]+)`',
     '`(?<phrase>[^`]+)`(?<link>__?)?',
     '\\[(?<note>#[\\w-]*|\\*|[\\w.-]+)\\]_(?!\\w)',
     '\\|(?<name>[^|\\s](?:[^|\\n]{0,100}[^|\\s])?)\\|_{0,2}',
@@ -41,16 +41,14 @@ const elements: Readonly<Record<string, string>> = {
 }
 
 export function inlineHtml(text: string, references: References): string {
-  const parts: string[] = []
+  let html = ''
   let at = 0
   for (const found of text.matchAll(marks)) {
-    const shown = markHtml(found.groups ?? {}, references)
-    if (shown === undefined) continue
-    parts.push(escapeText(text.slice(at, found.index)), shown)
+    html += escapeText(text.slice(at, found.index))
+    html += markHtml(found.groups ?? {}, references) ?? escapeText(found[0])
     at = found.index + found[0].length
   }
-  parts.push(escapeText(text.slice(at)))
-  return parts.join('')
+  return html + escapeText(text.slice(at))
 }
 
 /** @returns undefined for words that only look like a mark. */
@@ -58,10 +56,11 @@ function markHtml(
   found: Readonly<Record<string, string | undefined>>,
   references: References,
 ): string | undefined {
-  const { code, role, said, phrase, link, note, name, strong, em, url, word, tail, escaped } = found
+  const { code, role, content, phrase, link, note, name, strong, em, url, word, tail, escaped } =
+    found
   const inner = (words: string): string => inlineHtml(words, references)
   if (code !== undefined) return `<code>${escapeText(code)}</code>`
-  if (role !== undefined && said !== undefined) return roleHtml(role, said)
+  if (role !== undefined && content !== undefined) return roleHtml(role, content)
   if (phrase !== undefined) {
     return link === undefined
       ? `<em>${escapeText(phrase)}</em>`
@@ -90,8 +89,8 @@ export function noteName(name: string, counter: { notes: number }): string {
 }
 
 /** `Words <https://a.example>`_, or words that are the name of an address. */
-function phraseLink(said: string, mark: string, references: References): string {
-  const phrase = said.replace(/\\(?:\s|(\S))/g, '$1')
+function phraseLink(content: string, mark: string, references: References): string {
+  const phrase = content.replace(/\\(?:\s|(\S))/g, '$1')
   const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(phrase) ?? []
   const named = (words || phrase).replace(/\s+/g, ' ')
   const isName = target.endsWith('_') && !/[/:]/.test(target)
@@ -103,12 +102,12 @@ function phraseLink(said: string, mark: string, references: References): string 
   return linkHtml(address ?? '', named)
 }
 
-function roleHtml(role: string, said: string): string {
-  if (codeRoles.test(role)) return `<code>${escapeText(said)}</code>`
-  if (role === 'math') return escapeText(`$${said}$`)
+function roleHtml(role: string, content: string): string {
+  if (codeRoles.test(role)) return `<code>${escapeText(content)}</code>`
+  if (role === 'math') return escapeText(`$${content}$`)
   const element = elements[role]
-  if (element !== undefined) return `<${element}>${escapeText(said)}</${element}>`
-  const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(said) ?? []
+  if (element !== undefined) return `<${element}>${escapeText(content)}</${element}>`
+  const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(content) ?? []
   if (target !== '' && /^(?:doc|download|slug)$/.test(role)) return linkHtml(target, words)
-  return escapeText(words || said)
+  return escapeText(words || content)
 }

@@ -42,14 +42,8 @@ export function markdownOfRest(whole: string): string {
   return head.length === 0 ? shown : `${head.join('\n')}\n\n${shown}`
 }
 
-interface Head {
-  readonly head: readonly string[]
-  readonly title: string
-  readonly rest: string
-}
-
 /** Nikola has comments, Pelican a title and fields below it. */
-function headOf(text: string): Head {
+function headOf(text: string): { head: readonly string[]; title: string; rest: string } {
   const [comments = ''] = /^\s*(?:\.\. [\w-]+:(?: [^\n]*)?\n)+/.exec(text) ?? []
   const isNikola = /^\s*\.\. (?:title|slug|date):/m.test(comments)
   if (isNikola) {
@@ -75,11 +69,11 @@ function headOf(text: string): Head {
 function referencesIn(text: string): References {
   const links = new Map<string, string>()
   const nameless: string[] = []
-  for (const [, name = '', said = ''] of text.matchAll(
+  for (const [, name = '', value = ''] of text.matchAll(
     /^ *\.\. _(`[^`\n]+`|(?:[^:\n\\]|\\.|:(?! ))+):(?: +|\n +)(\S.*)$/gm,
   )) {
     const plain = name.replace(/[`\\]/g, '').toLowerCase()
-    const address = said.trim().replace(/\\(.)/g, '$1')
+    const address = value.trim().replace(/\\(.)/g, '$1')
     if (plain === '_') nameless.push(address)
     else links.set(plain, address)
   }
@@ -87,10 +81,10 @@ function referencesIn(text: string): References {
   const counter = { notes: 0 }
   const replaced = new Map<string, string>()
   const known = { links, nameless: [], replaced, counter }
-  for (const [, name = '', kind, said = ''] of text.matchAll(
+  for (const [, name = '', kind, value = ''] of text.matchAll(
     /^ *\.\. \|([^|\n]+)\| (replace|image):: *(.*)$/gm,
   )) {
-    replaced.set(name, kind === 'image' ? imageHtml(said.trim(), name) : inlineHtml(said, known))
+    replaced.set(name, kind === 'image' ? imageHtml(value.trim(), name) : inlineHtml(value, known))
   }
   return { links, nameless, replaced, counter }
 }

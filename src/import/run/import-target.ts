@@ -102,16 +102,13 @@ function withFilesOf(there: string, wanted: string): string {
     const known = byName.get(name) ?? target
     byName.set(name, known === target ? target : '')
   }
-  const destinations = destinationsOf(wanted)
-  const replacements = new Map<string, string>()
-  for (const { target } of destinations) {
+  return withDestinations(wanted, (target) => {
     const mark = markOf(target)
     const isElsewhere = mark === undefined && /^(?:https?:\/)?\/(?!media\/)/.test(target)
     const name = isElsewhere ? nameInAddress(target) : undefined
     const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(digitsOf(mark))
-    if (file !== undefined && file !== '') replacements.set(target, file)
-  }
-  return withDestinations(wanted, destinations, replacements)
+    return file || undefined
+  })
 }
 
 export interface Imported {

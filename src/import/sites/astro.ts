@@ -6,8 +6,7 @@
 
 import { slugOfFile } from '../front-matter/addresses.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'
-import { firstOf } from './site-config.ts'
-import { kindOf, leftOut } from './site.ts'
+import { firstOf, kindOf, leftOut } from './site.ts'
 import type { ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
 
 const configFiles = ['mjs', 'js', 'ts', 'mts', 'cjs'].map((ending) => `astro.config.${ending}`)
@@ -71,10 +70,7 @@ function placeText(
   const isHidden = parts.some((part) => part.startsWith('_'))
   return {
     head: isHidden ? new Map([...own, ['draft', 'true']]) : own,
-    kind: kindOf(
-      { folders: isOfPages ? folders : [folder, ...folders], path: inner, head: own },
-      { hasFolders: true, postFolders: new Set(isOfPages ? [] : [folder.toLowerCase()]) },
-    ),
+    kind: isOfPages ? kindOf(folders, inner, own) : 'post',
     path: parts.map((part) => part.replace(/^_+/, '')).join('/'),
     address: ({ slug }) => [...folders, slug || slugOfFile(inner)].join('/'),
   }

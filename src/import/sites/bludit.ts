@@ -8,9 +8,9 @@
  */
 
 import { isTable, tableOf, type HeadTable } from '../front-matter/head-values.ts'
-import { namesOf } from '../front-matter/names.ts'
-import { headWith, tableAt, textAt } from './site-config.ts'
+import { namesOf, headWith, tableAt, textAt } from '../front-matter/names.ts'
 import { leftOut, type Site, type SiteFolder } from './site.ts'
+import { parsedJson } from '../../kernel/json.ts'
 
 export async function openBludit(folder: SiteFolder): Promise<Site | undefined> {
   // The folder `bl-content` alone has all texts.
@@ -48,7 +48,7 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       })
       // Its editor writes the whole address of a picture.
       const body = text.replace(/(["(])https?:\/\/[^\s"()]*(?=\/bl-content\/uploads\/)/g, '$1')
-      return { kind: 'head', head, body, odd: [] }
+      return { kind: 'head', head, body }
     },
     place: ({ path, head = new Map(), body }) => {
       const key = keyOf(path)
@@ -56,12 +56,8 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       // `autosave` is a copy of what is written at the moment.
       if (key === '' || type === undefined || type === 'autosave') return leftOut.outside
       if (body.trim() === '') return leftOut.lists
-      return {
-        head,
-        kind: type === 'static' ? 'page' : 'post',
-        path: `${key}.md`,
-        address: () => key,
-      }
+      const kind = type === 'static' ? 'page' : 'post'
+      return { head, kind, path: `${key}.md`, address: () => key }
     },
   }
 }
@@ -69,12 +65,8 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
 /** Reads the JSON after a line of PHP that keeps it from readers. */
 async function readDatabase(folder: SiteFolder, path: string): Promise<HeadTable | undefined> {
   const text = (await folder.readData(path)) ?? ''
-  try {
-    const value: unknown = JSON.parse(text.replace(/^<\?php[^\n]*\n/, ''))
-    return typeof value === 'object' && value !== null ? tableOf(value) : undefined
-  } catch {
-    return undefined
-  }
+  const value = parsedJson(text.replace(/^<\?php[^\n]*\n/, ''))
+  return typeof value === 'object' && value !== null ? tableOf(value) : undefined
 }
 
 function coverOf(page: HeadTable): string {

@@ -10,13 +10,12 @@
 
 import { counted } from '../../kernel/counted.ts'
 import { slugOfFile } from '../front-matter/addresses.ts'
-import { readTable, isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
-import { namesOf } from '../front-matter/names.ts'
+import { isTable, readHead, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
+import { namesOf, textAt } from '../front-matter/names.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
-import { replaceWhole, strftime } from './permalink.ts'
-import { firstOf, textAt, plainFolder } from './site-config.ts'
-import { isTemplate, kindOf, leftOut } from './site.ts'
+import { firstOf, plainFolder, isTemplate, kindOf, leftOut } from './site.ts'
 import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
+import { replaceWhole, strftime } from './patterns.ts'
 
 const configFiles = [
   ...['eleventy.config.js', 'eleventy.config.mjs', 'eleventy.config.cjs', 'eleventy.config.ts'],
@@ -27,7 +26,7 @@ const dataEndings = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs',
 const collections = /^(?:all|nav|posts?|pages?)$/i
 /** Other folders with `_`, such as `_posts`, are texts as all are. */
 const templates = /^_(?:includes?|layouts?|data|site|components?|partials?|templates?|tests?)$/i
-const ofPosts = /^(?:posts?|blog|articles?)$/i
+const postTag = /^(?:posts?|blog|articles?)$/i
 
 interface Eleventy {
   /** Empty, or with a slash at its end. */
@@ -41,11 +40,11 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   const found = await firstOf(folder, configFiles)
   if (found === undefined) return undefined
   const { path: origin, text: config } = found
-  const said = /\b(?:input\s*:|setInputDirectory\()\s*["'`]([\w./-]+)["'`]/
+  const setting = /\b(?:input\s*:|setInputDirectory\()\s*["'`]([\w./-]+)["'`]/
   // Where the program computes the folder, it is the one with the templates.
   const layout = folder.files.find(({ path }) => /(?:^|\/)_includes\//.test(path))?.path
   const guessed = /\binput\s*:/.test(config) ? layout?.replace(/_includes\/.*/, '') : undefined
-  const input = plainFolder(said.exec(config)?.[1] ?? guessed)
+  const input = plainFolder(setting.exec(config)?.[1] ?? guessed)
   const data = await readDataFiles(folder)
   const ignored = (await folder.readData('.eleventyignore')) ?? ''
   const eleventy: Eleventy = {
@@ -71,26 +70,26 @@ async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, He
   for (const path of wanted) {
     if (!folder.dataFiles.has(path)) continue
     const text = (await folder.readData(path)) ?? ''
-    const table = path.endsWith('.json') ? readTable(text, 'JSON') : plainlySaid(text)
-    if (typeof table !== 'string') data.set(path, table)
+    const read = path.endsWith('.json') ? readHead(text, 'JSON') : undefined
+    if (read === undefined || read.kind === 'head') data.set(path, read?.head ?? literalsIn(text))
   }
   return data
 }
 
 /** Literal values in a JavaScript data file that hide texts. */
-function plainlySaid(program: string): HeadTable {
-  const said =
+function literalsIn(program: string): HeadTable {
+  const setting =
     /\b(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
   return new Map(
-    [...program.matchAll(said)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
+    [...program.matchAll(setting)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
   )
 }
 
 /** Data files for a text, from the outermost folder inwards: later ones override earlier ones. */
 function dataPathsOf(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
-  const ofFolders = parts.map((name, depth) => `${parts.slice(0, depth + 1).join('/')}/${name}`)
-  return [...ofFolders, path.replace(/\.\w+$/, '')].flatMap((stem) =>
+  const stems = parts.map((name, depth) => `${parts.slice(0, depth + 1).join('/')}/${name}`)
+  return [...stems, path.replace(/\.\w+$/, '')].flatMap((stem) =>
     dataEndings.map((ending) => stem + ending),
   )
 }
@@ -114,10 +113,10 @@ function placeText(eleventy: Eleventy, text: SiteText): ClassifiedText | string 
   if (isTemplate(path, text.body)) return leftOut.templates
   const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
   if (isList || text.body.trim() === '') return leftOut.lists
-  const isOfPosts = tags.some((tag) => ofPosts.test(tag.trim()))
+  const isOfPosts = tags.some((tag) => postTag.test(tag.trim()))
   return {
     head,
-    kind: isOfPosts ? 'post' : kindOf({ folders, path, head }, { hasFolders }),
+    kind: isOfPosts ? 'post' : kindOf(folders, path, head, { hasFolders }),
     path,
     address: (facts) => addressOf(path, head, facts),
   }
@@ -163,9 +162,6 @@ function evaluate(
     title: facts.title,
   }
   const text = texts[name] ?? textAt(head, name.toLowerCase())
-  return text === undefined || !/^(?:slug|slugify|slugify\(\))?$/.test(filter)
-    ? undefined
-    : filter === ''
-      ? text
-      : slugOfName(text)
+  if (text === undefined || filter === '') return text
+  return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugOfName(text) : undefined
 }

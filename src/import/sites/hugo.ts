@@ -6,12 +6,18 @@
 
 import { runInNewContext } from 'node:vm'
 import { isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
-import { namesOf } from '../front-matter/names.ts'
+import {
+  namesOf,
+  isYes,
+  listAt,
+  tableAt,
+  textAt,
+  withDefaults,
+  textsAt,
+} from '../front-matter/names.ts'
 import { withReason } from '../front-matter/publication.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
-import { datePart, fillPattern, feedIdsBelow } from './permalink.ts'
-import { fits } from './globs.ts'
 import {
   foldersAbove,
   sectionHeads,
@@ -19,17 +25,8 @@ import {
   type SectionPlace,
   type TextRoot,
 } from './sections.ts'
-import {
-  isYes,
-  listAt,
-  readConfig,
-  tableAt,
-  textAt,
-  withDefaults,
-  plainFolder,
-  textsAt,
-} from './site-config.ts'
-import type { AddressFacts, Site, SiteFolder } from './site.ts'
+import { readConfig, plainFolder, type AddressFacts, type Site, type SiteFolder } from './site.ts'
+import { datePart, fillPattern, feedIdsBelow, fits } from './patterns.ts'
 
 /** Time for all patterns of `ignoreFiles`; 10,000 paths take a few milliseconds. */
 const ignoredFilesMs = 1_000
@@ -52,7 +49,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   const first = (textAt(table, 'defaultcontentlanguage') ?? 'en').toLowerCase()
   const known = new Set([...(languages?.keys() ?? []), first])
   const content = textAt(table, 'contentdir') ?? 'content'
-  const ofLanguages = [...known].flatMap((language) => {
+  const languageRoots = [...known].flatMap((language) => {
     const own = textAt(tableAt(languages, language), 'contentdir')
     return own === undefined ? [] : [{ folder: plainFolder(own), language }]
   })
@@ -68,10 +65,9 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   const hidden = hiddenLanguages(table, languages)
   const site = sectionSite(folder.files, {
     inherited: (path, language, file) => {
-      const said = cascades(path)
       const isHidden = hidden.has(language ?? first)
       const reason = ignored(file) ?? (isHidden ? 'its language is switched off' : undefined)
-      return withReason(said, reason)
+      return withReason(cascades(path), reason)
     },
     seen: {
       origin: config.path,
@@ -82,7 +78,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     zone: textAt(table, 'timezone'),
     // As Hugo's own feed template has it; older versions had it outside of `params`.
     author: [tableAt(table, 'params'), table].flatMap((each) => namesOf(each?.get('author')))[0],
-    roots: [{ folder: plainFolder(content), language: undefined }, ...ofLanguages, ...mounted],
+    roots: [{ folder: plainFolder(content), language: undefined }, ...languageRoots, ...mounted],
     languages: { known, first },
     postFolders: new Set(sections.map((name) => name.toLowerCase())),
     address: (place, facts) => {
@@ -100,8 +96,8 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
 
 function hiddenLanguages(table: HeadTable, languages: HeadTable | undefined): ReadonlySet<string> {
   const named = listAt(table, 'disablelanguages').flatMap(namesOf)
-  const disabled = [...(languages ?? [])].flatMap(([name, said]) =>
-    isTable(said) && isYes(said.get('disabled')) ? [name] : [],
+  const disabled = [...(languages ?? [])].flatMap(([name, settings]) =>
+    isTable(settings) && isYes(settings.get('disabled')) ? [name] : [],
   )
   return new Set([...named, ...disabled].map((name) => name.toLowerCase()))
 }
@@ -113,23 +109,23 @@ async function cascadesIn(
   table: HeadTable,
 ): Promise<(path: string) => HeadTable> {
   const sections = await sectionHeads(folder, content)
-  const ofSite = table.get('cascade')
+  const siteCascade = table.get('cascade')
   return (path) =>
     foldersAbove(path).reduce<HeadTable>(
       (all, above) => withDefaults(cascadeFor(path, sections.get(above)?.get('cascade')), all),
-      cascadeFor(path, ofSite),
+      cascadeFor(path, siteCascade),
     )
 }
 
 function cascadeFor(path: string, cascade: HeadValue | undefined): HeadTable {
   const each = isTable(cascade) ? [cascade] : typeof cascade === 'object' ? cascade : []
-  return each.filter(isTable).reduce<HeadTable>((all, said) => {
-    const target = tableAt(said, 'target') ?? tableAt(said, '_target')
+  return each.filter(isTable).reduce<HeadTable>((all, settings) => {
+    const target = tableAt(settings, 'target') ?? tableAt(settings, '_target')
     const within = textAt(target, 'path')?.replace(/^\/+/, '')
     const kind = textAt(target, 'kind') ?? 'page'
     const stem = withoutEnding(path).replace(/\/index$/, '')
     const isMeant = kind.includes('page') && (within === undefined || fits(within, stem))
-    return isMeant ? withDefaults(said, all) : all
+    return isMeant ? withDefaults(settings, all) : all
   }, new Map())
 }
 
@@ -143,33 +139,21 @@ function pathOf(
   const pattern = textAt(tableAt(permalinks, 'page'), section) ?? textAt(permalinks, section)
   const folders = place.folders.map(slugOfName)
   if (pattern === undefined) return [...folders, facts.slug || slugOfName(place.name)].join('/')
-  return fillPattern(pattern, (token, slice) => tokenOf(token, slice, { ...place, folders }, facts))
-}
-
-function tokenOf(
-  token: string,
-  slice: string | undefined,
-  { folders, name }: SectionPlace,
-  { title, slug, written }: AddressFacts,
-): string | undefined {
-  switch (token) {
-    case 'section':
-      return folders[0] ?? ''
-    case 'sections':
-      return sliced(folders, slice).join('/')
-    case 'title':
-      return slugOfName(title)
-    case 'slug':
-      return slug || slugOfName(title)
-    case 'slugorfilename':
-    case 'slugorcontentbasename':
-      return slug || slugOfName(name)
-    case 'filename':
-    case 'contentbasename':
-      return slugOfName(name)
-    default:
-      return datePart(token, written)?.toLowerCase()
-  }
+  const [title, name] = [slugOfName(facts.title), slugOfName(place.name)]
+  const values = new Map([
+    ['section', folders[0] ?? ''],
+    ['title', title],
+    ['slug', facts.slug || title],
+    ['filename', name],
+    ['slugorfilename', facts.slug || name],
+  ])
+  return fillPattern(pattern, (token, slice) => {
+    if (token === 'sections') return sliced(folders, slice).join('/')
+    return (
+      values.get(token.replace('contentbasename', 'filename')) ??
+      datePart(token, facts.written)?.toLowerCase()
+    )
+  })
 }
 
 /** Hugo's slices: `[1:]`, `[:2]`, `[0]`, `[last]`. */
@@ -194,15 +178,8 @@ function contentMounts(module: HeadTable | undefined): readonly Mount[] {
     const folder = plainFolder(textAt(table, 'source'))
     const target = plainFolder(textAt(table, 'target'))
     if (folder === '' || !/^content(?:\/|$)/.test(target)) return []
-    const within = target.slice('content/'.length)
-    return [
-      {
-        folder,
-        language: textAt(table, 'lang')?.toLowerCase(),
-        ...(within === '' ? {} : { within }),
-        isIn: filterOf(table),
-      },
-    ]
+    const language = textAt(table, 'lang')?.toLowerCase()
+    return [{ folder, language, within: target.slice('content/'.length), isIn: filterOf(table) }]
   })
 }
 
@@ -245,13 +222,10 @@ function ignoredFiles(
 ): (path: string) => string | undefined {
   const byName = ignoredByName(paths, textsAt(config, 'ignorefiles'))
   return (path) => {
-    const around = mounts.filter(({ folder }) => path.startsWith(`${folder}/`))
     if (byName(path)) return 'ignoreFiles names it'
-    if (
-      mounts.length === 0 ||
-      around.some((mount) => mount.isIn(path.slice(mount.folder.length + 1)))
-    )
-      return undefined
+    const around = mounts.filter(({ folder }) => path.startsWith(`${folder}/`))
+    const isMounted = around.some(({ folder, isIn }) => isIn(path.slice(folder.length + 1)))
+    if (mounts.length === 0 || isMounted) return undefined
     return around.length === 0 ? 'no mount names its folder' : 'its mount leaves it out'
   }
 }

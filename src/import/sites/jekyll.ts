@@ -7,23 +7,22 @@
 
 import { slugOfFile } from '../front-matter/addresses.ts'
 import { isTable, type HeadTable } from '../front-matter/head-values.ts'
-import { authorNames, namesOf, withAuthorNames } from '../front-matter/names.ts'
-import { withReason } from '../front-matter/publication.ts'
-import { withoutEnding } from '../source/text-names.ts'
-import { datePart, fillPattern, feedIdsBelow } from './permalink.ts'
 import {
+  authorNames,
+  namesOf,
+  withAuthorNames,
   isYes,
   listAt,
   withDefaults,
-  readConfig,
   tableAt,
   textAt,
-  plainFolder,
   textsAt,
-} from './site-config.ts'
-import { isTemplate, kindOf, leftOut } from './site.ts'
+} from '../front-matter/names.ts'
+import { withReason } from '../front-matter/publication.ts'
+import { withoutEnding } from '../source/text-names.ts'
+import { readConfig, plainFolder, isTemplate, kindOf, leftOut, pathBelow } from './site.ts'
 import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
-import { fits } from './globs.ts'
+import { datePart, fillPattern, feedIdsBelow, fits } from './patterns.ts'
 
 interface Jekyll {
   readonly config: HeadTable
@@ -97,21 +96,26 @@ export async function openJekyll(
   }
 }
 
-const ofHexo = ['source_dir', 'new_post_name', 'post_asset_folder', 'skip_render', 'filename_case']
+const hexoSettings = [
+  'source_dir',
+  'new_post_name',
+  'post_asset_folder',
+  'skip_render',
+  'filename_case',
+]
 
 /** Octopress also has its folders in `source/`, but names that in its configuration. */
 async function isOfHexo({ files, readData }: SiteFolder, config: HeadTable): Promise<boolean> {
   if (files.some(({ path }) => path.startsWith('scaffolds/'))) return true
-  if (ofHexo.some((name) => config.has(name))) return true
+  if (hexoSettings.some((name) => config.has(name))) return true
   if (/"hexo"\s*:/.test((await readData('package.json')) ?? '')) return true
   return !config.has('source') && files.some(({ path }) => path.startsWith('source/_posts/'))
 }
 
 function placeText(jekyll: Jekyll, text: SiteText): ClassifiedText | string {
   const { config, source } = jekyll
-  const prefix = source === '' ? '' : `${source}/`
-  if (!text.path.startsWith(prefix)) return leftOut.outside
-  const path = text.path.slice(prefix.length)
+  const path = pathBelow(source, text.path)
+  if (path === undefined) return leftOut.outside
   const place = classifyPath(path, config)
   if (place === undefined || isExcluded(path, config)) return leftOut.outside
   const isPage = place.type === 'pages'
@@ -121,19 +125,14 @@ function placeText(jekyll: Jekyll, text: SiteText): ClassifiedText | string {
   if (isPage && isList(text.body)) return leftOut.lists
   if (isPage && isTemplate(path, text.body)) return leftOut.templates
   const stated = withDefaults(text.head ?? new Map(), defaultsFor(path, place.type, config))
-  const said = withAuthorNames(stated, jekyll.authors)
-  const named = withCategories(jekyll.isHexo ? said : withSpacedTags(said), place, jekyll)
+  const authored = withAuthorNames(stated, jekyll.authors)
+  const named = withCategories(jekyll.isHexo ? authored : withSpacedTags(authored), place, jekyll)
   const reason = whyNotPublic(place, jekyll)
   const head = withReason(named, reason)
   const isOfBlog = place.type === 'posts' || place.type === 'drafts'
-  const folders = isPage ? ['pages'] : [place.type]
   return {
     head: place.type === 'drafts' ? new Map([...head, ['draft', 'true']]) : head,
-    kind: isPage
-      ? 'page'
-      : isOfBlog
-        ? 'post'
-        : kindOf({ folders, path: place.inner, head }, { hasFolders: true }),
+    kind: isPage ? 'page' : isOfBlog ? 'post' : kindOf([place.type], place.inner, head),
     path: place.inner,
     address: (facts) => addressOf(place, head, facts, jekyll),
   }
@@ -174,9 +173,9 @@ function classifyPath(path: string, config: HeadTable): JekyllPlace | undefined 
     const inner = parts.slice(at + 1).join('/')
     return { type: (parts[at] ?? '').slice(1), above: parts.slice(0, at), inner }
   }
-  const ofCollections = textAt(config, 'collections_dir') ?? ''
+  const collectionsFolder = textAt(config, 'collections_dir') ?? ''
   const [first = '', second = ''] = parts
-  const collection = ofCollections !== '' && first === ofCollections ? second : first
+  const collection = collectionsFolder !== '' && first === collectionsFolder ? second : first
   const included = new Set(
     textsAt(config, 'include').map((each) => each.replace(/^.*\/(?=.)|\/$/g, '')),
   )
@@ -213,9 +212,9 @@ function defaultsFor(path: string, type: string, config: HeadTable): HeadTable {
     if (!isTable(each)) return []
     const scope = tableAt(each, 'scope')
     const within = (textAt(scope, 'path') ?? '').replace(/^\/+|\/+$/g, '')
-    const ofType = textAt(scope, 'type') ?? type
+    const scopeType = textAt(scope, 'type') ?? type
     const isFitting =
-      (ofType === type || `${ofType}s` === type) &&
+      (scopeType === type || `${scopeType}s` === type) &&
       (within === '' || path === within || patternOf(within).test(path))
     return isFitting ? [{ within, values: tableAt(each, 'values') ?? new Map() }] : []
   })
@@ -253,10 +252,10 @@ function addressOf(
 ): string | undefined {
   if (type === 'drafts') return undefined
   const own = textAt(tableAt(tableAt(config, 'collections'), type), 'permalink')
-  const ofSite = textAt(config, 'permalink') ?? (isHexo ? ':year/:month/:day/:title/' : 'date')
+  const sitePattern = textAt(config, 'permalink') ?? (isHexo ? ':year/:month/:day/:title/' : 'date')
   const isOfPosts = type === 'posts'
-  const stated = textAt(head, 'permalink') ?? own ?? (isOfPosts ? ofSite : undefined)
-  const isPretty = ofSite === 'pretty' || ofSite.endsWith('/')
+  const stated = textAt(head, 'permalink') ?? own ?? (isOfPosts ? sitePattern : undefined)
+  const isPretty = sitePattern === 'pretty' || sitePattern.endsWith('/')
   const path = withoutEnding(inner)
   if (stated === undefined) {
     const folder = type === 'pages' ? '' : `/${type}`
@@ -265,26 +264,19 @@ function addressOf(
   const name = path.slice(path.lastIndexOf('/') + 1)
   const undated = isOfPosts && !isHexo ? name.replace(/^\d{4}-\d{1,2}-\d{1,2}-/, '') : name
   const categories = namesOf(head.get('categories')).flatMap((each) => each.split(/\s+/))
+  const values = new Map([
+    ['title', isHexo ? path : slug || undated],
+    ['slug', slug || slugOfFile(`${undated}.md`)],
+    ['name', name],
+    ['path', path],
+    ['collection', type],
+    ['output_ext', '.html'],
+  ])
   return fillPattern(styles[stated] ?? stated, (token) => {
-    switch (token) {
-      case 'title':
-        return isHexo ? path : slug || undated
-      case 'slug':
-        return slug || slugOfFile(`${undated}.md`)
-      case 'name':
-        return name
-      case 'path':
-        return path
-      case 'collection':
-        return type
-      case 'output_ext':
-        return '.html'
-      case 'category':
-      case 'categories':
-      case 'slugified_categories':
-        return [...new Set(categories)].join('/').toLowerCase()
-      default:
-        return datePart(token, written) ?? (isHexo ? textAt(head, token) : undefined)
-    }
+    if (/^(?:category|(?:slugified_)?categories)$/.test(token))
+      return [...new Set(categories)].join('/').toLowerCase()
+    return (
+      values.get(token) ?? datePart(token, written) ?? (isHexo ? textAt(head, token) : undefined)
+    )
   })
 }

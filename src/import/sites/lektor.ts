@@ -11,8 +11,8 @@
  */
 
 import type { FrontMatter, HeadValue } from '../front-matter/head-values.ts'
-import { fieldsOf, textNames, type Field } from './kirby-text.ts'
 import { kindOf, leftOut, type Site, type SiteFolder } from './site.ts'
+import { fieldsOf, textNames, type Field } from './numbered-folders.ts'
 
 const textFile = /^content\/(.+)\/contents(?:\+([\w-]+))?\.lr$/
 
@@ -30,13 +30,8 @@ export function openLektor(folder: SiteFolder): Site | undefined {
       if (body.trim() === '') return leftOut.lists
       const folders = address.split('/').slice(0, -1)
       const named = `${address}.md`
-      return {
-        head,
-        kind: kindOf({ folders, path: named, head }, { hasFolders: true }),
-        path: named,
-        ...(language === undefined ? {} : { language }),
-        address: () => address,
-      }
+      const kind = kindOf(folders, named, head)
+      return { head, kind, path: named, language, address: () => address }
     },
   }
 }
@@ -50,16 +45,16 @@ function readLektorFields(text: string): FrontMatter {
       .map(([name, value]) => [name.replace(/^_/, ''), fieldValue(name, value)]),
   )
   const body = textsIn(fields).replace(/^-(?=---+[ \t]*$)/gm, '')
-  return { kind: 'head', head, body, odd: [] }
+  return { kind: 'head', head, body }
 }
 
-const ofHead =
+const headName =
   /^(?:_.*|title|summary|description|excerpt|abstract|authors?|tags|categories|.*(?:image|img|xml|rss|feed).*)$/
 
 /** Each site names its fields as it likes: a long one is a text, too. */
 function isText([name, value]: Field): boolean {
   const isLong = value.length > 150 || value.includes('\n')
-  return textNames.includes(name) || (isLong && !ofHead.test(name))
+  return textNames.includes(name) || (isLong && !headName.test(name))
 }
 
 function textsIn(fields: readonly Field[]): string {

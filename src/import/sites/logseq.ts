@@ -8,8 +8,8 @@
 
 import type { FrontMatter, HeadTable } from '../front-matter/head-values.ts'
 import { withReason } from '../front-matter/publication.ts'
-import { isYes } from './site-config.ts'
 import { leftOut, type Site, type SiteFolder } from './site.ts'
+import { isYes } from '../front-matter/names.ts'
 
 const config = 'logseq/config.edn'
 
@@ -63,7 +63,7 @@ const reference =
 
 const property = /^(?:- )?([\w-]+):: ?(.*)\n?/
 /** What the program keeps of a block, and readers never see. */
-const ofBlock =
+const blockProperty =
   /^[ \t]*(?:- )?(?:id|collapsed|heading|background-color|created-at|updated-at|ls-type|(?:card|hl|query|logseq)[\w.-]*):: .*\n?/gm
 
 function withProperties(text: string): { readonly head: HeadTable; readonly body: string } {
@@ -82,11 +82,11 @@ function readPage(text: string, path: string, blocks: ReadonlyMap<string, string
   const [, day] = /^journals\/(\d{4}_\d\d_\d\d)\./.exec(path) ?? []
   const titled = day === undefined ? head : new Map([['title', day.replaceAll('_', '-')], ...head])
   const shown = body
-    .replace(ofBlock, '')
+    .replace(blockProperty, '')
     .replace(
       reference,
       (whole, embedded?: string, words?: string, id?: string) =>
         words ?? blocks.get(embedded ?? id ?? '') ?? whole,
     )
-  return { kind: 'head', head: titled, body: shown, odd: [] }
+  return { kind: 'head', head: titled, body: shown }
 }

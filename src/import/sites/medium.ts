@@ -8,8 +8,8 @@
 
 import { withReason } from '../front-matter/publication.ts'
 import { plainLine } from '../html/html-tree.ts'
-import { headWith } from './site-config.ts'
 import type { Site, SiteFolder } from './site.ts'
+import { headWith } from '../front-matter/names.ts'
 
 const named = /(?:^|\/)posts\/(?:\d{4}-\d\d-\d\d|draft)_[^/]*-[\da-f]{8,12}\.html$/
 const titleInText = /<h\d[^>]*\bgraf--title\b[^>]*>([^]*?)<\/h\d>/
@@ -20,11 +20,11 @@ const linkToText = /(\shref=")https?:\/\/[^"/]+\/[^"?#]*?([\da-f]{8,12})(?:[?#][
 export function openMedium({ files }: SiteFolder): Site | undefined {
   const found = files.find(({ path }) => named.test(path))
   if (found === undefined) return undefined
-  const ofIds = new Map(files.map(({ path }) => [id.exec(path)?.[1], path]))
+  const pathsById = new Map(files.map(({ path }) => [id.exec(path)?.[1], path]))
   // A link to a file leads to the post that it becomes.
   const linked = (html: string): string =>
     html.replace(linkToText, (link, before: string, text: string) => {
-      const path = ofIds.get(text)
+      const path = pathsById.get(text)
       return path === undefined ? link : `${before}/${path.replace(/html$/, 'md')}`
     })
   return {
@@ -50,12 +50,7 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
       const reason = isResponse(html, name, body)
         ? 'it seems to be a response to the text of another'
         : undefined
-      return {
-        kind: 'head',
-        head: withReason(head, reason),
-        body: linked(withoutFrame(body)),
-        odd: [],
-      }
+      return { kind: 'head', head: withReason(head, reason), body: linked(withoutFrame(body)) }
     },
     place: ({ path, head = new Map() }) => ({
       head,

@@ -41,11 +41,7 @@ export function openNotion({ files }: SiteFolder): Site | undefined {
         })
       return readProperties(shown) ?? readFrontMatter(shown)
     },
-    place: ({ path, head = new Map() }) => ({
-      head,
-      kind: 'post',
-      path: path.replace(id, ''),
-    }),
+    place: ({ path, head = new Map() }) => ({ head, kind: 'post', path: path.replace(id, '') }),
   }
 }
 
@@ -84,5 +80,5 @@ function readPage(html: string): FrontMatter | undefined {
     .replace(/<a href="([^"]*)">(<img\b[^>]*\ssrc="\1"[^>]*>)<\/a>/g, '$2')
     // `file-links.ts` finds the post.
     .replace(/(?<=(?: |%20)[\da-f]{32}\.)html(?=["#])/g, 'md')
-  return { kind: 'head', head, body, odd: [] }
+  return { kind: 'head', head, body }
 }

@@ -9,11 +9,10 @@
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'
 import { plainNames, withReason } from '../front-matter/publication.ts'
-import { firstOf, isYes } from './site-config.ts'
-import { isInside } from '../text/fences.ts'
-import { codeRanges } from '../text/links.ts'
+import { matchesOutsideCode } from '../text/fences.ts'
 import { withoutEnding } from '../source/text-names.ts'
-import { leftOut, type Site, type SiteFolder } from './site.ts'
+import { firstOf, leftOut, type Site, type SiteFolder, type DataFile } from './site.ts'
+import { isYes } from '../front-matter/names.ts'
 
 const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
   (name) => `.obsidian/${name}.json`,
@@ -67,19 +66,13 @@ async function formFolders({ readData }: SiteFolder): Promise<readonly string[]>
   return ['Templates', 'templates', '_templates', ...named.map((each) => each.replace(/\/+$/, ''))]
 }
 
-async function linkingNote({
-  files,
-  readData,
-}: SiteFolder): Promise<{ readonly path: string; readonly text: string } | undefined> {
+async function linkingNote({ files, readData }: SiteFolder): Promise<DataFile | undefined> {
   const names = new Set(files.map(({ path }) => withoutEnding(path.replace(/^.*\//, ''))))
   for (const { path } of files.slice(0, notesSeenMax)) {
     const text = (await readData(path)) ?? ''
-    const code = codeRanges(text)
-    const links = [...text.matchAll(/(!?)\[\[([^[\]|#\n]+)(?=[\]|#])/g)]
-    for (const { 1: sign, 2: name = '', index } of links) {
-      if (isInside(code, index)) continue
-      if (sign === '!' || names.has(name.trim())) return { path, text: '' }
-    }
+    const links = matchesOutsideCode(text, /(!?)\[\[([^[\]|#\n]+)(?=[\]|#])/g)
+    if (links.some(([, sign, name = '']) => sign === '!' || names.has(name.trim())))
+      return { path, text: '' }
   }
   return undefined
 }
@@ -90,8 +83,8 @@ export function onlyIfChosen(head: HeadTable): HeadTable {
 }
 
 function isPublicNote(head: HeadTable): boolean {
-  const said = plainNames(head)
-  return ['publish', 'dgpublish', 'share'].some((name) => isYes(said.get(name)))
+  const plain = plainNames(head)
+  return ['publish', 'dgpublish', 'share'].some((name) => isYes(plain.get(name)))
 }
 
 async function hasPublicNotes({ files, readData }: SiteFolder): Promise<boolean> {

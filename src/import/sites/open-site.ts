@@ -18,10 +18,9 @@ import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
 import { openGrav, openKirby } from './numbered-folders.ts'
 import { openNikola, openPelican } from './pelican.ts'
-import { leftOut, type Site, type SiteFolder } from './site.ts'
-import { openOwnProgram, openTextFolder } from './text-folders.ts'
-import { openZola } from './zola.ts'
-import { languagesSeen, sectionSite } from './sections.ts'
+import { leftOut, type Site, type SiteFolder, type OpenSite } from './site.ts'
+import { openOwnProgram, textFolders } from './text-folders.ts'
+import { openZola, languagesSeen, sectionSite } from './sections.ts'
 
 /** @returns undefined for a folder of texts that is no site. */
 export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
@@ -38,13 +37,11 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
 }
 
 /** The first one that recognises the folder counts. */
-const generators: readonly ((
-  folder: SiteFolder,
-) => Promise<Site | undefined> | Site | undefined)[] = [
+const generators: readonly OpenSite[] = [
   ...[openAstro, openEleventy, openZola, openHugo, openPelican, openNikola, openDocusaurus],
   ...[openGrav, openKirby, openLektor, openBludit, openLogseq],
   (folder) => openJekyll(folder, 'with its configuration'),
-  ...[openVault, openTextFolder, openNotion, openMedium, openSubstack],
+  ...[openVault, ...textFolders, openNotion, openMedium, openSubstack],
 ]
 
 async function openConfigured(folder: SiteFolder): Promise<Site | undefined> {

@@ -11,24 +11,12 @@ import type { HeadTable } from '../front-matter/head-values.ts'
 import { withReason } from '../front-matter/publication.ts'
 import { statedDate } from '../front-matter/text-date.ts'
 import { withoutEnding } from '../source/text-names.ts'
-import { destinationsOf, withDestinations } from '../text/links.ts'
-import { replaceWhole, strftime, feedIdsBelow } from './permalink.ts'
-import { firstOf, withDefaults, plainFolder } from './site-config.ts'
-import {
-  leftOut,
-  type AddressFacts,
-  type ClassifiedText,
-  type Site,
-  type SiteFolder,
-  type SiteText,
-} from './site.ts'
+import { withDestinations } from '../text/links.ts'
+import { firstOf, plainFolder, leftOut, pathBelow } from './site.ts'
+import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
 import { parseUrl } from '../../kernel/text.ts'
-
-interface Pelican {
-  readonly config: string
-  /** Empty, or with a slash at its end. */
-  readonly root: string
-}
+import { replaceWhole, strftime, feedIdsBelow } from './patterns.ts'
+import { withDefaults } from '../front-matter/names.ts'
 
 export async function openPelican(folder: SiteFolder): Promise<Site | undefined> {
   const found = await firstOf(folder, ['pelicanconf.py'])
@@ -37,7 +25,6 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const named = plainFolder(settingOf(config, 'PATH'))
   const roots = [named, 'content'].filter((each) => each !== '')
   const root = roots.find((each) => folder.files.some(({ path }) => path.startsWith(`${each}/`)))
-  const pelican = { config, root: root === undefined ? '' : `${root}/` }
   const site = settingOf((await folder.readData('publishconf.py')) ?? '', 'SITEURL')
   const { feedIdAt } = feedIdsBelow(site || settingOf(config, 'SITEURL'))
   return {
@@ -53,7 +40,7 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
       const read = readFrontMatter(text)
       return { ...read, body: withoutMarks(read.body) }
     },
-    place: (text) => placeText(pelican, text),
+    place: (text) => placeText(config, root ?? '', text),
   }
 }
 
@@ -62,17 +49,13 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
  * Nikola with `link://filename/b.md`, `link://slug/b` and `link://tag/oven`.
  */
 function withoutMarks(body: string): string {
-  const destinations = destinationsOf(body)
-  const plain = new Map(
-    destinations.flatMap(({ target }): [string, string][] => {
-      const [, mark = '', rest = ''] = /^(?:[{|]|link:\/\/)(\w+)[}|/]?(.*)$/.exec(target) ?? []
-      if (mark === 'slug') return [[target, `${rest}.md`]]
-      if (/^(?:static|filename|attach)$/.test(mark)) return [[target, rest]]
-      if (/^(?:tag|category)$/.test(mark)) return [[target, `/tags/${rest}`]]
-      return /^(?:author|index|archive|rss|root)$/.test(mark) ? [[target, '/']] : []
-    }),
-  )
-  return withDestinations(body, destinations, plain)
+  return withDestinations(body, (target) => {
+    const [, mark = '', rest = ''] = /^(?:[{|]|link:\/\/)(\w+)[}|/]?(.*)$/.exec(target) ?? []
+    if (mark === 'slug') return `${rest}.md`
+    if (/^(?:static|filename|attach)$/.test(mark)) return rest
+    if (/^(?:tag|category)$/.test(mark)) return `/tags/${rest}`
+    return /^(?:author|index|archive|rss|root)$/.test(mark) ? '/' : undefined
+  })
 }
 
 /** @returns undefined also for a computed value. */
@@ -80,10 +63,9 @@ function settingOf(config: string, name: string): string | undefined {
   return new RegExp(`^${name}[ \\t]*=[ \\t]*u?r?(["'])(.{0,300}?)\\1`, 'm').exec(config)?.[2]
 }
 
-function placeText({ config, root }: Pelican, text: SiteText): ClassifiedText | string {
-  if (!text.path.startsWith(root)) return leftOut.outside
-  if (root === '' && text.head === undefined) return leftOut.outside
-  const path = text.path.slice(root.length)
+function placeText(config: string, root: string, text: SiteText): ClassifiedText | string {
+  const path = pathBelow(root, text.path)
+  if (path === undefined || (root === '' && text.head === undefined)) return leftOut.outside
   const folders = path.split('/').slice(0, -1)
   const isPage = folders[0]?.toLowerCase() === 'pages'
   const status = /["']status["']\s*:\s*["']([\w-]+)["']/.exec(config)?.[1]
@@ -143,7 +125,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
       const own = readFrontMatter(text)
       const body = withoutMarks(own.body)
       const isBare = own.kind === 'none' && metaFiles.has(path)
-      return isBare ? { kind: 'head', head: new Map(), body, odd: [] } : { ...own, body }
+      return isBare ? { kind: 'head', head: new Map(), body } : { ...own, body }
     },
     place: ({ path, head = new Map(), body }) => {
       const folders = path.split('/').slice(0, -1)

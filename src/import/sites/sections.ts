@@ -3,13 +3,17 @@
  * single page, and a language is a suffix of a file name or a folder.
  */
 
-import type { PostKind } from '../../../buckets/post-fields.ts'
+import { posix } from 'node:path'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'
 import type { SourceFile } from '../source/text-names.ts'
-import { withDefaults } from './site-config.ts'
-import { kindOf, leftOut } from './site.ts'
+import { kindOf, leftOut, readConfig, pathBelow } from './site.ts'
 import type { AddressFacts, ClassifiedText, SeenSite, Site, SiteFolder, SiteText } from './site.ts'
+import { slugOfFile } from '../front-matter/addresses.ts'
+import { withDefaults, namesOf, isYes, listAt, tableAt, textAt } from '../front-matter/names.ts'
+import { withReason } from '../front-matter/publication.ts'
+import { slugOfName } from '../../../buckets/slug-text.ts'
+import { feedIdsBelow, fits } from './patterns.ts'
 
 export interface TextRoot {
   /** Empty: the imported folder itself. */
@@ -50,38 +54,39 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
   const found = files.flatMap(({ path }) => placeIn(path, options) ?? [])
   /** Folders that are a single page: other texts in them belong to it. */
   const leaves = new Set(
-    found.flatMap(({ path }) => (/^index\.\w+$/i.test(fileNameOf(path)) ? [folderOf(path)] : [])),
+    found.flatMap(({ path }) =>
+      /^index\.\w+$/i.test(posix.basename(path)) ? [folderOf(path)] : [],
+    ),
   )
   const hasFolders = found.some(
-    ({ path }) => !/^_?index\.\w+$/i.test(fileNameOf(path)) && path.includes('/'),
+    ({ path }) => !/^_?index\.\w+$/i.test(posix.basename(path)) && path.includes('/'),
   )
 
   const place = (text: SiteText): ClassifiedText | string => {
     const at = placeIn(text.path, options)
     if (at === undefined) return leftOut.outside
     const folders = at.path.split('/').slice(0, -1)
-    const isIndex = /^index\.\w+$/i.test(fileNameOf(at.path))
-    const isSection = /^_index\.\w+$/i.test(fileNameOf(at.path))
+    const isIndex = /^index\.\w+$/i.test(posix.basename(at.path))
+    const isSection = /^_index\.\w+$/i.test(posix.basename(at.path))
     if (isSection && text.body.trim() === '') return leftOut.lists
-    const above = folders.map((_, depth) => folders.slice(0, depth + 1).join('/'))
-    const isPart = above.some((folder) => leaves.has(folder)) && !isIndex
-    if (isPart) return leftOut.parts
-    const name = isIndex ? (folders.pop() ?? 'home') : fileNameOf(at.path).replace(/\.\w+$/, '')
+    const isPart = foldersAbove(at.path).some((folder) => folder !== '' && leaves.has(folder))
+    if (isPart && !isIndex) return leftOut.parts
+    const name = isIndex ? (folders.pop() ?? 'home') : posix.basename(at.path).replace(/\.\w+$/, '')
     const { language } = at
     const own: HeadTable = text.head ?? new Map()
     const head = withDefaults(own, options.inherited?.(at.path, language, text.path) ?? new Map())
-    const ofText = (): PostKind =>
+    const usual =
       options.areAllPosts === true
         ? 'post'
-        : kindOf({ folders, path: at.path, head }, { ...options, hasFolders })
-    const kind = isSection ? 'page' : ofText()
+        : kindOf(folders, at.path, head, { ...options, hasFolders })
+    const kind = isSection ? 'page' : usual
     const isOfTemplate = own.has('layout') || own.has('template')
     if (kind === 'page' && isOfTemplate && text.body.trim() === '') return leftOut.templates
     return {
       head,
       kind,
       path: isSection && folders.length === 0 ? 'home.md' : at.path,
-      ...(language === undefined ? {} : { language }),
+      language,
       address: (facts) =>
         isSection ? folders.join('/') : options.address({ folders, name, language }, facts),
     }
@@ -92,11 +97,10 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
 /** The innermost of nested roots counts. */
 function placeIn(path: string, { roots, languages }: SectionOptions): TextLanguage | undefined {
   const [root] = roots
-    .filter(({ folder }) => folder === '' || path.startsWith(`${folder}/`))
+    .filter(({ folder }) => pathBelow(folder, path) !== undefined)
     .sort((a, b) => b.folder.length - a.folder.length)
   if (root === undefined) return undefined
-  const below = root.folder === '' ? path : path.slice(root.folder.length + 1)
-  const inner = root.within === undefined ? below : `${root.within}/${below}`
+  const inner = [root.within, pathBelow(root.folder, path)].filter(Boolean).join('/')
   if (root.language === undefined) return languageOf(inner, languages)
   const language = root.language === languages.first ? undefined : root.language
   return { path: languageOf(inner, languages).path, language }
@@ -110,7 +114,8 @@ export async function sectionHeads(
   const heads = new Map<string, HeadTable>()
   const start = root === '' ? '' : `${root}/`
   for (const { path } of files) {
-    if (!path.startsWith(start) || !/^_index(?:\.[\w-]+)?\.\w+$/i.test(fileNameOf(path))) continue
+    if (!path.startsWith(start) || !/^_index(?:\.[\w-]+)?\.\w+$/i.test(posix.basename(path)))
+      continue
     const read = readFrontMatter((await readData(path)) ?? '')
     const folder = folderOf(path.slice(start.length))
     if (read.kind === 'head')
@@ -123,10 +128,6 @@ export async function sectionHeads(
 export function foldersAbove(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
   return ['', ...parts.map((_, depth) => parts.slice(0, depth + 1).join('/'))]
-}
-
-function fileNameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 function folderOf(path: string): string {
@@ -162,8 +163,8 @@ export function languageOf(path: string, { known, first }: Languages): TextLangu
   const [folder = '', ...rest] = path.split('/')
   const isFolder = rest.length > 0 && known.has(folder.toLowerCase())
   if (!isFolder) return { path, language: undefined }
-  const ofFolder = folder.toLowerCase()
-  return { path: rest.join('/'), language: ofFolder === first ? undefined : ofFolder }
+  const language = folder.toLowerCase()
+  return { path: rest.join('/'), language: language === first ? undefined : language }
 }
 
 /** Without a configuration: language suffixes of files that exist without a suffix as well. */
@@ -185,4 +186,40 @@ function isLanguage(code: string): boolean {
   } catch {
     return false
   }
+}
+
+/*
+ * Zola: `content/`, its sections and languages. Transparent sections need nothing, as here one list shows all posts.
+ * Source: getzola.org/documentation/content (section, page, multilingual), getzola.org/documentation/templates/feeds.
+ */
+
+export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
+  const config = await readConfig(folder, ['zola.toml', 'config.toml'])
+  if (config?.table.has('base_url') !== true) return undefined
+  const first = (textAt(config.table, 'default_language') ?? 'en').toLowerCase()
+  const known = new Set([...(tableAt(config.table, 'languages')?.keys() ?? []), first])
+  const sections = await sectionHeads(folder, 'content')
+  const ignored = listAt(config.table, 'ignored_content').flatMap(namesOf)
+  const isHidden = (path: string): string | undefined => {
+    const draft = foldersAbove(path).find((each) => isYes(sections.get(each)?.get('draft')))
+    if (draft !== undefined) return `its section ${draft} is a draft`
+    const pattern = ignored.find((each) => fits(each, path) || fits(`**/${each}`, path))
+    return pattern === undefined ? undefined : `ignored_content names it: ${pattern}`
+  }
+  const site = sectionSite(folder.files, {
+    inherited: (path) => withReason(new Map(), isHidden(path)),
+    seen: { origin: config.path, text: `it looks like a site of Zola${config.problem}` },
+    author: nameIn(textAt(config.table, 'author') ?? ''),
+    roots: [{ folder: 'content', language: undefined }],
+    languages: { known, first },
+    address: ({ folders, name, language }, { slug }) =>
+      [language ?? '', ...folders.map(slugOfName), slug || slugOfFile(`${name}.md`)].join('/'),
+  })
+  return { ...site, hasTags: true, ...feedIdsBelow(textAt(config.table, 'base_url')) }
+}
+
+/** Sites with an RSS feed have the form that RSS wants: `ann@example.org (Ann Bee)`. */
+function nameIn(author: string): string {
+  const [, name = author] = /^\S+@\S+\s+\((.+)\)$/.exec(author) ?? []
+  return /^\S+@\S+$/.test(name) ? '' : name
 }

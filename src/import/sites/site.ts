@@ -8,7 +8,7 @@
  */
 
 import type { PostKind } from '../../../buckets/post-fields.ts'
-import type { FrontMatter, HeadTable } from '../front-matter/head-values.ts'
+import { readHead, type FrontMatter, type HeadTable } from '../front-matter/head-values.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { dateOfPlace, statedDate } from '../front-matter/text-date.ts'
@@ -30,7 +30,7 @@ export interface ClassifiedText {
   /** The path for reading name and date: without the generator's folders and a language suffix. */
   readonly path: string
   /** Set where it is not the site's default language. */
-  readonly language?: string
+  readonly language?: string | undefined
   /** The old address; absent or undefined where it cannot be derived. */
   address?(facts: AddressFacts): string | undefined
 }
@@ -82,29 +82,29 @@ export interface Site {
 /** The folder's files, as far as a site needs them. */
 export type SiteFolder = Pick<SourceFolder, 'files' | 'dataFiles' | 'readData' | 'readText'>
 
+/** Returns undefined for the folder of another program. */
+export type OpenSite = (folder: SiteFolder) => Promise<Site | undefined> | Site | undefined
+
 /** Folders in which blogs keep their posts. */
 const blogFolder =
   /^_?(?:blogs?|posts?|articles?|news|notes?|journal|diary|weblog|entries|essays|writings?|stories|til)$/i
 
 export const isBlogFolder = (name: string): boolean => blogFolder.test(name)
 
-export interface PathInSite {
-  /** Folders above the text, relative to the content folder. */
-  readonly folders: readonly string[]
-  /** Relative to the content folder. */
-  readonly path: string
-  readonly head: HeadTable
-}
-
 /**
  * A text is a page if it is on the first level, has no date in its address, and other posts have folders; or if it has
  * no date at all, and no folder above it has the name of a blog.
  *
+ * @param folders - those above the text, and `path`: both relative to the content folder.
  * @param site.postFolders - in lower case: folders that the site's configuration names.
  */
 export function kindOf(
-  { folders, path, head }: PathInSite,
-  site: { readonly hasFolders: boolean; readonly postFolders?: ReadonlySet<string> },
+  folders: readonly string[],
+  path: string,
+  head: HeadTable,
+  site: { readonly hasFolders: boolean; readonly postFolders?: ReadonlySet<string> } = {
+    hasFolders: true,
+  },
 ): PostKind {
   const isOfDay = dateOfPlace(head, path) !== undefined
   const isDated = isOfDay || statedDate(head) !== undefined
@@ -117,6 +117,7 @@ export function kindOf(
 
 /** Reasons for not importing a file, as counted in the report. */
 export const leftOut = {
+  headless: 'files of HTML or plain text that have no front matter',
   outside: 'files that are no texts of the site',
   lists: 'lists of posts, which this blog makes itself',
   contents: 'tables of contents',
@@ -144,3 +145,60 @@ export function isTemplate(path: string, body: string): boolean {
     /\{%-?\s*(?:for|include\w*|assign|capture|paginate|layout|render|block|extends|if)\b/.test(body)
   )
 }
+
+export interface SiteConfig {
+  readonly path: string
+  readonly table: HeadTable
+  /** Why it cannot be read, as the end of a sentence; else empty. */
+  readonly problem: string
+}
+
+/** Reads the first of these files that exists. */
+export async function readConfig(
+  folder: SiteFolder,
+  paths: readonly string[],
+): Promise<SiteConfig | undefined> {
+  const found = await firstOf(folder, paths)
+  if (found === undefined) return undefined
+  const { path, text } = found
+  const language = /\.toml$/i.test(path) ? 'TOML' : /\.json$/i.test(path) ? 'JSON' : 'YAML'
+  const read = readHead(text, language)
+  if (read.kind === 'head') {
+    const [odd] = read.odd ?? []
+    const problem = odd === undefined ? '' : `; lines of it cannot be read as YAML (${odd})`
+    return { path, table: read.head, problem }
+  }
+  const why = read.kind === 'prose' ? 'it holds no names with values' : read.reason
+  return { path, table: new Map(), problem: `; it cannot be read, and was not used (${why})` }
+}
+
+export interface DataFile {
+  readonly path: string
+  readonly text: string
+}
+
+/** The first of these files that exists. */
+export async function firstOf(
+  folder: SiteFolder,
+  paths: readonly string[],
+): Promise<DataFile | undefined> {
+  for (const path of paths) {
+    const text = await folder.readData(path)
+    if (text !== undefined) return { path, text }
+  }
+  return undefined
+}
+
+/** `./content/` is `content`, and `.` is empty. */
+export const plainFolder = (folder: string = ''): string =>
+  folder.replace(/^(?:\.?\/)+|^\.$|\/+$/g, '')
+
+/** The path relative to a folder; undefined for one outside of it. @param folder - empty: the imported one. */
+export function pathBelow(folder: string, path: string): string | undefined {
+  if (folder === '') return path
+  return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : undefined
+}
+
+/** The names that a configuration in JavaScript may have. */
+export const scriptNames = (name: string): readonly string[] =>
+  ['js', 'ts', 'mjs', 'mts', 'cjs'].map((ending) => `${name}.${ending}`)

@@ -11,8 +11,8 @@ import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { isElement, readHtml } from '../html/html-tree.ts'
 import { csvRows } from '../text/csv.ts'
 import { listOf, objectOf, stringOf } from '../text/json-values.ts'
-import { headWith } from './site-config.ts'
 import type { Site, SiteFolder } from './site.ts'
+import { headWith } from '../front-matter/names.ts'
 
 const named = /^posts\/(\d+)(?:\.([^/]+))?\.html$/
 
@@ -46,7 +46,7 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
       })
       const sound = stated('podcast_url')
       const body = (sound === '' ? '' : `<p>${escapeText(sound)}</p>\n`) + withCards(html)
-      return { kind: 'head', head, body, odd: [] }
+      return { kind: 'head', head, body }
     },
     place: ({ path, head }) =>
       head === undefined ? 'files that are none of its posts' : { head, kind: 'post', path },
@@ -67,17 +67,17 @@ function withCards(html: string): string {
       .replace(/<div\b[^<>]*\sdata-attrs="[^"]*"[^<>]*>\s*<\/div>/g, (card) => {
         const [node] = readHtml(card) ?? []
         const packed = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
-        const said = objectOf(parsedJson(packed ?? ''))
-        const formula = stringOf(said['persistentExpression'])
+        const attributes = objectOf(parsedJson(packed ?? ''))
+        const formula = stringOf(attributes['persistentExpression'])
         if (formula !== '') return `<p>$$${escapeText(formula)}$$</p>`
-        const { images, caption } = objectOf(said['gallery'])
+        const { images, caption } = objectOf(attributes['gallery'])
         const pictures = listOf(images).map(
           (image) => `<img src="${escapeAttribute(stringOf(objectOf(image)['src']))}" />`,
         )
         if (pictures.length > 0)
           return `<p>${pictures.join(' ')}</p><p>${escapeText(stringOf(caption))}</p>`
-        const url = stringOf(said['canonical_url'] ?? said['url'])
-        const words = stringOf(said['title'] ?? said['full_text'])
+        const url = stringOf(attributes['canonical_url'] ?? attributes['url'])
+        const words = stringOf(attributes['title'] ?? attributes['full_text'])
         return url === '' ? '' : `<p>${linkHtml(url, words)}</p>`
       })
   )

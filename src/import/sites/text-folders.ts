@@ -7,35 +7,29 @@
 
 import { slugify } from '../../../buckets/slug-text.ts'
 import { withoutEnding } from '../source/text-names.ts'
-import type { Dialect } from '../text/dialects.ts'
-import { fits } from './globs.ts'
 import {
   firstOf,
   readConfig,
-  tableAt,
-  textAt,
-  withDefaults,
   plainFolder,
-  textsAt,
-} from './site-config.ts'
-import { isBlogFolder, kindOf, leftOut } from './site.ts'
-import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
+  isBlogFolder,
+  kindOf,
+  leftOut,
+  scriptNames,
+  pathBelow,
+} from './site.ts'
+import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText, OpenSite } from './site.ts'
 import { withReason } from '../front-matter/publication.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'
 import { onlyIfChosen } from './obsidian.ts'
+import { fits } from './patterns.ts'
+import { tableAt, textAt, withDefaults, textsAt } from '../front-matter/names.ts'
 
-interface Program {
+interface Program extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   readonly name: string
   readonly configs: readonly string[]
   /** Where its texts are, unless its configuration says it. */
   readonly folder?: string
-  readonly isVault?: true
-  readonly dialect?: Dialect
-  readonly isPandoc?: true
 }
-
-const scripts = (name: string): readonly string[] =>
-  ['js', 'ts', 'mjs', 'mts', 'cjs'].map((ending) => `${name}.${ending}`)
 
 const programs: readonly Program[] = [
   {
@@ -44,8 +38,8 @@ const programs: readonly Program[] = [
     folder: 'docs',
     dialect: { hasWholeBlocks: true },
   },
-  { name: 'VitePress', configs: scripts('.vitepress/config') },
-  { name: 'VuePress', configs: scripts('.vuepress/config') },
+  { name: 'VitePress', configs: scriptNames('.vitepress/config') },
+  { name: 'VuePress', configs: scriptNames('.vuepress/config') },
   { name: 'Quarto', configs: ['_quarto.yml', '_quarto.yaml'], isPandoc: true },
   {
     name: 'Quartz',
@@ -54,28 +48,24 @@ const programs: readonly Program[] = [
     isVault: true,
     dialect: { hasHighlights: true },
   },
-  { name: 'Gatsby', configs: scripts('gatsby-config') },
+  { name: 'Gatsby', configs: scriptNames('gatsby-config') },
   { name: 'Bridgetown', configs: ['bridgetown.config.yml'], folder: 'src' },
   { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
   { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
 ]
 const ownProgram: Program = { name: 'a program of its own', configs: ['package.json'] }
 
-export async function openTextFolder(folder: SiteFolder): Promise<Site | undefined> {
-  for (const program of programs) {
-    const site = await openOf(program, folder)
-    if (site !== undefined) return site
-  }
-  return undefined
-}
+export const textFolders: readonly OpenSite[] = programs.map(
+  (program) => (folder) => openProgram(program, folder),
+)
 
 /** Only where the texts have a folder: a package may be documented in its own. */
 export async function openOwnProgram(folder: SiteFolder): Promise<Site | undefined> {
   const hasFolders = folder.files.some(({ path }) => path.includes('/'))
-  return hasFolders ? openOf(ownProgram, folder) : undefined
+  return hasFolders ? openProgram(ownProgram, folder) : undefined
 }
 
-async function openOf(program: Program, folder: SiteFolder): Promise<Site | undefined> {
+async function openProgram(program: Program, folder: SiteFolder): Promise<Site | undefined> {
   const found = await firstOf(folder, program.configs)
   if (found === undefined) return undefined
   const config = /\.ya?ml$/.test(found.path)
@@ -87,14 +77,12 @@ async function openOf(program: Program, folder: SiteFolder): Promise<Site | unde
   // Quarto says there whether readers see code.
   const execute = config?.get('execute')
   const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
-  const hasBlog = folder.files.some(({ path }) => isOfBlog(below(path, root) ?? ''))
+  const hasBlog = folder.files.some(({ path }) => isOfBlog(pathBelow(root, path) ?? ''))
   return {
+    ...program,
     seen: { origin: found.path, text: `it looks like a site of ${program.name}` },
-    isVault: program.isVault === true,
-    isPandoc: program.isPandoc === true,
-    ...(program.dialect === undefined ? {} : { dialect: program.dialect }),
     place: (text) => {
-      const path = below(text.path, root)
+      const path = pathBelow(root, text.path)
       if (path === undefined || !isRendered(text.path, rendered)) return leftOut.outside
       const at = placed({ ...text, path }, hasBlog, program.name)
       return typeof at === 'string'
@@ -102,11 +90,6 @@ async function openOf(program: Program, folder: SiteFolder): Promise<Site | unde
         : { ...at, head: withReason(path, withDefaults(at.head, defaults)) }
     },
   }
-}
-
-function below(path: string, root: string): string | undefined {
-  if (root === '') return path
-  return path.startsWith(`${root}/`) ? path.slice(root.length + 1) : undefined
 }
 
 /** Files that repositories have beside their texts. */
@@ -152,7 +135,7 @@ function placed(
   const isPost = folders.length > 0 && !hasBlog
   return {
     head,
-    kind: isPost ? 'post' : kindOf({ folders, path, head }, { hasFolders: true }),
+    kind: isPost ? 'post' : kindOf(folders, path, head),
     path,
     address: (facts) =>
       (program === 'MkDocs' ? addressOfPost(path, facts) : undefined) ??

@@ -17,7 +17,7 @@ import { fileNameOf, realTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Downloads } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
-import { destinationsOf } from '../text/links.ts'
+import { targetsOf } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
 import type { ImportedFile } from './import-source.ts'
 
@@ -72,7 +72,7 @@ function fileNameCounts(
   isMeant: (target: string) => boolean,
 ): ReadonlyMap<string, number> {
   const counts = new Map<string, number>()
-  for (const target of new Set(destinationsOf(text).map((each) => each.target))) {
+  for (const target of targetsOf(text)) {
     const name = nameInAddress(target)
     if (name !== undefined && isMeant(target)) counts.set(name, (counts.get(name) ?? 0) + 1)
   }

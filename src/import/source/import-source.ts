@@ -128,3 +128,11 @@ export interface ImportSource {
 export class SourceError extends Error {
   override readonly name = 'SourceError'
 }
+
+/** What readers of the old feeds know of a post. @param feedId - empty: not known. */
+export function knownToFeeds(
+  feedId: string,
+  revisedAt: string | undefined,
+): Pick<SourcePost, 'feedId' | 'revisedAt'> {
+  return { ...(feedId !== '' && { feedId }), ...(revisedAt !== undefined && { revisedAt }) }
+}

@@ -14,7 +14,7 @@ import { mediaPath, shortNameOf } from '../../../buckets/media/addresses.ts'
 import { endingOf, contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { InlineFiles } from '../text/inline-files.ts'
 import { pathOf } from '../text/slugs.ts'
-import { destinationsOf, withDestinations } from '../text/links.ts'
+import { withDestinations, targetsOf } from '../text/links.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { withoutStored, type FetchedMedia } from './fetched-media.ts'
 
@@ -29,11 +29,10 @@ export async function resolveFiles(
   inline: InlineFiles = new InlineFiles(),
 ): Promise<TextWithFiles> {
   if (inline.tooLong !== undefined) throw new SourceError(inline.tooLong)
-  const destinations = destinationsOf(body)
   const replacements = new Map<string, string>()
   const files = new Map<string, ImportedFile>()
   const notes: Note[] = []
-  for (const target of new Set(destinations.map((destination) => destination.target))) {
+  for (const target of targetsOf(body)) {
     const isInline = target.startsWith('data:')
     const file = isInline ? ofDataUri(inline.uriOf(target)) : await find(target, notes)
     if (file === undefined) continue
@@ -42,11 +41,9 @@ export async function resolveFiles(
     files.set(file.hash, { ...file, formerly: isWhole ? [...formerly, pathOf(target)] : formerly })
     replacements.set(target, mediaPath({ ...file, shortName: shortNameOf(file) }))
   }
-  return {
-    body: inline.backInto(withDestinations(body, destinations, replacements)),
-    files: [...files.values()],
-    notes,
-  }
+  const linked =
+    files.size === 0 ? body : withDestinations(body, (target) => replacements.get(target))
+  return { body: inline.backInto(linked), files: [...files.values()], notes }
 }
 
 function ofDataUri(uri: string): ImportedFile | undefined {

@@ -7,6 +7,7 @@
  * Own code: `Date.parse` reads most of these forms in the server's time zone, and 30 February as a day in March.
  */
 
+import { isZone, wallMs } from '../../kernel/time-zone.ts'
 export interface ReadDate {
   /** ISO 8601 UTC with milliseconds. */
   readonly iso: string
@@ -18,17 +19,11 @@ export interface ReadDate {
   readonly isLocal: boolean
 }
 
-interface Moment {
-  year: number
-  month: number
-  day: number
-  hour: number
-  minute: number
-  second: number
-  ms: number
-  /** Minutes east of Greenwich. */
-  offset: number
-}
+/** `offset`: minutes east of Greenwich. */
+type Moment = Record<
+  'year' | 'month' | 'day' | 'hour' | 'minute' | 'second' | 'ms' | 'offset',
+  number
+>
 
 const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 /** RFC 2822 §4.3, and European zones; other names are ambiguous. */
@@ -129,41 +124,28 @@ function written(text: string): ReadDate | undefined {
   const plain = text.replace(/^[A-Za-z]{3,9}\.?,? (?=[A-Za-z\d])/, (weekday) =>
     /^(?:mon|tue|wed|thu|fri|sat|sun)/i.test(weekday) ? '' : weekday,
   )
-  const monthFirst =
-    /^([A-Za-z]{3,9})\.? (\d{1,2})(?:st|nd|rd|th)?,? (\d{4})(?:,? (?:at )?(.+))?$/i.exec(plain)
-  const dayFirst =
-    /^(\d{1,2})(?:st|nd|rd|th|\.)?[ -](?:of )?([A-Za-z]{3,9})\.?,?[ -](\d{4})(?:,? (?:at )?(.+))?$/i.exec(
-      plain,
-    )
-  // As printed by Unix's `date` and `ctime`.
-  const unix =
-    /^([A-Za-z]{3,9}) (\d{1,2}) (\d{1,2}:\d{2}(?::\d{2})?)((?: [A-Za-z]{1,5})?) (\d{4})((?: .+)?)$/.exec(
-      plain,
-    )
-  if (unix !== null) {
-    const [, month, day, time, zone, year, rest] = unix
-    return dated([year, monthOf(month), day], `${time ?? ''}${zone ?? ''}${rest ?? ''}`)
-  }
-  if (monthFirst !== null) {
-    const [, month, day, year, rest] = monthFirst
-    return dated([year, monthOf(month), day], rest)
-  }
-  if (dayFirst === null) return undefined
-  const [, day, month, year, rest] = dayFirst
-  return dated([year, monthOf(month), day], rest)
+  const groups = writtenForms.map((form) => form.exec(plain)?.groups).find(Boolean)
+  const { year, month = '', day, time = '', rest = '' } = groups ?? {}
+  // For another word than a month this is 0, which `isoOf` refuses.
+  return (
+    groups &&
+    dated([year, monthNames.indexOf(month.slice(0, 3).toLowerCase()) + 1, day], time + rest)
+  )
 }
 
-/** @returns 1…12; 0, which `isoOf` refuses, for another word. */
-function monthOf(name: string | undefined): number {
-  return monthNames.indexOf((name ?? '').slice(0, 3).toLowerCase()) + 1
-}
+const writtenForms = [
+  // As printed by Unix's `date` and `ctime`.
+  /^(?<month>[A-Za-z]{3,9}) (?<day>\d{1,2}) (?<time>\d{1,2}:\d{2}(?::\d{2})?(?: [A-Za-z]{1,5})?) (?<year>\d{4})(?<rest> .+)?$/,
+  /^(?<month>[A-Za-z]{3,9})\.? (?<day>\d{1,2})(?:st|nd|rd|th)?,? (?<year>\d{4})(?:,? (?:at )?(?<rest>.+))?$/i,
+  /^(?<day>\d{1,2})(?:st|nd|rd|th|\.)?[ -](?:of )?(?<month>[A-Za-z]{3,9})\.?,?[ -](?<year>\d{4})(?:,? (?:at )?(?<rest>.+))?$/i,
+]
 
 function dated(
-  said: readonly (string | number | undefined)[],
+  numbers: readonly (string | number | undefined)[],
   rest = '',
   readAs?: string,
 ): ReadDate | undefined {
-  const [year = 0, month = 0, day = 0] = said.map(Number)
+  const [year = 0, month = 0, day = 0] = numbers.map(Number)
   const time = rest === '' ? {} : readTime(rest)
   if (time === undefined) return undefined
   const iso = isoOf({ year, month, day, ...time })
@@ -271,4 +253,49 @@ function inEnglish(date: string): string {
       .replace(/\s+/g, ' ')
       .trim()
   )
+}
+
+/* The time zone of a site, by its configuration or by the UTC offsets of its dates. */
+
+/** @param text - as configurations have it: `Europe/Berlin` or `UTC+8`. */
+export function zoneNamed(text: string | undefined): string | undefined {
+  const [, sign, hours] =
+    /^(?:UTC|GMT)? ?([+-])0?(\d{1,2})(?::?00)?$/i.exec(text?.trim() ?? '') ?? []
+  // In `Etc/GMT` names the sign is reversed.
+  const name = hours === undefined ? text?.trim() : `Etc/GMT${sign === '+' ? '-' : '+'}${hours}`
+  return isZone(name) ? name : undefined
+}
+
+/** Tried first: the most populous zone of each offset. */
+const likely = [
+  ...['Europe/London', 'Europe/Berlin', 'Europe/Helsinki', 'Europe/Moscow', 'America/New_York'],
+  ...[
+    'America/Chicago',
+    'America/Denver',
+    'America/Los_Angeles',
+    'America/Sao_Paulo',
+    'Asia/Dubai',
+  ],
+  ...['Asia/Kolkata', 'Asia/Bangkok', 'Asia/Shanghai', 'Asia/Tokyo', 'Australia/Sydney'],
+  ...['Australia/Brisbane', 'Pacific/Auckland'],
+]
+const fittingMin = 0.9
+
+export interface OffsetTime {
+  readonly ms: number
+  readonly offsetMs: number
+}
+
+/**
+ * The zone whose offsets fit the dates of a site: +01:00 in winter and +02:00 in summer is Europe/Berlin.
+ *
+ * @returns undefined where no zone fits 90 % of the dates, or all are in UTC, which says nothing of the author.
+ */
+export function zoneOfOffsets(times: readonly OffsetTime[]): string | undefined {
+  if (times.every(({ offsetMs }) => offsetMs === 0)) return undefined
+  const isFitting = (zone: string): boolean => {
+    const fitting = times.filter(({ ms, offsetMs }) => wallMs(ms, zone) - ms === offsetMs)
+    return fitting.length >= times.length * fittingMin
+  }
+  return likely.find(isFitting) ?? Intl.supportedValuesOf('timeZone').find(isFitting)
 }

@@ -15,9 +15,8 @@
  */
 
 import { nameToEmoji } from 'gemoji'
-import { fencedRanges, isInside, replaceOutside } from './fences.ts'
-import { codeRanges } from './links.ts'
-import { withGists } from './gists.ts'
+import { fencedRanges, isInside, replaceOutside, codeRanges } from './fences.ts'
+import { withGists } from './links.ts'
 import { withOwnBlocks, withWholeBlocks } from './whole-blocks.ts'
 
 export interface Dialect {
@@ -66,13 +65,13 @@ function withoutCards(text: string): string {
   if (!/[%@]\[| align="| =\d*x/.test(text)) return text
   return replaceOutside(text, fencedRanges(text), cardOrSize, ([, service = '', card, picture]) => {
     if (card === undefined) return picture
-    const start = /^https?:/.test(card) ? '' : ofService[service]
+    const start = /^https?:/.test(card) ? '' : servicePlaces[service]
     return start === undefined ? undefined : start + card
   })
 }
 
 /** Where Zenn and others write only the id of what they show. */
-const ofService: Readonly<Record<string, string>> = {
+const servicePlaces: Readonly<Record<string, string>> = {
   youtube: 'https://youtu.be/',
   vimeo: 'https://vimeo.com/',
   speakerdeck: 'https://speakerdeck.com/player/',

@@ -1,5 +1,6 @@
-/** Finds fenced code in Markdown, and tells what stands in code. */
+/** Finds code in Markdown, and changes a text outside of it. */
 
+import { groupBy } from '../../kernel/group-by.ts'
 const plainFence = /^ {0,3}(`{3,}(?=[^`\n]*$)|~{3,})(.*)$/gm
 const indentedFence = /^[ \t]*(`{3,}(?=[^`\n]*$)|~{3,})(.*)$/gm
 
@@ -17,6 +18,27 @@ export function isInside(ranges: readonly Range[], at: number): boolean {
   return (ranges[low]?.[0] ?? Number.POSITIVE_INFINITY) <= at
 }
 
+/** A part of a text, and what stands in its place; undefined: it stays. */
+export type Edit = readonly [start: number, end: number, words: string | undefined]
+
+/** @param edits - in order. One that begins within an earlier one is skipped. */
+export function edited(text: string, edits: Iterable<Edit>): string {
+  const parts: string[] = []
+  let at = 0
+  for (const [start, end, words] of edits) {
+    if (words === undefined || start < at) continue
+    parts.push(text.slice(at, start), words)
+    at = end
+  }
+  return parts.join('') + text.slice(at)
+}
+
+export const editOf = (found: RegExpExecArray, words: string | undefined): Edit => [
+  found.index,
+  found.index + found[0].length,
+  words,
+]
+
 /** Replaces what a global pattern finds outside of `code`. @param made - returns undefined for text that stays. */
 export function replaceOutside(
   text: string,
@@ -24,15 +46,16 @@ export function replaceOutside(
   pattern: RegExp,
   made: (found: RegExpExecArray) => string | undefined,
 ): string {
-  const parts: string[] = []
-  let at = 0
-  for (const found of text.matchAll(pattern)) {
-    const words = isInside(code, found.index) ? undefined : made(found)
-    if (words === undefined) continue
-    parts.push(text.slice(at, found.index), words)
-    at = found.index + found[0].length
-  }
-  return parts.join('') + text.slice(at)
+  const edit = (found: RegExpExecArray): Edit =>
+    editOf(found, isInside(code, found.index) ? undefined : made(found))
+  return edited(text, Array.from(text.matchAll(pattern), edit))
+}
+
+/** What a global pattern finds outside of code. */
+export function matchesOutsideCode(text: string, pattern: RegExp): readonly RegExpExecArray[] {
+  const matches = [...text.matchAll(pattern)]
+  const code = matches.length === 0 ? [] : codeRanges(text)
+  return matches.filter(({ index }) => !isInside(code, index))
 }
 
 /**
@@ -57,4 +80,42 @@ export function fencedRanges(
   }
   if (open !== undefined) ranges.push([open.start, text.length])
   return ranges
+}
+
+/** Fenced blocks and code spans, in order. A span never crosses a blank line. */
+export function codeRanges(
+  text: string,
+  fences: readonly Range[] = fencedRanges(text),
+): readonly Range[] {
+  const ranges: Range[] = [...fences]
+  let at = 0
+  for (const [start, end] of [...fences, [text.length, text.length] as const]) {
+    const between = text.slice(at, start)
+    for (let from = between.indexOf('`'); from >= 0;) {
+      const blankLine = between.indexOf('\n\n', from)
+      const to = blankLine < 0 ? between.length : blankLine
+      for (const span of codeSpans(between.slice(from, to), at + from)) ranges.push(span)
+      from = between.indexOf('`', to)
+    }
+    at = end
+  }
+  return ranges.sort((a, b) => a[0] - b[0])
+}
+
+/** A run of backticks opens a span, and the next run of the same length closes it. */
+function codeSpans(paragraph: string, offset: number): readonly Range[] {
+  const runs = [...paragraph.matchAll(/`+/g)]
+  /** For each length, its runs that are not passed yet, the last one first. */
+  const later = groupBy(runs.toReversed(), ([run]) => run.length)
+  const spans: Range[] = []
+  let reached = 0
+  for (const { 0: run, index } of runs) {
+    const same = later.get(run.length) ?? []
+    same.pop()
+    const closing = same.at(-1)
+    if (index < reached || closing === undefined) continue
+    reached = closing.index + run.length
+    spans.push([offset + index, offset + reached])
+  }
+  return spans
 }

@@ -4,8 +4,7 @@
  */
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
-import { fencedRanges, isInside, type Range } from './fences.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { isInside, replaceOutside, codeRanges, edited, type Range } from './fences.ts'
 
 export interface Destination {
   /** Offsets of the destination itself, without `<>` or quotes around it. */
@@ -42,26 +41,29 @@ export function destinationsOf(text: string): readonly Destination[] {
   }
   if (found.length === 0) return []
   found.sort((a, b) => a.start - b.start)
-  return withoutOverlap(found, codeRanges(text))
+  const code = codeRanges(text)
+  let reached = 0
+  return found.filter(({ start, end }) => {
+    if (start < reached || isInside(code, start)) return false
+    reached = end
+    return true
+  })
 }
 
-/** Replaces destinations. @param replacements - by their old text; others stay. */
+/** Replaces destinations. @param newTarget - returns undefined for one that stays. */
 export function withDestinations(
   text: string,
-  destinations: readonly Destination[],
-  replacements: ReadonlyMap<string, string>,
+  newTarget: (target: string) => string | undefined,
 ): string {
-  const parts: string[] = []
-  let at = 0
-  for (const { start, end, target } of destinations) {
-    const replacement = replacements.get(target)
-    if (replacement === undefined) continue
-    parts.push(text.slice(at, start), replacement)
-    at = end
-  }
-  parts.push(text.slice(at))
-  return parts.join('')
+  return edited(
+    text,
+    destinationsOf(text).map(({ start, end, target }) => [start, end, newTarget(target)]),
+  )
 }
+
+/** Each destination of a text once. */
+export const targetsOf = (text: string): ReadonlySet<string> =>
+  new Set(destinationsOf(text).map(({ target }) => target))
 
 /** A link as Markdown, whatever its words and target are; a picture with `!` before it. @param title - of a picture, its caption. */
 export function markdownLink(words: string, target: string, title = ''): string {
@@ -82,59 +84,17 @@ export function playerTag(address: string): string | undefined {
   return element && `<${element} src="${address.replace(/"/g, '%22')}" controls></${element}>`
 }
 
-function withoutOverlap(
-  sorted: readonly Destination[],
-  code: readonly Range[],
-): readonly Destination[] {
-  const kept: Destination[] = []
-  let reached = 0
-  for (const destination of sorted) {
-    if (destination.start < reached || isInside(code, destination.start)) continue
-    kept.push(destination)
-    reached = destination.end
-  }
-  return kept
+/** A script that puts code at GitHub into the page: no script runs here, so readers get a link to it. */
+const gistScript =
+  /<script\b[^<>]{0,200}\bsrc=["']?((?:https?:)?\/\/gist\.github\.com\/[\w/-]{1,200})[^<>]{0,500}>\s{0,99}<\/script>/gi
+
+/** @param code - where the script is only shown. */
+export function withGists(text: string, code: readonly Range[] = []): string {
+  return replaceOutside(text, code, gistScript, ([, address = '']) => {
+    const href = address.replace(/^(?:https?:)?/, 'https:')
+    return `<a href="${href}">${href}</a>`
+  })
 }
 
-/** Fenced blocks and code spans, in order. A span never crosses a blank line. */
-export function codeRanges(
-  text: string,
-  fences: readonly Range[] = fencedRanges(text),
-): readonly Range[] {
-  const ranges: Range[] = [...fences]
-  let at = 0
-  for (const [start, end] of [...fences, [text.length, text.length] as const]) {
-    const between = text.slice(at, start)
-    for (let from = between.indexOf('`'); from >= 0;) {
-      const blankLine = between.indexOf('\n\n', from)
-      const to = blankLine < 0 ? between.length : blankLine
-      for (const span of codeSpans(between.slice(from, to), at + from)) ranges.push(span)
-      from = between.indexOf('`', to)
-    }
-    at = end
-  }
-  return ranges.sort((a, b) => a[0] - b[0])
-}
-
-/** A run of backticks opens a span, and the next run of the same length closes it. */
-function codeSpans(paragraph: string, offset: number): readonly Range[] {
-  const runs = [...paragraph.matchAll(/`+/g)].map((run) => ({
-    start: run.index,
-    length: run[0].length,
-  }))
-  /** For each length, the indexes of its runs not yet passed, last first. */
-  const ofLength = groupBy([...runs.keys()].reverse(), (index) => runs[index]?.length)
-  const spans: Range[] = []
-  for (let index = 0; index < runs.length; index++) {
-    const run = runs[index]
-    if (run === undefined) continue
-    const later = ofLength.get(run.length) ?? []
-    while (later.length > 0 && (later.at(-1) ?? 0) <= index) later.pop()
-    const closing = later.at(-1)
-    const end = closing === undefined ? undefined : runs[closing]
-    if (closing === undefined || end === undefined) continue
-    spans.push([offset + run.start, offset + end.start + end.length])
-    index = closing
-  }
-  return spans
-}
+export const isPicture = (address: string): boolean =>
+  contentTypeOf(address)?.startsWith('image/') === true

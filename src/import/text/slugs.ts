@@ -1,8 +1,11 @@
-/** Slugs of imported posts, and the paths of their old addresses. */
+/** Slugs of imported posts, their old addresses, and links between them that lead to the new ones. */
 
 import { decodeUri } from '../../kernel/text.ts'
 import { slugify, slugOfName } from '../../../buckets/slug-text.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Note } from './notes.ts'
+import { replaceOutside, codeRanges } from './fences.ts'
+import { withDestinations } from './links.ts'
 
 /**
  * The slug of a post whose source gives it no address. One that was imported under `slugOfName` of its title keeps
@@ -33,12 +36,12 @@ export function uniqueSlugs(): (wanted: string, mark?: string) => string {
   const taken = new Set<string>()
   const lastOf = new Map<string, number>()
   return (name, mark) => {
-    const wanted = mark !== undefined && taken.has(name) ? longEnough(name, `-${mark}`) : name
+    const wanted = mark !== undefined && taken.has(name) ? withTail(name, `-${mark}`) : name
     let slug = wanted
     let n = lastOf.get(wanted) ?? 1
     while (taken.has(slug)) {
       n += 1
-      slug = longEnough(wanted, `-${n}`)
+      slug = withTail(wanted, `-${n}`)
     }
     lastOf.set(wanted, n)
     taken.add(slug)
@@ -46,7 +49,7 @@ export function uniqueSlugs(): (wanted: string, mark?: string) => string {
   }
 }
 
-function longEnough(name: string, tail: string): string {
+function withTail(name: string, tail: string): string {
   return name.slice(0, limits.slugCharsMax - tail.length) + tail
 }
 
@@ -60,4 +63,69 @@ export function pathOf(address: string): string {
     .normalize('NFC')
     .replace(/\/{2,}/g, '/')
     .replace(/^\/+|\/+$/g, '')
+}
+
+/** The `?p=42` of a WordPress address; undefined where it has none. */
+export function queryOf(address: string): string | undefined {
+  const query = /[?&](p|page_id|attachment_id)=(\d{1,12})(?:&|#|$)/.exec(address)
+  return query === null ? undefined : `?${query[1] ?? 'p'}=${query[2] ?? ''}`
+}
+
+/** The old and new addresses of an export's posts. */
+export interface MovedAddresses {
+  /** Hosts of the old site, without `www.`. */
+  readonly hosts: ReadonlySet<string>
+  /** Old addresses → paths of this site. */
+  readonly paths: ReadonlyMap<string, string>
+  /** Old addresses of pages that show only a file → the file's old address. */
+  readonly files?: ReadonlyMap<string, string>
+}
+
+/** An address that is its own link: `<https://a.example/b>`, or alone on its line, as an embedded post is. */
+const ownLink = /<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
+
+/**
+ * @param notes - receives each changed link.
+ * @param own - the new path of the text itself: an address that leads to it stays, as the rest of a cut text is there.
+ */
+export function withNewLinks(
+  body: string,
+  addresses: MovedAddresses,
+  notes: Note[],
+  own?: string,
+): string {
+  const moved = (target: string): string | undefined => {
+    const path = newPath(target, addresses)
+    if (path === undefined || /^https?:/.test(path)) return path
+    notes.push({
+      kind: 'links between posts, which lead to their new addresses',
+      text: `${target.slice(0, 200)} is ${path} now`,
+    })
+    return path
+  }
+  const text = withDestinations(body, moved)
+  if (addresses.hosts.size === 0 || !text.includes('://')) return text
+  return replaceOutside(text, codeRanges(text), ownLink, ([, marked, alone]) => {
+    const target = marked ?? alone ?? ''
+    const path = newPath(target, addresses) === own ? undefined : moved(target)
+    return path === undefined ? undefined : `[${target.replace(/[\\`*_~[\]]/g, '\\$&')}](${path})`
+  })
+}
+
+function newPath(target: string, { hosts, paths, files }: MovedAddresses): string | undefined {
+  const [, host, rest = ''] = /^(?:https?:)?\/\/([^/?#]+)(.*)$/is.exec(target) ?? []
+  const isHere = host === undefined ? /^\/(?!\/)/.test(target) : hosts.has(plainHost(host))
+  if (!isHere) return undefined
+  const local = host === undefined ? target : rest
+  const place = queryOf(local) ?? pathOf(local)
+  const path = paths.get(place)
+  if (path === undefined) return files?.get(place)
+  const fragment = /#[^#]*$/.exec(target)?.[0] ?? ''
+  // WordPress's "more" anchors do not exist here.
+  return /^#more-\d+$/.test(fragment) ? path : path + fragment
+}
+
+/** @param host - with its port, if it has one. */
+export function plainHost(host: string): string {
+  return host.toLowerCase().replace(/^www\./, '')
 }

@@ -12,7 +12,7 @@
  * Linear in the length of the text. Code stays.
  */
 
-import { fencedRanges, isInside, replaceOutside } from './fences.ts'
+import { fencedRanges, isInside, replaceOutside, edited, type Edit } from './fences.ts'
 
 const opening =
   /^ {0,3}<(table|div|ul|ol|dl|details|figure|section|article|aside|center)\b([^<>\n]*)>/gim
@@ -78,15 +78,15 @@ export function withOwnBlocks(text: string): string {
   const pictures = Array.from(text.matchAll(shown), ({ index }) => index).filter(
     (at) => !isInside(code, at),
   )
-  let made = ''
-  let from = 0
-  for (const start of [...code.map(([at]) => at), ...pictures].sort((a, b) => a - b)) {
-    const before = text.slice(Math.max(0, start - 300), start)
-    if (!/<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(before)) continue
-    made += `${text.slice(from, start)}\n`
-    from = start + (/^[ \t]*(?=[!<[])/.exec(text.slice(start, start + 100))?.[0].length ?? 0)
-  }
-  return made + text.slice(from)
+  const starts = [...code.map(([at]) => at), ...pictures].sort((a, b) => a - b)
+  const edits = starts.map((start): Edit => {
+    const isBehindTag = /<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(
+      text.slice(Math.max(0, start - 300), start),
+    )
+    const [indent = ''] = /^[ \t]*(?=[!<[])/.exec(text.slice(start, start + 100)) ?? []
+    return [start, start + indent.length, isBehindTag ? '\n' : undefined]
+  })
+  return edited(text, edits)
 }
 
 /** @returns where the closing tag begins; undefined: there is none. */

@@ -13,10 +13,10 @@
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
 import { objectOf, stringOf } from '../text/json-values.ts'
-import { wordsInJson } from '../html/plain-words.ts'
-import { replaceComments, replaceEnclosed } from '../text/enclosed.ts'
-import { quoted } from './shortcodes.ts'
+import { replaceEnclosed } from '../text/enclosed.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { wordsInJson } from '../html/html-tree.ts'
+import { quoted } from '../html/escape-html.ts'
 
 /** Patterns, which several posts may show, by post id. */
 export type SharedTexts = ReadonlyMap<string, string>
@@ -38,7 +38,7 @@ export function withShared(text: string, shared: SharedTexts, notes: Note[]): st
   let missing = 0
   let chars = text.length
   const expand = (within: string, depth: number): string =>
-    replaceComments(within, (inner) => {
+    replaceEnclosed(within, /<!--/g, '-->', (inner) => {
       const lone = loneOf(inner)
       if (lone?.name !== 'block') return `<!--${inner}-->`
       const found = shared.get(stringOf(lone.attributes['ref']))
@@ -62,17 +62,23 @@ export function withoutMarks(text: string, notes: Note[]): string {
   const isOfBlocks = /<!--\s*wp:/.test(text)
   const filled = new Set<string>()
   const plugins = new Set<string>()
-  const bare = replaceComments(isOfBlocks ? withoutEmptyCases(text) : text, (inner) => {
-    if (/^\s*nextpage\s*$/i.test(inner)) return '\n\n<hr />\n\n'
-    if (!isOfBlocks || !/^\s*\/?wp:/.test(inner)) return ''
-    const lone = loneOf(inner)
-    if (lone === undefined || silent.has(lone.name)) return '\n'
-    const shown = linkOf(lone)
-    if (shown !== undefined) return shown
-    const words = wordsInJson(lone.attributes['data'])
-    note(words.length > 0 ? plugins : filled, lone.name)
-    return words.map((each) => `\n<p>${quoted(each)}</p>\n`).join('') || '\n'
-  })
+  const bare = replaceEnclosed(
+    isOfBlocks ? withoutEmptyCases(text) : text,
+    /<!--/g,
+    '-->',
+    (inner) => {
+      if (/^\s*nextpage\s*$/i.test(inner)) return '\n\n<hr />\n\n'
+      if (!isOfBlocks || !/^\s*\/?wp:/.test(inner)) return ''
+      const lone = loneOf(inner)
+      if (lone === undefined || silent.has(lone.name)) return '\n'
+      const shown = linkOf(lone)
+      if (shown !== undefined) return shown
+      const words = wordsInJson(lone.attributes['data'])
+      const names = words.length > 0 ? plugins : filled
+      if (names.size < 20) names.add(lone.name)
+      return words.map((each) => `\n<p>${quoted(each)}</p>\n`).join('') || '\n'
+    },
+  )
   for (const [kind, names] of [
     ['blocks that WordPress fills by itself, left out', filled],
     ['blocks of plugins, of which the words were kept', plugins],
@@ -87,13 +93,9 @@ const withoutEmptyCases = (text: string): string =>
   replaceEnclosed(
     text,
     /<!--\s{0,9}wp:query-no-results\b/g,
-    () => '<!-- /wp:query-no-results -->',
+    '<!-- /wp:query-no-results -->',
     () => '',
   )
-
-function note(names: Set<string>, name: string): void {
-  if (names.size < 20) names.add(name)
-}
 
 function loneOf(inner: string): Lone | undefined {
   const [, name, json = ''] = /^\s*wp:([a-z][\w/-]{0,80})(?:\s([\s\S]*))?\/\s*$/.exec(inner) ?? []

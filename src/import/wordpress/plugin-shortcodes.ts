@@ -14,9 +14,9 @@
  */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
 import { attributesOf, galleryHtml, pictureHtml, type FindPictures } from './shortcodes.ts'
+import { isPicture } from '../text/links.ts'
 
 export interface PluginShortcodes {
   readonly html: string
@@ -92,7 +92,7 @@ function withMeaning(html: string): string {
     withWords,
     // Names without an end share one that is never there, and is searched for once.
     ([, name = '']) => (closed.has(name) ? `[/${name}]` : '\u0000'),
-    ({ open: [, name = '', rest = ''], inner }) => {
+    (inner, [, name = '', rest = '']) => {
       const words = inner.trim()
       const given = attributesOf(rest)
       const speaker = speakers.map((each) => given.get(each) ?? '').find((each) => each !== '')
@@ -102,7 +102,7 @@ function withMeaning(html: string): string {
       const address = addressIn(addresses.map((each) => given.get(each) ?? ''))
       const isLink = words !== '' && !/\[\w|\n\s*\n|<(?:a|p|div|h\d|ul|ol|table|img)\b/i.test(words)
       if (address === undefined || !isLink || words.length > linkCharsMax) return undefined
-      return `<a href="${address.replace(/"/g, '&quot;')}">${words}</a>`
+      return link(address, words)
     },
   )
 }
@@ -114,14 +114,11 @@ function shortcodeHtml(
 ): string {
   const given = pictureNames.map((each) => attributes.get(each) ?? '')
   const ids = given.find((each) => /^\d+(?:\s*,\s*\d+)*$/.test(each))?.split(/\s*,\s*/) ?? []
-  const url = given.find((each) => contentTypeOf(each)?.startsWith('image/'))
+  const url = given.find(isPicture)
+  // NextGEN has numbers of its own for its pictures.
+  const attached = ids.length > 0 && !name.startsWith('ngg') ? pictures({ ids }) : []
   const images =
-    url === undefined
-      ? // NextGEN has numbers of its own for its pictures.
-        ids.length > 0 && !name.startsWith('ngg')
-        ? pictures({ ids })
-        : []
-      : [{ url, alt: attributes.get('alt') ?? '', caption: '' }]
+    url === undefined ? attached : [{ url, alt: attributes.get('alt') ?? '', caption: '' }]
   if (images.length > 1) return `\n\n${galleryHtml(images)}\n\n`
   const parts = images.map((each) => pictureHtml(each))
   if (untitled.test(name)) return paragraphs(parts)
@@ -129,13 +126,9 @@ function shortcodeHtml(
   for (const [key, value] of attributes) {
     // `title="true"` is a setting.
     if (!/[\p{L}\p{N}]/u.test(value) || /^(?:true|false|yes|no|on|off)$/i.test(value)) continue
-    if (titles.has(key)) {
-      parts.push(
-        address === undefined
-          ? `<strong>${value}</strong>`
-          : `<a href="${address.replace(/"/g, '&quot;')}">${value}</a>`,
-      )
-    } else if (furtherWords.has(key)) parts.push(value)
+    if (furtherWords.has(key)) parts.push(value)
+    if (titles.has(key))
+      parts.push(address === undefined ? `<strong>${value}</strong>` : link(address, value))
   }
   if (parts.length === 0) parts.push(playerOf(name, attributes, address))
   return paragraphs(parts)
@@ -151,6 +144,10 @@ function playerOf(
   if (slides !== undefined) return `https://www.slideshare.net/slideshow/embed_code/${slides}`
   return address !== undefined && /^https?:/.test(address) ? address : ''
 }
+
+/** Both are HTML already. */
+const link = (address: string, words: string): string =>
+  `<a href="${address.replace(/"/g, '&quot;')}">${words}</a>`
 
 const paragraphs = (parts: readonly string[]): string =>
   parts.map((part) => (part === '' ? '' : `<p>${part}</p>\n`)).join('')

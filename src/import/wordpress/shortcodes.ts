@@ -8,6 +8,7 @@ import { limits } from '../../kernel/limits.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 import { filmPlaces } from '../text/links.ts'
+import { quoted } from '../html/escape-html.ts'
 
 export interface Picture {
   readonly url: string
@@ -58,7 +59,7 @@ export function codeShortcodes(text: string): string {
     // `[[code]…[/code]]` is an escaped shortcode. Names without an end share one that is never there.
     ([, outer = '', name = '']) =>
       closed.has(name) ? `[/${name}]${outer === '' ? '' : ']'}` : '\u0000',
-    ({ open: [whole, outer = '', name = '', attributes = ''], inner }) => {
+    (inner, [whole, outer = '', name = '', attributes = '']) => {
       if (outer !== '') return `${whole.slice(1)}${inner}[/${name}]`
       const given = attributesOf(attributes)
       const language =
@@ -82,12 +83,7 @@ export function codeShortcodes(text: string): string {
 
 export function shortcodesToHtml(text: string, pictures: FindPictures): string {
   if (!text.includes('[') || text.length > limits.importTextCharsMax) return text
-  return replaceEnclosed(
-    text,
-    captionShortcode,
-    ([, name = '']) => `[/${name}]`,
-    ({ open: [, , attributes = ''], inner }) => captionHtml(attributes, inner),
-  )
+  return replaceEnclosed(text, captionShortcode, '[/$1]', captionHtml)
     .replace(embedShortcode, '\n\n$1\n\n')
     .replace(galleryShortcode, (whole, attributes?: string) => {
       const given = attributesOf(attributes ?? '')
@@ -108,7 +104,7 @@ export function shortcodesToHtml(text: string, pictures: FindPictures): string {
     )
 }
 
-function captionHtml(attributes: string, inner: string): string {
+function captionHtml(inner: string, [, , attributes = '']: RegExpExecArray): string {
   const given = attributesOf(attributes)
   const [, picture = '', words = ''] =
     /^\s*((?:<a\b[^<>]*>\s*)?<img\b[^<>]*>(?:\s*<\/a>)?)([\s\S]*)$/i.exec(inner) ?? []
@@ -136,11 +132,6 @@ function playerHtml(whole: string, name: string, attributes = ''): string {
 
 export function pictureHtml({ url, alt }: Pick<Picture, 'url' | 'alt'>): string {
   return `<img src="${quoted(url)}" alt="${quoted(alt)}" />`
-}
-
-/** Escapes text and attribute values. `>` stays, as it does in texts that were imported with `--html keep`. */
-export function quoted(text: string): string {
-  return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
 }
 
 export function attributesOf(text: string): ReadonlyMap<string, string> {

@@ -11,6 +11,7 @@ import { replaceEnclosed } from '../text/enclosed.ts'
 import { listOf, objectOf, stringOf } from '../text/json-values.ts'
 import type { SharedTexts } from './blocks.ts'
 import { field, metaOf, type WxrItem } from './wxr-reader.ts'
+import { tableHtml } from '../html/escape-html.ts'
 
 export const isTable = (item: WxrItem): boolean =>
   field(item, 'wp:post_type') === 'tablepress_table'
@@ -25,7 +26,7 @@ export const keyOfTable = (item: WxrItem): string =>
 export function tableOf(item: WxrItem): string {
   const options = objectOf(parsedJson(metaOf(item, '_tablepress_table_options')[0] ?? ''))
   const rows = listOf(parsedJson(item.fields.get('content:encoded') ?? ''))
-  return tableHtml(
+  return cellsHtml(
     rows.map((row) => listOf(row).map(stringOf)),
     options['table_head'] !== false && options['table_head'] !== 0,
   )
@@ -43,27 +44,20 @@ export function withTables(text: string, shared: SharedTexts): string {
     const table = shared.get(tableKey(id))
     return table === undefined ? tag : `\n\n${table}\n\n`
   })
-  return replaceEnclosed(
-    whole,
-    /\[((?:easy)?table)(?:\s[^[\]]{0,2000})?\]/g,
-    ([, name = '']) => `[/${name}]`,
-    ({ inner }) => {
-      const cells = inner.replace(/<br\s*\/?>|<\/?p>/gi, '\n')
-      // Tables of other plugins have shortcodes or elements for their rows.
-      if (/\[\w|<t[dr]/i.test(cells) || !cells.includes('\n')) return undefined
-      return `\n\n${tableHtml(csvRows(cells, separatorOf(cells.trim())), true)}\n\n`
-    },
-  )
+  return replaceEnclosed(whole, /\[((?:easy)?table)(?:\s[^[\]]{0,2000})?\]/g, '[/$1]', (inner) => {
+    const cells = inner.replace(/<br\s*\/?>|<\/?p>/gi, '\n')
+    // Tables of other plugins have shortcodes or elements for their rows.
+    if (/\[\w|<t[dr]/i.test(cells) || !cells.includes('\n')) return undefined
+    return `\n\n${cellsHtml(csvRows(cells, separatorOf(cells.trim())), true)}\n\n`
+  })
 }
 
 /** Cells hold HTML. `#colspan#` and `#rowspan#` belong to the cell before or above. */
-function tableHtml(rows: readonly (readonly string[])[], hasHead: boolean): string {
-  const lines = rows.map((row, at) => {
-    const name = hasHead && at === 0 ? 'th' : 'td'
-    const cells = row.map((cell) =>
-      /^#(?:col|row)span#$/.test(cell) ? '' : cell.trim().replace(/\n/g, '<br />'),
-    )
-    return `<tr>${cells.map((cell) => `<${name}>${cell}</${name}>`).join('')}</tr>`
-  })
-  return `<table>${lines.join('')}</table>`
+function cellsHtml(rows: readonly (readonly string[])[], hasHead: boolean): string {
+  const html = (cell: string): string =>
+    /^#(?:col|row)span#$/.test(cell) ? '' : cell.trim().replace(/\n/g, '<br />')
+  return tableHtml(
+    rows.map((row) => row.map(html)),
+    hasHead ? 1 : 0,
+  )
 }

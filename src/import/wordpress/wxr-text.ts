@@ -11,12 +11,12 @@ import { type SharedTexts, withShared, withoutMarks } from './blocks.ts'
 import { withoutPluginShortcodes } from './plugin-shortcodes.ts'
 import { codeShortcodes, pictureHtml, shortcodesToHtml } from './shortcodes.ts'
 import type { FindPictures, Picture } from './shortcodes.ts'
-import { textOfHtml } from '../html/html-block.ts'
 import { withTables } from './tables.ts'
 import { parsedJson } from '../../kernel/json.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
 import { isInside, replaceOutside, type Range } from '../text/fences.ts'
 import { listOf, objectOf } from '../text/json-values.ts'
+import { textOfHtml } from '../html/post-html.ts'
 
 export interface WxrText {
   readonly body: string
@@ -143,13 +143,10 @@ function withFootnotes(text: string): string {
   }
   if (!/\[\w*(?:ref|note|mfn|fn)|\(\(/.test(text)) return text
   const code = codeIn(text)
-  const ofPlugins = replaceEnclosed(
-    text,
-    shortcode,
-    ([, name = '']) => `[/${name}]`,
-    ({ open, inner }) => (isInside(code, open.index) ? undefined : mark(inner)),
+  const withMarks = replaceEnclosed(text, shortcode, '[/$1]', (inner, { index }) =>
+    isInside(code, index) ? undefined : mark(inner),
   )
-  const marked = replaceOutside(ofPlugins, codeIn(ofPlugins), inBrackets, ([, inner = '']) =>
+  const marked = replaceOutside(withMarks, codeIn(withMarks), inBrackets, ([, inner = '']) =>
     mark(inner),
   )
   return found.length === 0 ? text : marked.replace(place, '') + listHtml(found)
@@ -157,15 +154,10 @@ function withFootnotes(text: string): string {
 
 function codeIn(html: string): readonly Range[] {
   const ranges: Range[] = []
-  replaceEnclosed(
-    html,
-    /<(pre|code)\b/g,
-    ([, name = '']) => `</${name}>`,
-    ({ open, inner }) => {
-      ranges.push([open.index, open.index + inner.length])
-      return undefined
-    },
-  )
+  replaceEnclosed(html, /<(pre|code)\b/g, '</$1>', (inner, { index }) => {
+    ranges.push([index, index + inner.length])
+    return undefined
+  })
   return ranges
 }
 

@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest'
 
-import { commentAuthor } from '../../../src/import/html/comment-fields.ts'
 import { checkProfile } from '../../../src/store/blog/account-input.ts'
 import { checkCommentInput } from '../../../src/store/blog/comment-input.ts'
 import { Issues } from '../../../src/kernel/input-issues.ts'
 import { checkSettings } from '../../../src/store/site/site-input.ts'
+import { commentAuthor } from '../../../src/import/html/post-html.ts'
 
 /** A website as each door keeps it; undefined: it is refused, or left out. */
 function kept(url: string): readonly (string | undefined)[] {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { withShownInstead } from '../../../../src/import/html/shown-instead.ts'
-import { codeRanges } from '../../../../src/import/text/links.ts'
+import { codeRanges } from '../../../../src/import/text/fences.ts'
 
 test.each([
   [

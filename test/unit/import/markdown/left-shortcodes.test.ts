@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutLeftShortcodes } from '../../../../src/import/markdown/left-shortcodes.ts'
+import { withoutLeftShortcodes } from '../../../../src/import/markdown/theme-tags.ts'
 
 test.each([
   [

@@ -1,12 +1,17 @@
-/** HTML that is kept within a Markdown text. */
+/** The HTML of an old post or comment as the text of a new one, in the form that the store accepts. */
 
 import { limits } from '../../kernel/limits.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
 import { withShownInstead } from './shown-instead.ts'
+import { oneLine, isMailAddress, webAddress } from '../../kernel/text.ts'
+import type { CommentToBring } from '../../store/blog/blog.ts'
+import { plainLine } from './html-tree.ts'
+import { escapeCode } from './escape-html.ts'
+import { cut, printable } from '../text/plain-text.ts'
 
-/** The HTML of an old post as the text of a new one: as Markdown, or as it is where that is wanted or it is too deep. */
+/** A post becomes Markdown, or stays as it is where that is wanted or it is too deep. */
 export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {
   if (as === 'keep') return htmlBlock(html)
   const markdown = html.length > limits.importTextCharsMax ? undefined : htmlToMarkdown(html)
@@ -22,12 +27,9 @@ export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[])
  */
 function htmlBlock(html: string): string {
   const isNested = html.includes('blocks-gallery-grid')
-  const coded = replaceEnclosed(
-    withShownInstead(html),
-    /<pre\b/gi,
-    () => '</pre>',
-    ({ open: [tag], inner }) => `${tag}${inner.replace(/\n(?=[ \t]*\n)/g, '&#10;')}</pre>`,
-  )
+  const coded = replaceEnclosed(withShownInstead(html), /<pre\b/gi, '</pre>', (inner, [tag]) => {
+    return `${tag}${inner.replace(/\n(?=[ \t]*\n)/g, '&#10;')}</pre>`
+  })
   const whole = coded
     .replace(/<img\b[^<>]*>/gi, (tag) =>
       tag.replace(/\s(?:srcset|sizes)\s*=\s*(?:"[^"]*"|'[^']*')/gi, ''),
@@ -48,4 +50,29 @@ function withGalleryClass(tag: string, isNested: boolean): string {
     /(?:^|\s)(?:blocks-gallery-grid|kg-gallery-row|gallery)(?=\s|$)/.test(classes) ||
     (!isNested && /(?:^|\s)wp-block-gallery(?=\s|$)/.test(classes))
   return isGallery ? `${/^<\w+/.exec(tag)?.[0] ?? ''} class="gallery">` : tag
+}
+
+/** Invalid mail and web addresses are dropped. @param name - HTML. */
+export function commentAuthor(
+  name: string,
+  email: string,
+  url: string,
+): Pick<CommentToBring, 'author' | 'email' | 'url'> {
+  const address = webAddress(url) ?? ''
+  return {
+    author:
+      cut(oneLine(printable(plainLine(name), [])), limits.commentAuthorCharsMax) || 'Anonymous',
+    email: isMailAddress(email) && email.length <= limits.emailCharsMax ? email : '',
+    url: address.length <= limits.urlCharsMax ? address : '',
+  }
+}
+
+/** @returns Markdown; blank for a comment without words. */
+export function commentBody(html: string, note: (note: Note) => void): string {
+  const body = htmlToMarkdown(escapeCode(html), 'comment') ?? plainLine(html)
+  const bytes = Buffer.from(body, 'utf8')
+  if (bytes.length <= limits.commentBodyBytesMax) return body
+  note({ kind: 'comments that were too long and are cut', text: `${bytes.length} bytes` })
+  const kept = bytes.subarray(0, limits.commentBodyBytesMax - 8).toString('utf8')
+  return `${kept.replace(/\uFFFD+$/, '')} …`
 }

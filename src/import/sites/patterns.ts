@@ -1,19 +1,20 @@
 /**
- * Computes old addresses from a site's pattern: `/:year/:month/:slug/` → `2013/03/hello`.
+ * Patterns of configurations: those of old addresses (`/:year/:month/:slug/` → `2013/03/hello`), and globs.
  * Source: gohugo.io/configuration/permalinks, jekyllrb.com/docs/permalinks.
  */
 
 import { monthNames, weekdayNames } from '../../kernel/time-zone.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { Site } from './site.ts'
+import { editOf, edited } from '../text/fences.ts'
 
 /** @returns undefined where a part of the pattern has no value. */
 export function fillPattern(
   pattern: string,
-  valueOf: (token: string, slice: string | undefined) => string | undefined,
+  fill: (token: string, slice: string | undefined) => string | undefined,
 ): string | undefined {
   const address = replaceWhole(pattern, /:([a-z_]+)(?:\[([^\]]*)\])?/g, ([, token = '', slice]) =>
-    valueOf(token, slice),
+    fill(token, slice),
   )
   return address?.replace(/\/{2,}/g, '/')
 }
@@ -22,17 +23,10 @@ export function fillPattern(
 export function replaceWhole(
   text: string,
   pattern: RegExp,
-  valueOf: (found: RegExpExecArray) => string | undefined,
+  fill: (found: RegExpExecArray) => string | undefined,
 ): string | undefined {
-  const parts: string[] = []
-  let at = 0
-  for (const found of text.matchAll(pattern)) {
-    const value = valueOf(found)
-    if (value === undefined) return undefined
-    parts.push(text.slice(at, found.index), value)
-    at = found.index + found[0].length
-  }
-  return parts.join('') + text.slice(at)
+  const edits = Array.from(text.matchAll(pattern), (found) => editOf(found, fill(found)))
+  return edits.some(([, , value]) => value === undefined) ? undefined : edited(text, edits)
 }
 
 /** A part of a date, by the names that Hugo and Jekyll use. @param written - local time: `2013-03-11T16:00:00`. */
@@ -41,7 +35,7 @@ export function datePart(token: string, written: string | undefined): string | u
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(written ?? '') ?? []
   if (year === '') return undefined
   const date = new Date(`${year}-${month}-${day}`)
-  const ofYear = (date.getTime() - Date.parse(`${year}-01-01`)) / 86_400_000 + 1
+  const dayOfYear = (date.getTime() - Date.parse(`${year}-01-01`)) / 86_400_000 + 1
   const monthName = monthNames[date.getUTCMonth()] ?? ''
   const weekday = weekdayNames[date.getUTCDay()] ?? ''
   const parts: Readonly<Record<string, string>> = {
@@ -61,8 +55,8 @@ export function datePart(token: string, written: string | undefined): string | u
     weekdayname: weekday,
     long_day: weekday,
     short_day: weekday.slice(0, 3),
-    yearday: String(ofYear),
-    y_day: String(ofYear).padStart(3, '0'),
+    yearday: String(dayOfYear),
+    y_day: String(dayOfYear).padStart(3, '0'),
   }
   return parts[token]
 }
@@ -110,4 +104,64 @@ export function feedIdsBelow(
       return path === '' ? undefined : parseUrl(shown, root)?.href
     },
   }
+}
+
+/*
+ * Matches glob patterns of configurations: `drafts/**`, `*.{txt,md}`.
+ *
+ * Patterns come from a stranger's configuration, so the time is bounded by the product of both lengths; glob libraries
+ * compile to regular expressions, which can take exponential time.
+ */
+
+/** Nested `{a,b}` expand to at most so many patterns. */
+const patternsMax = 50
+
+export function fits(pattern: string, path: string): boolean {
+  return unfolded(pattern).some((each) =>
+    isMatch(each.split('/'), path.split('/'), '**', (part, name) =>
+      isMatch(Array.from(part), Array.from(name), '*', (a, b) => a === '?' || a === b),
+    ),
+  )
+}
+
+function unfolded(pattern: string): readonly string[] {
+  const done: string[] = []
+  const open = [pattern]
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    const [braces, inner] = /\{([^{}]*)\}/.exec(next) ?? []
+    if (braces === undefined || inner === undefined) done.push(next)
+    else for (const each of inner.split(',')) open.push(next.replace(braces, () => each))
+    if (done.length + open.length > patternsMax) return [pattern]
+  }
+  return done
+}
+
+/** @param any - the part of a pattern that matches any number of parts. */
+function isMatch(
+  pattern: readonly string[],
+  parts: readonly string[],
+  any: string,
+  isSame: (pattern: string, part: string) => boolean,
+): boolean {
+  let at = 0
+  let next = 0
+  let lastAny = -1
+  let from = 0
+  while (next < parts.length) {
+    const wanted = pattern[at]
+    if (wanted === any) {
+      lastAny = at
+      from = next
+      at += 1
+    } else if (wanted !== undefined && isSame(wanted, parts[next] ?? '')) {
+      at += 1
+      next += 1
+    } else if (lastAny >= 0) {
+      at = lastAny + 1
+      from += 1
+      next = from
+    } else return false
+  }
+  while (pattern[at] === any) at += 1
+  return at === pattern.length
 }
