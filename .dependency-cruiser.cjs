@@ -163,20 +163,18 @@ const folders = {
   'src/import/front-matter': ['text', 'html', 'source'],
   'src/import/sites': ['text', 'html', 'source', 'front-matter'],
   'src/import/markdown': ['text', 'html', 'source', 'front-matter', 'sites', 'rest'],
-  'src/import/wordpress': ['text', 'html', 'source'],
-  // Texts of any old blog may have what WordPress writes.
-  'src/import/old-blog': ['text', 'html', 'source', 'wordpress'],
+  'src/import/old-blog': ['text', 'html', 'source'],
+  'src/import/wordpress': ['text', 'html', 'source', 'old-blog'],
   'src/import/blogger': ['source', 'old-blog'],
   'src/import/feeds': ['text', 'html', 'source', 'old-blog'],
   'src/import/tumblr': ['text', 'html', 'source', 'old-blog'],
   'src/import/livejournal': ['html', 'source', 'old-blog'],
-  'src/import/writefreely': ['text', 'source', 'markdown'],
   'src/import/csv': ['text', 'html', 'source', 'markdown'],
   'src/import/database': ['text', 'html', 'source', 'wordpress', 'old-blog'],
   'src/import/movable-type': ['source', 'old-blog'],
   'src/import/ghost': ['text', 'html', 'source'],
   // Disqus takes comments in the form of WordPress.
-  'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress'],
+  'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
   'src/import/own': ['run'],
 
   'src/commands/machine': [],

@@ -126,12 +126,7 @@ export interface CommentValue {
   readonly erased?: number
 }
 
-const statusSchema: z.ZodType<CommentStatus> = z.enum([
-  'approved',
-  'pending',
-  'spam',
-  'deleted',
-])
+const statusSchema: z.ZodType<CommentStatus> = z.enum(['approved', 'pending', 'spam', 'deleted'])
 
 const checkSchema = z.looseObject({
   atMs: timeMsSchema,

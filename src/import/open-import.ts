@@ -11,12 +11,12 @@ import { decoderOf, isEncoding } from './source/decode-text.ts'
 import { fetchNothing, openFetchedMedia } from './source/fetched-media.ts'
 import { SourceError, type ImportSource } from './source/import-source.ts'
 import type { FormatOptions } from './source/resolve-files.ts'
-import { unpackedAlone, type UnpackedFile } from './source/inner-files.ts'
-import { otherKind, adviceFor } from './source/unread-formats.ts'
 import { isMarkdownName, isTextName } from './source/text-names.ts'
 import { xmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { parseUrl } from '../kernel/text.ts'
+import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
+import { unpackedAlone, isZipName, openFolder, type UnpackedFile } from './source/zip-folder.ts'
 
 export { readSubscribers, subscriberColumns, subscriberLine } from './csv/subscriber-csv.ts'
 
@@ -37,18 +37,11 @@ export const importFormats = [
 ] as const
 export type ImportFormat = (typeof importFormats)[number]
 
-export interface SourceOptions {
+export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
   /** Undefined: told from what the path is. */
   readonly format: ImportFormat | undefined
-  readonly html: 'keep' | 'markdown'
-  /** A folder with the files of the old site. */
-  readonly media: string | undefined
-  /** The encoding of Markdown files, and of exports of Movable Type, that are not UTF-8. */
-  readonly encoding?: string | undefined
   /** Files of the old site that are not there are fetched from it; `tell`: only named. Default: neither. */
   readonly fetchMedia?: Downloads | 'tell' | undefined
-  /** The old site's address, with or without `https://`, where its export does not name it. */
-  readonly oldSite?: string | undefined
 }
 
 /** An import that is ready to begin. */
@@ -128,13 +121,13 @@ type Open = (path: string, options: FormatOptions) => Promise<ImportSource>
 /** Each is loaded only where it is needed. */
 const formats: Readonly<Record<Exclude<ImportFormat, 'disqus'>, () => Promise<Open>>> = {
   markdown: () => Promise.resolve(openMarkdown),
-  wxr: async () => (await import('./old-blog/wxr-source.ts')).openWxr,
+  wxr: async () => (await import('./wordpress/wxr-source.ts')).openWxr,
   blogger: async () => (await import('./blogger/blogger-source.ts')).openBlogger,
   movabletype: async () => (await import('./movable-type/movable-type-source.ts')).openMovableType,
   ghost: async () => (await import('./ghost/ghost-source.ts')).openGhost,
   tumblr: async () => (await import('./tumblr/tumblr-source.ts')).openTumblr,
   livejournal: async () => (await import('./livejournal/livejournal-source.ts')).openLiveJournal,
-  writefreely: async () => (await import('./writefreely/writefreely-source.ts')).openWriteFreely,
+  writefreely: async () => (await import('./markdown/writefreely-source.ts')).openWriteFreely,
   dotclear: async () => (await import('./database/dotclear.ts')).openDotclear,
   feed: async () => (await import('./feeds/feed-source.ts')).openFeed,
   csv: async () => (await import('./csv/csv-source.ts')).openCsv,
@@ -170,13 +163,7 @@ async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<
     throw new SourceError(`${path} is no Markdown file (.md, .mdx), and no folder or .zip of them`)
   }
   const { markdownSource } = await import('./markdown/markdown-source.ts')
-  if (facts.isFile() && isZipName(path)) {
-    const { openZipFolder } = await import('./source/zip-folder.ts')
-    const folder = await openZipFolder(path, encoding)
-    return { ...markdownSource(folder), close: () => folder.close() }
-  }
-  const { openSourceFolder } = await import('./source/source-folder.ts')
-  return markdownSource(await openSourceFolder(path, encoding))
+  return markdownSource(await openFolder(path, encoding))
 }
 
 async function formatOf(path: string): Promise<ImportFormat> {
@@ -185,7 +172,7 @@ async function formatOf(path: string): Promise<ImportFormat> {
     const names = (await readdir(path)).filter((name) => !name.startsWith('.'))
     if (names.some((name) => ghostName.test(name))) return 'ghost'
     if (await isTumblrFolder(path)) return 'tumblr'
-    if (names.some((name) => ofWordPressSite.test(name))) {
+    if (names.some((name) => wordPressFile.test(name))) {
       const { copyNamesIn } = await import('./database/database-source.ts')
       return databaseIn(path, (await copyNamesIn(path)).length > 0)
     }
@@ -206,7 +193,7 @@ async function formatOf(path: string): Promise<ImportFormat> {
 }
 
 /** The files of a whole site, as backup programs pack them. Its plugins have Markdown files. */
-const ofWordPressSite = /(?:^|\/)wp-(?:config\.php$|includes(?:\/|$)|content\/(?:plugins|themes)\/)/
+const wordPressFile = /(?:^|\/)wp-(?:config\.php$|includes(?:\/|$)|content\/(?:plugins|themes)\/)/
 
 function databaseIn(path: string, isThere: boolean): 'database' {
   if (isThere) return 'database'
@@ -258,17 +245,15 @@ function unknown(path: string): SourceError {
 const ghostName = /(?:^|\/)[^/]*\.ghost\.[^/]*\.json$/i
 
 /** A page for each post, and in newer ones a zip of them. */
-const ofTumblr = /^(?:[^/]+\/)?posts(?:\/html\/\d+\.html|\.zip)$/
+const tumblrFile = /^(?:[^/]+\/)?posts(?:\/html\/\d+\.html|\.zip)$/
 
 async function isTumblrFolder(path: string): Promise<boolean> {
   const pages = await readdir(join(path, 'posts/html')).catch(() => [])
   return (
-    pages.some((name) => ofTumblr.test(`posts/html/${name}`)) ||
+    pages.some((name) => tumblrFile.test(`posts/html/${name}`)) ||
     ['posts.zip', 'media'].every((name) => existsSync(join(path, name)))
   )
 }
-
-const isZipName = (path: string): boolean => /\.zip$/i.test(path)
 
 /** @returns undefined for one with XML files, which tell their format. @throws SourceError */
 async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
@@ -277,11 +262,11 @@ async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
   const names = zip?.files.map(({ name }) => name) ?? []
   const has = (ending: RegExp): boolean => names.some((name) => ending.test(name))
   if (has(ghostName)) return 'ghost'
-  if (has(ofWordPressSite)) return databaseIn(path, has(/\.sql(?:\.gz)?$/i))
+  if (has(wordPressFile)) return databaseIn(path, has(/\.sql(?:\.gz)?$/i))
   if (has(/(?:^|\/)feed\.atom$/i)) return 'blogger'
   // Sites have XML files, too: their feeds.
   if (names.some(isMarkdownName)) return 'markdown'
-  if (names.some((name) => ofTumblr.test(name))) return 'tumblr'
+  if (names.some((name) => tumblrFile.test(name))) return 'tumblr'
   if (has(/\.sql$/i)) return 'database'
   if (has(/\.xml$/i)) return undefined
   if (has(/\.json$/i)) return 'ghost'
@@ -298,4 +283,66 @@ async function unpackedBeginning(path: string): Promise<Uint8Array> {
     if (!(error instanceof SourceError)) throw error
   }
   return new Uint8Array()
+}
+
+/* Files in which people have their blogs, and which are not read: what each is, and what to do instead. */
+
+const unread: readonly (readonly [beginning: RegExp, text: string])[] = [
+  [
+    /^(?:--|\/\*|SET |BEGIN|PRAGMA |DROP |CREATE |INSERT )[^]*(?:CREATE TABLE|INSERT INTO)|^SQLite format/i,
+    'it is a database of which only copies by MySQL and MariaDB are read: export the blog with its own program (in WordPress: Tools → Export), or save its feed and import that',
+  ],
+  [
+    /^\/\/\/DOTCLEAR\|[01]/,
+    'it is a backup of Dotclear 1: Dotclear 2 reads it, and makes one that can be imported',
+  ],
+  [
+    // 7z and rar, bzip2, xz, zstd, tar.
+    /^(?:Rar!|7z\W|BZh\d|\uFFFD7zXZ|\(\uFFFD\/\uFFFD)|^[^]{257}ustar/,
+    'it is packed in a way that is not read here: unpack it, and import what was in it',
+  ],
+  [
+    /xmlns:b=["']http:\/\/www\.google\.com\/2005\/gml\/b/,
+    'it is the theme of a blog at Blogger, without its posts: there, Settings → Back up content gives them',
+  ],
+  [/<(?:mysqldump|pma_xml_export)\b/, 'it is a copy of a database as XML: make one as SQL'],
+  [
+    /schemas\.openxmlformats\.org\/package|urn:oasis:names:tc:opendocument/,
+    'it is a file of an office program: save a table of posts as CSV there, and a text as Markdown with pandoc',
+  ],
+  [
+    /<en-export\b/,
+    'it is an export of Evernote: the importers of Obsidian and Joplin make Markdown of it, which can be imported',
+  ],
+  [
+    /^\s*\[\s*\{[^]*"(?:create-time|edit-time|:block\/uid)"/,
+    'it is an export of Roam as JSON: export it as Markdown',
+  ],
+  [
+    /^package\.json\0/,
+    'it is a backup of All-in-One WP Migration: in WordPress, use Tools → Export instead',
+  ],
+]
+
+/** @param beginning - of a file that is none of the formats that are read. */
+function adviceFor(beginning: string): string | undefined {
+  return unread.find(([pattern]) => pattern.test(beginning.replace(/^\uFEFF/, '')))?.[1]
+}
+
+const media: readonly (readonly [type: string, name: string])[] = [
+  ['image/', 'a picture'],
+  ['video/', 'a film'],
+  ['audio/', 'a sound'],
+  ['application/pdf', 'a PDF'],
+]
+/** Programs of Linux, Windows and macOS. */
+const program = /^(?:\x7fELF|MZ[^]{6}|\xcf\xfa\xed\xfe|\xca\xfe\xba\xbe)/
+
+/** What a file without texts is; undefined for one that may be anything. */
+function otherKind(path: string, beginning: Uint8Array): string | undefined {
+  const type = realTypeOf(beginning) ?? contentTypeOf(path) ?? ''
+  const found = media.find(([start]) => type.startsWith(start))
+  if (found !== undefined) return `${found[1]}, and no blog: upload it at /admin/media`
+  const isProgram = program.test(Buffer.from(beginning.subarray(0, 8)).toString('latin1'))
+  return isProgram ? 'a program, and no blog' : undefined
 }

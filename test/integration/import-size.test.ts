@@ -14,11 +14,11 @@ import { blogTenant } from '../../src/commands/store/tenant.ts'
 import { startEmbeddedNode, type RunningNode } from '../../src/embedded/commands/embedded-node.ts'
 import { systemMachine } from '../../src/commands/machine/machine.ts'
 import { importAll } from '../../src/import/run/import-run.ts'
-import { openWxr } from '../../src/import/old-blog/wxr-source.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import { interceptRiak } from '../support/intercept-riak.ts'
 import { wordpressExport } from '../support/large-blog.ts'
 import { blogOn } from '../support/open-blog.ts'
+import { openWxr } from '../../src/import/wordpress/wxr-source.ts'
 
 const posts = 2_400
 /** Looked at so often; before the first look caches fill. */

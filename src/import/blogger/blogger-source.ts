@@ -16,13 +16,14 @@ import { elementsIn, textIn, type XmlElement } from '../source/xml-records.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { asWordPressHtml, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 const atom = { around: ['feed'], records: ['entry'] }
 
 interface BloggerComment {
   readonly kind: 'comment'
   /** The number of the post. */
-  readonly of: string
+  readonly post: string
   readonly comment: OldComment
 }
 
@@ -31,26 +32,20 @@ export async function openBlogger(path: string, options: FormatOptions): Promise
 }
 
 function postsOf(files: readonly XmlFile[]): ReadRecords {
-  const readComments = async (): Promise<ReadonlyMap<string, readonly OldComment[]>> => {
-    const found = new Map<string, OldComment[]>()
-    for await (const part of treesOf(files, atom, undefined, recordOf)) {
-      if (part.kind !== 'comment') continue
-      const others = found.get(part.of)
-      if (others === undefined) found.set(part.of, [part.comment])
-      else others.push(part.comment)
-    }
-    return found
+  const readComments = async (): Promise<ReadonlyMap<string, BloggerComment[]>> => {
+    const found: BloggerComment[] = []
+    for await (const part of treesOf(files, atom, undefined, recordOf))
+      if (part.kind === 'comment') found.push(part)
+    return groupBy(found, ({ post }) => post)
   }
   let reading: ReturnType<typeof readComments> | undefined
-  return async function* (listener) {
+  return async function* (_blog, listener) {
     const comments = await (reading ??= readComments())
     for await (const part of treesOf(files, atom, listener, recordOf)) {
-      if (part.kind === 'comment') continue
-      if (part.kind !== 'post') yield part
-      else {
-        const own = comments.get(part.post.number ?? '') ?? []
+      if (part.kind === 'post') {
+        const own = comments.get(part.post.number ?? '')?.map(({ comment }) => comment) ?? []
         yield { kind: 'post', post: { ...part.post, comments: own } }
-      }
+      } else if (part.kind !== 'comment') yield part
     }
   }
 }
@@ -106,8 +101,8 @@ function commentOf(entry: XmlElement): BloggerComment {
     isInTrash: isTrashed(entry),
   }
   const [above] = elementsIn(entry, 'thr:in-reply-to')
-  const of = numberOf(stated('blogger:parent') || (above?.attribs['ref'] ?? ''))
-  return { kind: 'comment', of, comment }
+  const post = numberOf(stated('blogger:parent') || (above?.attribs['ref'] ?? ''))
+  return { kind: 'comment', post, comment }
 }
 
 function postOf(entry: XmlElement, type: 'post' | 'page', tags: readonly string[]): OldPost {

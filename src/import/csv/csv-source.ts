@@ -8,9 +8,9 @@
  * Source: exports that people have published.
  */
 
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { markdownSource } from '../markdown/markdown-source.ts'
-import { decodeText, notUtf8, assertSize } from '../source/decode-text.ts'
+import { decodeText, notUtf8, wholeFile } from '../source/decode-text.ts'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
 import { folderOfTexts } from '../source/source-folder.ts'
 import { csvRows, separatorOf } from '../text/csv.ts'
@@ -19,7 +19,7 @@ import { escapeAttribute, escapeText, imageHtml, linkHtml } from '../html/escape
 import { listOf, numberOf, objectOf, stringOf } from '../text/json-values.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 
-type Row = ReadonlyMap<string, string>
+type CsvRow = ReadonlyMap<string, string>
 
 /** `Post Body` and `Body HTML` are `body`. */
 const around = /^(?:(?:blog|post|article|page) )+| html$/g
@@ -39,14 +39,12 @@ const firstDays = ['published on', 'published date', 'publish date', 'published 
 
 export async function openCsv(
   path: string,
-  { encoding }: Pick<FormatOptions, 'encoding'>,
+  { encoding }: Partial<FormatOptions>,
 ): Promise<ImportSource> {
-  const { size, mtimeMs } = await stat(path)
-  assertSize(path, size, 'a table')
-  const bytes = await readFile(path)
+  const bytes = await wholeFile(path, 'a table')
   const text = decodeText(bytes, encoding)?.replace(/^\uFEFF/, '')
   if (text === undefined) throw new SourceError(`${path}: ${notUtf8(bytes)}`)
-  return markdownSource(folderOfTexts(postsOf(path, text), mtimeMs))
+  return markdownSource(folderOfTexts(postsOf(path, text), (await stat(path)).mtimeMs))
 }
 
 /** @throws SourceError for a table of something else. */
@@ -94,12 +92,12 @@ function columnsOf(row: readonly string[]): readonly string[] {
   return names
 }
 
-function rowName(row: Row): string {
+function rowName(row: CsvRow): string {
   const id = ids.map((name) => row.get(name) ?? '').find((value) => value !== '') ?? 'row'
   return id.replace(/[/\\]+/g, '-').slice(0, 200)
 }
 
-function frontMatterText(row: Row): string {
+function frontMatterText(row: CsvRow): string {
   const isNew = firstDays.some((name) => row.get(name) === '')
   const isOld = /^true$/i.test(row.get('archived') ?? '')
   const head = [...row].filter(([name, value]) => value !== '' && name !== 'body')

@@ -116,7 +116,7 @@ const isAddressColumn = (name: string): boolean => addressColumn.test(name)
 function stateOfRow(
   columns: readonly string[],
   cells: readonly string[],
-  ofFile: Subscription,
+  fileState: Subscription,
 ): Subscription | undefined {
   if (cells.slice(columns.length).some((rest) => rest.trim() !== '')) return undefined
   const states = columns.map((column, at) => {
@@ -124,11 +124,11 @@ function stateOfRow(
     const meanings =
       stateColumns.get(column) ??
       (/unsub|opt(?:ed)? ?out/.test(column) ? [[no, 'each'] as const] : undefined)
-    if (meanings === undefined || cell === '') return ofFile
-    if (cell === undefined) return column.endsWith(' at') ? ofFile : undefined
+    if (meanings === undefined || cell === '') return fileState
+    if (cell === undefined) return column.endsWith(' at') ? fileState : undefined
     return meanings.find(([words]) => words.test(cell))?.[1]
   })
-  const state = leastMailFirst.find((each) => each === ofFile || states.includes(each))
+  const state = leastMailFirst.find((each) => each === fileState || states.includes(each))
   return state === 'left' || state === 'dropped' || !states.includes(undefined) ? state : undefined
 }
 
@@ -140,12 +140,12 @@ export function readSubscribers(name: string, bytes: Uint8Array): SubscriberTabl
   if (head === undefined) return undefined
   const columns = head.map(columnName)
   const addressAt = columns.findIndex(isAddressColumn)
-  const ofFile = stateOfFile(name, columns)
+  const fileState = stateOfFile(name, columns)
   const rows: SubscriberRow[] = []
   const unread: string[] = []
   for (const cells of body) {
     const email = addressIn(cells[addressAt] ?? '')
-    const state = stateOfRow(columns, cells, ofFile)
+    const state = stateOfRow(columns, cells, fileState)
     const dates = dateColumns.map((column) =>
       createdMsIn(cells[columns.indexOf(column)]?.trim() ?? ''),
     )

@@ -9,9 +9,9 @@ import { isUtf8 } from 'node:buffer'
 import { limits } from '../../kernel/limits.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { xmlFiles, type XmlFile } from '../source/xml-files.ts'
-import type { XmlPart } from '../source/xml-records.ts'
-import { openOldBlog, openUploads, type Uploads } from '../old-blog/old-blog-source.ts'
+import { xmlFiles, progressOf, type XmlFile } from '../source/xml-files.ts'
+import { openOldBlog, openUploads } from '../old-blog/old-blog-source.ts'
+import type { Uploads, ReadRecords } from '../old-blog/old-blog-source.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 import { utcOf } from '../old-blog/source-post.ts'
 import { b2evolution } from './b2evolution.ts'
@@ -19,14 +19,14 @@ import { drupal } from './drupal.ts'
 import { joomla } from './joomla.ts'
 import type { Program } from './program.ts'
 import { serendipity } from './serendipity.ts'
-import { SqlRows, type Row } from './sql-rows.ts'
+import { SqlRows, type SqlRow } from './sql-rows.ts'
 import { textpattern } from './textpattern.ts'
 import { typecho } from './typecho.ts'
 import { wordpress } from './wordpress.ts'
 import { decoderOf } from '../source/decode-text.ts'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { openZipFolder } from '../source/zip-folder.ts'
+import { isZipName, openFolder } from '../source/zip-folder.ts'
 
 const programs: readonly Program[] = [
   wordpress,
@@ -40,8 +40,8 @@ const programs: readonly Program[] = [
 
 /** Names of tables without prefix → columns that some program reads. */
 const wanted = new Map<string, Set<string>>()
-for (const { columns, texts } of programs) {
-  for (const [table, names] of [...Object.entries(columns), texts]) {
+for (const { schema, texts } of programs) {
+  for (const [table, names] of [...Object.entries(schema), texts]) {
     const known = wanted.get(table) ?? new Set()
     wanted.set(table, known)
     for (const name of names.split(' ')) known.add(name)
@@ -52,7 +52,7 @@ const named = new RegExp(`^((?:.*?_)??)(${[...wanted.keys()].join('|')})$`)
 
 interface Copy {
   /** Keyed by their whole names. */
-  readonly tables: ReadonlyMap<string, readonly Row[]>
+  readonly tables: ReadonlyMap<string, readonly SqlRow[]>
   readonly isWhole: boolean
   /** It has rows whose columns have no names. */
   readonly isNameless: boolean
@@ -60,10 +60,8 @@ interface Copy {
 
 export async function openDatabase(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await copiesAt(path)
-  const site = await uploadsIn(path)
   let copy: Promise<Copy> | undefined
-  let nowMs = 0
-  const read = async function* (listener?: SourceListener): AsyncGenerator<XmlPart<OldRecord>> {
+  const read: ReadRecords = async function* ({ nowMs }, listener) {
     copy ??= copyOf(path, files, listener)
     const { tables, isWhole, isNameless } = await copy
     const [found, ...others] = blogsIn(tables)
@@ -86,19 +84,11 @@ export async function openDatabase(path: string, options: FormatOptions): Promis
       const left = `that of ${other.program.name} whose tables begin with "${other.prefix}": import a copy of these alone`
       listener?.noted(path, { kind: 'left out: other blogs in the same database', text: left })
     }
-    const rows = (table: string): readonly Row[] => tables.get(prefix + table) ?? []
-    for (const record of program.records({ nowMs, rows })) yield withSchedule(record, nowMs)
-    if (!isWhole) yield { kind: 'truncated' }
+    const rows = (table: string): readonly SqlRow[] => tables.get(prefix + table) ?? []
+    for (const record of program.records(rows, nowMs)) yield withSchedule(record, nowMs)
+    if (!isWhole) yield { kind: 'fault', fault: 'truncated' }
   }
-  const source = await openOldBlog(path, read, options, site.uploads)
-  return {
-    ...source,
-    close: site.close,
-    plan: (listener, blog) => {
-      nowMs = blog.nowMs
-      return source.plan(listener, blog)
-    },
-  }
+  return openOldBlog(path, read, options, await uploadsIn(path))
 }
 
 async function copyOf(
@@ -106,13 +96,12 @@ async function copyOf(
   files: readonly XmlFile[],
   listener: SourceListener | undefined,
 ): Promise<Copy> {
-  const tables = new Map<string, Row[]>()
-  const size = files.reduce((sum, { byteLength }) => sum + byteLength, 0)
-  let bytes = 0
+  const tables = new Map<string, SqlRow[]>()
+  const progress = progressOf(files, listener)
   let chars = 0
   let isWhole = true
   let isNameless = false
-  const keep = (table: string, row: Row): void => {
+  const keep = (table: string, row: SqlRow): void => {
     const [, , name = ''] = named.exec(table) ?? []
     if (programs.some(({ isNeeded }) => isNeeded?.(name, row) === false)) return
     for (const value of row.values()) chars += value.length
@@ -129,16 +118,12 @@ async function copyOf(
   for (const file of files) {
     const rows = new SqlRows((table) => wanted.get(named.exec(table)?.[2] ?? ''), columns)
     let letters: CopyText | undefined
-    const damaged = (): void => {
-      isWhole = false
-    }
-    for await (const chunk of file.chunks(damaged)) {
+    for await (const chunk of file.chunks(() => (isWhole = false))) {
       letters ??= copyText(chunk)
       for (const { table, row } of rows.write(letters.decode(chunk))) {
         if (row.size > 0) keep(table, letters.rowOf(row))
       }
-      bytes += chunk.length
-      listener?.read(bytes, Math.max(bytes, size))
+      progress(chunk)
     }
     for (const { table, row } of rows.end()) keep(table, letters?.rowOf(row) ?? row)
     isWhole &&= rows.isWhole
@@ -155,13 +140,8 @@ function withSchedule(record: OldRecord, nowMs: number): OldRecord {
   return { kind: 'post', post: { ...record.post, status: 'scheduled' } }
 }
 
-interface Blog {
-  readonly program: Program
-  readonly prefix: string
-}
-
 /** The one with the most texts is first. */
-function blogsIn(tables: Copy['tables']): readonly Blog[] {
+function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: string }[] {
   const found = [...tables].flatMap(([whole, rows]) => {
     const [, prefix = '', table] = named.exec(whole) ?? []
     const program = programs.find(
@@ -175,7 +155,7 @@ function blogsIn(tables: Copy['tables']): readonly Blog[] {
 interface CopyText {
   decode(chunk: Uint8Array): string
   /** What a row of the decoded text says. */
-  rowOf(row: Row): Row
+  rowOf(row: SqlRow): SqlRow
 }
 
 /** MySQL's names for what was used before UTF-8 → the web's. */
@@ -248,20 +228,12 @@ async function copiesAt(path: string): Promise<readonly XmlFile[]> {
   return (await Promise.all(names.map((name) => xmlFiles(join(path, name))))).flat()
 }
 
-export interface SiteFiles {
-  readonly uploads: Uploads | undefined
-  readonly close: () => Promise<void>
-}
-
 /** The uploaded files of the site, where they are in its backup. */
-async function uploadsIn(path: string): Promise<SiteFiles> {
-  const close = (): Promise<void> => Promise.resolve()
-  if ((await stat(path)).isDirectory()) {
-    return { uploads: await openUploads(join(path, 'wp-config.php'), undefined), close }
-  }
-  if (!/\.zip$/i.test(path)) return { uploads: undefined, close }
-  const zip = await openZipFolder(path)
+async function uploadsIn(path: string): Promise<Uploads | undefined> {
+  if ((await stat(path)).isDirectory()) return openUploads(join(path, 'wp-config.php'), undefined)
+  if (!isZipName(path)) return undefined
+  const zip = await openFolder(path)
   const picture = [...zip.pictures.values()].find((name) => name.includes(uploads)) ?? uploads
   const root = picture.slice(0, picture.indexOf(uploads) + uploads.length)
-  return { uploads: { find: (name) => zip.find(root + name) }, close: () => zip.close() }
+  return { ...zip, find: (name) => zip.find(root + name) }
 }

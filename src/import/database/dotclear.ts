@@ -18,59 +18,69 @@ import type { XmlPart } from '../source/xml-records.ts'
 import { asWordPressHtml, clockDate, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog } from '../old-blog/old-blog-source.ts'
-import { byColumn, cell, groupsOf } from './program.ts'
-import type { Row } from './sql-rows.ts'
+import { Tables } from './program.ts'
+import type { SqlRow } from './sql-rows.ts'
+import type { Row } from '../text/csv.ts'
 
-type Tables = ReadonlyMap<string, readonly Row[]>
+const schema = {
+  blog: 'blog_uid',
+  post: 'post_id user_id cat_id post_type post_url post_status post_password post_title post_excerpt_xhtml post_content_xhtml post_dt post_tz post_upddt',
+  category: 'cat_id cat_title cat_url',
+  user: 'user_id user_displayname user_firstname user_name',
+  meta: 'post_id meta_type meta_id',
+  comment:
+    'comment_id post_id comment_author comment_site comment_dt comment_tz comment_content comment_status comment_trackback',
+} as const
 
 export function openDotclear(path: string, options: FormatOptions): Promise<ImportSource> {
   return openOldBlog(path, () => records(path), options)
 }
 
 async function* records(path: string): AsyncGenerator<XmlPart<OldRecord>> {
-  const { tables, isWhole } = tablesIn(await wholeText(path))
-  yield* postsIn(tables)
-  if (!isWhole) yield { kind: 'truncated' }
-}
-
-function postsIn(tables: Tables): readonly OldRecord[] {
-  const rows = (name: string): readonly Row[] => tables.get(name) ?? []
-  const categories = byColumn(rows('category'), 'cat_id')
-  const authors = new Map(rows('user').map((row) => [cell(row, 'user_id'), userName(row)]))
-  const metas = groupsOf(rows('meta'), 'post_id')
-  const comments = groupsOf(rows('comment'), 'post_id')
-  const [blog] = rows('blog')
-  return rows('post').map((row) => {
-    const id = cell(row, 'post_id')
-    const category = categories.get(cell(row, 'cat_id'))
+  const backup = tablesIn(await wholeText(path))
+  const tables = new Tables(schema, (table) => backup.tables.get(table) ?? [])
+  const categories = tables.by('category', 'cat_id')
+  const users = tables.by('user', 'user_id')
+  const tags = tables.all('meta', 'post_id', (meta) => meta.meta_type === 'tag')
+  const comments = tables.all('comment', 'post_id')
+  const [blog] = tables.rows('blog')
+  for (const row of tables.rows('post')) {
+    const { cat_title: name, cat_url: url } = categories(row.cat_id)
     const terms = [
-      { name: cell(category, 'cat_title'), slug: cell(category, 'cat_url').replace(/^.*\//, '') },
-      ...(metas.get(id) ?? [])
-        .filter((meta) => cell(meta, 'meta_type') === 'tag')
-        .map((meta) => ({ name: cell(meta, 'meta_id') })),
+      { name, slug: url.replace(/^.*\//, '') },
+      ...tags(row.post_id).map((tag) => ({ name: tag.meta_id })),
     ]
+    const user = users(row.user_id)
+    const type = row.post_type || 'post'
+    const html = [row.post_excerpt_xhtml, row.post_content_xhtml].map(asWordPressHtml)
     const post: OldPost = {
-      ...postOf(row),
-      feedId: blog === undefined ? '' : feedIdOf(cell(blog, 'blog_uid') + id),
-      author: authors.get(cell(row, 'user_id')) ?? cell(row, 'user_id'),
-      terms: terms.filter(({ name }) => name !== ''),
-      comments: (comments.get(id) ?? []).map(commentOf),
+      guid: `dotclear-${row.post_id}`,
+      feedId: blog === undefined ? '' : feedIdOf(blog.blog_uid + row.post_id),
+      address: `/${type === 'page' ? 'pages' : type}/${row.post_url}`,
+      slug: row.post_url.split('/').at(-1) ?? '',
+      type,
+      status: statuses[row.post_status] ?? 'waiting for review',
+      hasPassword: row.post_password !== '',
+      title: row.post_title,
+      text: html.filter((part) => part.trim() !== '').join('<!--more-->\n\n'),
+      author:
+        user.user_displayname || `${user.user_firstname} ${user.user_name}`.trim() || row.user_id,
+      published: clockDate(row.post_dt, row.post_tz || 'UTC'),
+      changed: { utc: row.post_upddt },
+      terms: terms.filter((term) => term.name !== ''),
+      comments: comments(row.post_id).map(commentOf),
     }
-    return { kind: 'post', post }
-  })
+    yield { kind: 'post', post }
+  }
+  if (!backup.isWhole) yield { kind: 'fault', fault: 'truncated' }
 }
 
 const feedIdOf = (text: string): string => `urn:md5:${createHash('md5').update(text).digest('hex')}`
 
-const userName = (user: Row): string =>
-  cell(user, 'user_displayname') ||
-  `${cell(user, 'user_firstname')} ${cell(user, 'user_name')}`.trim() ||
-  cell(user, 'user_id')
-
-function tablesIn(backup: string): { readonly tables: Tables; readonly isWhole: boolean } {
-  const tables = new Map<string, Row[]>()
+function tablesIn(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWhole: boolean } {
+  const tables = new Map<string, SqlRow[]>()
   let columns: readonly string[] = []
-  let rows: Row[] = []
+  let rows: SqlRow[] = []
   let isWhole = true
   for (const line of backup.split(/\r?\n/)) {
     const [, name, header = ''] = /^\[(\w+) (.*)\]$/.exec(line) ?? []
@@ -98,34 +108,14 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   '-1': 'scheduled',
 }
 
-function postOf(row: Row): OldPost {
-  const type = cell(row, 'post_type') || 'post'
-  const address = cell(row, 'post_url')
-  const html = ['post_excerpt_xhtml', 'post_content_xhtml'].map((name) =>
-    asWordPressHtml(cell(row, name)),
-  )
-  return {
-    guid: `dotclear-${cell(row, 'post_id')}`,
-    address: `/${type === 'page' ? 'pages' : type}/${address}`,
-    slug: address.split('/').at(-1) ?? '',
-    type,
-    status: statuses[cell(row, 'post_status')] ?? 'waiting for review',
-    hasPassword: cell(row, 'post_password') !== '',
-    title: cell(row, 'post_title'),
-    text: html.filter((part) => part.trim() !== '').join('<!--more-->\n\n'),
-    published: clockDate(cell(row, 'post_dt'), cell(row, 'post_tz') || 'UTC'),
-    changed: { utc: cell(row, 'post_upddt') },
-  }
-}
-
 const moderated: Readonly<Record<string, OldComment['status']>> = { '1': 'approved', '-2': 'spam' }
 
-const commentOf = (row: Row): OldComment => ({
-  id: cell(row, 'comment_id'),
-  author: cell(row, 'comment_author'),
-  website: cell(row, 'comment_site'),
-  date: clockDate(cell(row, 'comment_dt'), cell(row, 'comment_tz') || 'UTC'),
-  text: withWordPressBreaks(cell(row, 'comment_content')),
-  status: moderated[cell(row, 'comment_status')] ?? 'pending',
-  type: cell(row, 'comment_trackback') === '1' ? 'trackback' : '',
+const commentOf = (row: Row<typeof schema.comment>): OldComment => ({
+  id: row.comment_id,
+  author: row.comment_author,
+  website: row.comment_site,
+  date: clockDate(row.comment_dt, row.comment_tz || 'UTC'),
+  text: withWordPressBreaks(row.comment_content),
+  status: moderated[row.comment_status] ?? 'pending',
+  type: row.comment_trackback === '1' ? 'trackback' : '',
 })

@@ -3,44 +3,64 @@
 import { escapeText } from '../html/escape-html.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { OldRecord, OldTerm } from '../old-blog/old-post.ts'
-import type { Row } from './sql-rows.ts'
+import type { SqlRow } from './sql-rows.ts'
+import { rowOf, type Row, type Column } from '../text/csv.ts'
+
+/** The columns that are read of each table, with blanks between them. Tables are named without the prefix that people choose. */
+type Schema = Readonly<Record<string, string>>
 
 export interface Program {
   readonly name: string
-  /** Its table of texts, without the prefix that people choose, and a column that only this program has. */
+  /** Its table of texts, and a column that only this program has. */
   readonly texts: readonly [table: string, column: string]
-  /** The columns that are read, by table. */
-  readonly columns: Readonly<Record<string, string>>
+  readonly schema: Schema
   /** Tables such as that of revisions may be much larger than the blog. Other programs' tables have the same names. */
-  readonly isNeeded?: (table: string, row: Row) => boolean
-  readonly records: (tables: Tables) => Iterable<OldRecord>
+  readonly isNeeded?: (table: string, row: SqlRow) => boolean
+  /** @param nowMs - for texts that were shown until a day. */
+  readonly records: (
+    rows: (table: string) => readonly SqlRow[],
+    nowMs: number,
+  ) => Iterable<OldRecord>
 }
 
-export interface Tables {
-  /** Without the prefix. */
-  readonly rows: (table: string) => readonly Row[]
-  /** For texts that were shown until a day. */
-  readonly nowMs: number
-}
+export type Lookup<List extends string> = (key: string) => Row<List>
 
-export const cell = (row: Row | undefined, column: string): string => row?.get(column) ?? ''
+/** The rows of a database, by the names in its schema. */
+export class Tables<S extends Schema> {
+  readonly #schema: S
+  readonly #rows: (table: keyof S & string) => readonly SqlRow[]
 
-export const byColumn = (rows: readonly Row[], column: string): ReadonlyMap<string, Row> =>
-  new Map(rows.map((row) => [cell(row, column), row]))
+  constructor(schema: S, rows: (table: keyof S & string) => readonly SqlRow[]) {
+    this.#schema = schema
+    this.#rows = rows
+  }
 
-export const groupsOf = (
-  rows: readonly Row[],
-  column: string,
-): ReadonlyMap<string, readonly Row[]> => groupBy(rows, (row) => cell(row, column))
+  rows<T extends keyof S & string>(table: T): readonly Row<S[T]>[] {
+    return this.#rows(table).map((row) =>
+      rowOf(this.#schema[table] as S[T], (column) => row.get(column)),
+    )
+  }
 
-/** The value of a setting, where each has a row of its own. */
-export function setting(
-  rows: readonly Row[],
-  name: string,
-  [key, value]: readonly [string, string],
-): string {
-  const found = rows.find((row) => cell(row, key) === name)
-  return cell(found, value)
+  /** Finds the last row with a value in a column; where there is none, an empty one. */
+  by<T extends keyof S & string>(
+    table: T,
+    column: Column<S[T]>,
+    where: (row: Row<S[T]>) => boolean = () => true,
+  ): Lookup<S[T]> {
+    const found = this.all(table, column, where)
+    const empty = rowOf(this.#schema[table] as S[T], () => '')
+    return (key) => found(key).at(-1) ?? empty
+  }
+
+  /** Finds all rows with a value in a column. */
+  all<T extends keyof S & string>(
+    table: T,
+    column: Column<S[T]>,
+    where: (row: Row<S[T]>) => boolean = () => true,
+  ): (key: string) => readonly Row<S[T]>[] {
+    const groups = groupBy(this.rows(table).filter(where), (row): string => row[column])
+    return (key) => groups.get(key) ?? []
+  }
 }
 
 /** @param names - plain words, with the last part of its address where a tag has one of its own. */

@@ -7,68 +7,66 @@
 import { escapeText } from '../html/escape-html.ts'
 import { unixDate, withPlainBrackets } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord } from '../old-blog/old-post.ts'
-import { byColumn, groupsOf, cell, setting, termsOf, type Program, type Tables } from './program.ts'
-import type { Row } from './sql-rows.ts'
+import { Tables, termsOf, type Program } from './program.ts'
+import type { Row } from '../text/csv.ts'
+
+const schema = {
+  entries: 'id title timestamp last_modified body extended author authorid isdraft',
+  entryproperties: 'entryid property value',
+  authors: 'authorid realname',
+  category: 'categoryid category_name',
+  entrycat: 'entryid categoryid',
+  entrytags: 'entryid tag',
+  comments: 'id entry_id parent_id timestamp author email url body type status',
+  permalinks: 'permalink entry_id type',
+  plugins: 'name',
+} as const
 
 export const serendipity: Program = {
   name: 'Serendipity',
   texts: ['entries', 'isdraft'],
-  columns: {
-    entries: 'id title timestamp last_modified body extended author authorid isdraft',
-    entryproperties: 'entryid property value',
-    authors: 'authorid realname',
-    category: 'categoryid category_name',
-    entrycat: 'entryid categoryid',
-    entrytags: 'entryid tag',
-    comments: 'id entry_id parent_id timestamp author email url body type status',
-    permalinks: 'permalink entry_id type',
-    plugins: 'name',
-  },
-  isNeeded: (table, row) => table !== 'permalinks' || cell(row, 'type') === 'entry',
-  records,
+  schema,
+  isNeeded: (table, row) => table !== 'permalinks' || row.get('type') === 'entry',
+  records: (rows) => records(new Tables(schema, rows)),
 }
 
-function* records({ rows }: Tables): Iterable<OldRecord> {
+function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const has = (plugin: string): boolean =>
-    rows('plugins').some((row) => cell(row, 'name').startsWith(`serendipity_event_${plugin}:`))
+    tables.rows('plugins').some((row) => row.name.startsWith(`serendipity_event_${plugin}:`))
   const marked = has('s9ymarkup') ? withMarkup : (text: string): string => text
   const isMarkdown = has('markdown')
-  const authors = byColumn(rows('authors'), 'authorid')
-  const names = byColumn(rows('category'), 'categoryid')
-  const categories = groupsOf(rows('entrycat'), 'entryid')
-  const tags = groupsOf(rows('entrytags'), 'entryid')
-  const properties = groupsOf(rows('entryproperties'), 'entryid')
-  const comments = groupsOf(rows('comments'), 'entry_id')
-  const places = byColumn(rows('permalinks'), 'entry_id')
-  for (const entry of rows('entries')) {
-    const id = cell(entry, 'id')
+  const authors = tables.by('authors', 'authorid')
+  const names = tables.by('category', 'categoryid')
+  const categories = tables.all('entrycat', 'entryid')
+  const tags = tables.all('entrytags', 'entryid')
+  const properties = tables.all('entryproperties', 'entryid')
+  const comments = tables.all('comments', 'entry_id')
+  const places = tables.by('permalinks', 'entry_id')
+  for (const entry of tables.rows('entries')) {
+    const id = entry.id
     const property = (name: string): string =>
-      setting(properties.get(id) ?? [], name, ['property', 'value'])
-    const parts = [cell(entry, 'body'), cell(entry, 'extended')].filter(
-      (part) => part.trim() !== '',
-    )
+      properties(id).find((row) => row.property === name)?.value ?? ''
+    const parts = [entry.body, entry.extended].filter((part) => part.trim() !== '')
     const text = parts.join('\n\n<!--more-->\n\n')
     const isOpen = /^(?:public)?$/.test(property('ep_access'))
-    const isDraft = cell(entry, 'isdraft') === 'true'
+    const isDraft = entry.isdraft === 'true'
     const post: OldPost = {
-      guid: `serendipity-${id}-${cell(entry, 'timestamp')}`,
-      feedId: guidOf(id, cell(places.get(id), 'permalink')),
-      address: `/${cell(places.get(id), 'permalink')}`,
+      guid: `serendipity-${id}-${entry.timestamp}`,
+      feedId: guidOf(id, places(id).permalink),
+      address: `/${places(id).permalink}`,
       status: isDraft ? 'draft' : isOpen ? 'published' : 'private',
       hasPassword: property('ep_entrypassword') !== '',
-      title: escapeText(cell(entry, 'title')),
+      title: escapeText(entry.title),
       text: isMarkdown ? text : withPlainBrackets(marked(text)),
       isMarkdown,
-      author: cell(authors.get(cell(entry, 'authorid')), 'realname') || cell(entry, 'author'),
-      published: unixDate(cell(entry, 'timestamp'), 'UTC'),
-      changed: unixDate(cell(entry, 'last_modified'), 'UTC'),
+      author: authors(entry.authorid).realname || entry.author,
+      published: unixDate(entry.timestamp, 'UTC'),
+      changed: unixDate(entry.last_modified, 'UTC'),
       terms: termsOf([
-        ...(categories.get(id) ?? []).map((row) =>
-          cell(names.get(cell(row, 'categoryid')), 'category_name'),
-        ),
-        ...(tags.get(id) ?? []).map((row) => cell(row, 'tag')),
+        ...categories(id).map((row) => names(row.categoryid).category_name),
+        ...tags(id).map((row) => row.tag),
       ]),
-      comments: (comments.get(id) ?? []).map(commentOf),
+      comments: comments(id).map(commentOf),
     }
     yield { kind: 'post', post }
   }
@@ -84,14 +82,14 @@ const withMarkup = (text: string): string =>
     .replace(/\^([\p{L}\p{N}]+)\^/gu, '<sup>$1</sup>')
     .replace(/@([\p{L}\p{N}]+)@/gu, '<sub>$1</sub>')
 
-const commentOf = (row: Row): OldComment => ({
-  id: cell(row, 'id'),
-  parent: cell(row, 'parent_id'),
-  author: escapeText(cell(row, 'author')),
-  email: cell(row, 'email'),
-  website: cell(row, 'url'),
-  date: unixDate(cell(row, 'timestamp'), 'UTC'),
-  text: escapeText(cell(row, 'body')),
-  status: cell(row, 'status') === 'approved' ? 'approved' : 'pending',
-  type: cell(row, 'type').toLowerCase().replace('normal', ''),
+const commentOf = (row: Row<typeof schema.comments>): OldComment => ({
+  id: row.id,
+  parent: row.parent_id,
+  author: escapeText(row.author),
+  email: row.email,
+  website: row.url,
+  date: unixDate(row.timestamp, 'UTC'),
+  text: escapeText(row.body),
+  status: row.status === 'approved' ? 'approved' : 'pending',
+  type: row.type.toLowerCase().replace('normal', ''),
 })

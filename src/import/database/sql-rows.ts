@@ -11,11 +11,11 @@ import { limits } from '../../kernel/limits.ts'
 import { SourceError } from '../source/import-source.ts'
 
 /** Columns → values, as text; without those that are NULL. */
-export type Row = ReadonlyMap<string, string>
+export type SqlRow = ReadonlyMap<string, string>
 
 export interface RowOfTable {
   readonly table: string
-  readonly row: Row
+  readonly row: SqlRow
 }
 
 interface Insertion {
@@ -127,7 +127,7 @@ export class SqlRows {
   }
 
   /** The values in the next brackets; undefined as its value: there are no more. */
-  #row({ columns, wanted }: Insertion, from: number): Parsed<Row | undefined> | undefined {
+  #row({ columns, wanted }: Insertion, from: number): Parsed<SqlRow | undefined> | undefined {
     const at = this.#text[from] === ',' ? after(blank, this.#text, from + 1) : from
     const sign = this.#text[at]
     if (sign === undefined) return undefined

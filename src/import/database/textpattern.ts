@@ -7,23 +7,26 @@
 import { isZone } from '../../kernel/time-zone.ts'
 import { asWordPressHtml, clockDate, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
-import { byColumn, groupsOf, cell, setting, termsOf, type Program, type Tables } from './program.ts'
-import type { Row } from './sql-rows.ts'
+import { Tables, termsOf, type Program, type Lookup } from './program.ts'
+import type { Row } from '../text/csv.ts'
+import { trimmedParts } from '../../kernel/text.ts'
+
+const schema = {
+  textpattern:
+    'ID Posted Expires AuthorID Title Body_html Excerpt_html Category1 Category2 Status Section Keywords url_title uid feed_time LastMod Image',
+  txp_category: 'name type title',
+  txp_users: 'name RealName',
+  txp_discuss: 'discussid parentid name email web posted message visible',
+  txp_prefs: 'name val',
+  txp_image: 'id ext alt',
+} as const
+type Article = Row<typeof schema.textpattern>
 
 export const textpattern: Program = {
   name: 'Textpattern',
   texts: ['textpattern', 'Body_html'],
-  columns: {
-    textpattern:
-      'ID Posted Expires AuthorID Title Body_html Excerpt_html Category1 Category2 Status Section Keywords ' +
-      'url_title uid feed_time LastMod Image',
-    txp_category: 'name type title',
-    txp_users: 'name RealName',
-    txp_discuss: 'discussid parentid name email web posted message visible',
-    txp_prefs: 'name val',
-    txp_image: 'id ext alt',
-  },
-  records,
+  schema,
+  records: (rows, nowMs) => records(new Tables(schema, rows), nowMs),
 }
 
 const statuses: Readonly<Record<string, OldStatus>> = {
@@ -34,74 +37,67 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   '5': 'published',
 }
 
-function* records({ rows, nowMs }: Tables): Iterable<OldRecord> {
-  const preference = (name: string): string => setting(rows('txp_prefs'), name, ['name', 'val'])
+function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
+  const preferences = tables.all('txp_prefs', 'name')
+  const preference = (name: string): string => preferences(name)[0]?.val ?? ''
   yield { kind: 'site', address: `http://${preference('siteurl')}` }
   const places = preference('permlink_mode')
   const named = preference('timezone_key')
   const zone = isZone(named) ? named : 'UTC'
-  const authors = byColumn(rows('txp_users'), 'name')
-  const images = byColumn(rows('txp_image'), 'id')
-  const categories = byColumn(
-    rows('txp_category').filter((row) => cell(row, 'type') === 'article'),
-    'name',
-  )
-  const comments = groupsOf(rows('txp_discuss'), 'parentid')
-  for (const article of rows('textpattern')) {
-    const id = cell(article, 'ID')
-    const expires = cell(article, 'Expires')
+  const authors = tables.by('txp_users', 'name')
+  const images = tables.by('txp_image', 'id')
+  const categories = tables.by('txp_category', 'name', (row) => row.type === 'article')
+  const comments = tables.all('txp_discuss', 'parentid')
+  for (const article of tables.rows('textpattern')) {
+    const id = article.ID
+    const expires = article.Expires
     const isOver = expires !== '' && Date.parse(`${expires.replace(' ', 'T')}Z`) <= nowMs
-    const names = ['Category1', 'Category2'].map((column) => cell(article, column))
-    const author = cell(article, 'AuthorID')
+    const names = [article.Category1, article.Category2]
+    const author = article.AuthorID
     const post: OldPost = {
-      guid: `textpattern-${cell(article, 'uid') || id}`,
+      guid: `textpattern-${article.uid || id}`,
       feedId: feedIdOf(article, preference('siteurl'), preference('blog_uid')),
       address: `/${articlePath(article, places)}`,
-      slug: cell(article, 'url_title'),
-      status: isOver ? 'expired' : (statuses[cell(article, 'Status')] ?? 'waiting for review'),
-      title: cell(article, 'Title'),
-      text: pictureOf(article, images) + htmlIn(article, 'Body_html'),
-      excerpt: htmlIn(article, 'Excerpt_html'),
-      author: cell(authors.get(author), 'RealName') || author,
-      published: clockDate(cell(article, 'Posted'), zone),
-      changed: clockDate(cell(article, 'LastMod'), zone),
+      slug: article.url_title,
+      status: isOver ? 'expired' : (statuses[article.Status] ?? 'waiting for review'),
+      title: article.Title,
+      text: pictureOf(article, images) + plainHtml(article.Body_html),
+      excerpt: plainHtml(article.Excerpt_html),
+      author: authors(author).RealName || author,
+      published: clockDate(article.Posted, zone),
+      changed: clockDate(article.LastMod, zone),
       terms: termsOf([
-        ...names.map((name) => [cell(categories.get(name), 'title') || name, name] as const),
-        ...cell(article, 'Keywords')
-          .split(',')
-          .map((word) => word.trim()),
+        ...names.map((name) => [categories(name).title || name, name] as const),
+        ...trimmedParts(article.Keywords, ','),
       ]),
-      comments: (comments.get(id) ?? []).map((row) => commentOf(row, zone)),
+      comments: comments(id).map((row) => commentOf(row, zone)),
     }
     yield { kind: 'post', post }
   }
 }
 
-function feedIdOf(article: Row, site: string, blog: string): string {
-  const uid = cell(article, 'uid')
-  return uid === '' || blog === '' ? '' : `tag:${site},${cell(article, 'feed_time')}:${blog}/${uid}`
+function feedIdOf(article: Article, site: string, blog: string): string {
+  const uid = article.uid
+  return uid === '' || blog === '' ? '' : `tag:${site},${article.feed_time}:${blog}/${uid}`
 }
 
 /** Without the tags that only its templates fill. */
-const htmlIn = (article: Row, column: string): string =>
-  asWordPressHtml(cell(article, column).replace(/<\/?txp:[^<>]*>/g, ''))
+const plainHtml = (html: string): string => asWordPressHtml(html.replace(/<\/?txp:[^<>]*>/g, ''))
 
 /** It names one by its number or address. */
-function pictureOf(article: Row, images: ReadonlyMap<string, Row>): string {
-  const [first = ''] = cell(article, 'Image').split(',')
-  const image = images.get(first.trim())
-  const address = image === undefined ? first : `/images/${cell(image, 'id')}${cell(image, 'ext')}`
-  const alt = cell(image, 'alt').replace(/"/g, '&quot;')
+function pictureOf(article: Article, images: Lookup<typeof schema.txp_image>): string {
+  const [first = ''] = article.Image.split(',')
+  const image = images(first.trim())
+  const address = image.id === '' ? first : `/images/${image.id}${image.ext}`
+  const alt = image.alt.replace(/"/g, '&quot;')
   return /^(?:https?:|\/)[^\s"<>]+$/.test(address)
     ? `<p><img src="${address}" alt="${alt}"></p>\n\n`
     : ''
 }
 
-function articlePath(article: Row, mode: string): string {
-  const id = cell(article, 'ID')
-  const section = cell(article, 'Section')
-  const title = cell(article, 'url_title')
-  const day = cell(article, 'Posted').slice(0, 10).replace(/-/g, '/')
+function articlePath(article: Article, mode: string): string {
+  const { ID: id, Section: section, url_title: title } = article
+  const day = article.Posted.slice(0, 10).replace(/-/g, '/')
   const places: Readonly<Record<string, string>> = {
     id_title: `${id}/${title}`,
     section_id_title: `${section}/${id}/${title}`,
@@ -114,12 +110,12 @@ function articlePath(article: Row, mode: string): string {
 
 const moderated: Readonly<Record<string, OldComment['status']>> = { '1': 'approved', '-1': 'spam' }
 
-const commentOf = (row: Row, zone: string): OldComment => ({
-  id: cell(row, 'discussid'),
-  author: cell(row, 'name'),
-  email: cell(row, 'email'),
-  website: cell(row, 'web'),
-  date: clockDate(cell(row, 'posted'), zone),
-  text: withWordPressBreaks(cell(row, 'message')),
-  status: moderated[cell(row, 'visible')] ?? 'pending',
+const commentOf = (row: Row<typeof schema.txp_discuss>, zone: string): OldComment => ({
+  id: row.discussid,
+  author: row.name,
+  email: row.email,
+  website: row.web,
+  date: clockDate(row.posted, zone),
+  text: withWordPressBreaks(row.message),
+  status: moderated[row.visible] ?? 'pending',
 })

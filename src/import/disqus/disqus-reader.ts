@@ -12,9 +12,8 @@
  */
 
 import type { SourceListener, SourceComment } from '../source/import-source.ts'
-import { partsOf, type XmlFile } from '../source/xml-files.ts'
-import { XmlRecords, type XmlPart } from '../source/xml-records.ts'
-import { field, WxrReader, type WxrItem } from '../wordpress/wxr-reader.ts'
+import { treesOf, type XmlFile } from '../source/xml-files.ts'
+import { elementsIn, type XmlPart, type XmlElement } from '../source/xml-records.ts'
 import { decodeUri } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import type { Note } from '../text/notes.ts'
@@ -22,67 +21,36 @@ import { readDate } from '../text/dates.ts'
 import { printable } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
+import { readWxr, type WxrItem } from '../wordpress/wxr-source.ts'
+import type { OldComment } from '../old-blog/old-post.ts'
+import { oldCommentOf } from '../wordpress/wordpress-post.ts'
+import { DomUtils } from 'htmlparser2'
+import { isText } from '../html/html-tree.ts'
 
 /** A thread or comment of a Disqus export. */
 const disqusRecordCharsMax = 4_194_304
 
-export interface DisqusRecord {
-  readonly kind: 'thread' | 'post'
-  /** Texts by the names of their elements, `author/name` for one within another. */
-  readonly texts: ReadonlyMap<string, string>
-  /** Disqus's own numbers for the record (under ``), its `thread` and its `parent`. */
-  readonly numbers: ReadonlyMap<string, string>
+export interface DisqusThread {
+  readonly kind: 'thread'
+  /** What comments call it: Disqus's number, else `own:` and the site's own id, as other programs write it. */
+  readonly number: string
+  readonly identifier: string
+  readonly link: string
+  readonly title: string
+  readonly createdAt: string
+  readonly isDeleted: boolean
 }
 
-interface OpenRecord extends DisqusRecord {
-  readonly texts: Map<string, string>
-  readonly numbers: Map<string, string>
-  /** Names of the elements that are open within it. */
-  readonly path: string[]
+/** A deleted one is in the trash, and is not imported; threads mark its place where it has answers. */
+export interface DisqusComment extends OldComment {
+  readonly kind: 'comment'
+  readonly thread: string
+  readonly username: string
 }
 
-/** An author's name stands in the record's second level; what is deeper says nothing. */
-const pathLengthMax = 2
+type DisqusRecord = DisqusThread | DisqusComment
 
-class DisqusReader extends XmlRecords<DisqusRecord> {
-  #record: OpenRecord | undefined
-
-  constructor() {
-    const charsMax = disqusRecordCharsMax
-    super({ around: ['disqus'], records: ['post', 'thread'], charsMax })
-  }
-
-  protected onOpen(name: string, attributes: Readonly<Record<string, string>>): void {
-    const number = attributes['dsq:id']?.trim() ?? ''
-    if (name === 'post' || (name === 'thread' && this.#record === undefined)) {
-      this.breakOff('it has no end')
-      this.#record = { kind: name, texts: new Map(), numbers: new Map([['', number]]), path: [] }
-      return
-    }
-    this.#record?.path.push(name)
-    if (this.#record?.path.length === 1 && number !== '') this.#record.numbers.set(name, number)
-  }
-
-  protected onText(text: string): void {
-    const { path = [], texts } = this.#record ?? {}
-    if (path.length === 0 || path.length > pathLengthMax) return
-    const name = path.join('/')
-    texts?.set(name, (texts.get(name) ?? '') + text)
-  }
-
-  protected onClose(): void {
-    if (this.#record === undefined || this.#record.path.pop() !== undefined) return
-    const { kind, texts, numbers } = this.#record
-    this.emit({ kind, texts, numbers })
-    this.#record = undefined
-  }
-
-  protected discard(): string | undefined {
-    const number = this.#record?.numbers.get('')
-    this.#record = undefined
-    return number
-  }
-}
+const disqus = { around: ['disqus'], records: ['post', 'thread'], charsMax: disqusRecordCharsMax }
 
 /** Everything in the files of an export, of either form. */
 export async function* recordsOf(
@@ -90,49 +58,93 @@ export async function* recordsOf(
   listener?: SourceListener,
 ): AsyncGenerator<XmlPart<DisqusRecord>> {
   let isEmpty = true
-  for await (const part of partsOf(files, () => new DisqusReader(), listener)) {
+  for await (const part of treesOf(files, disqus, listener, recordOfTree)) {
     isEmpty = false
     yield part
   }
   if (!isEmpty) return
-  for await (const part of partsOf(files, () => new WxrReader())) {
-    if (part.kind === 'item') yield* recordsOfItem(part.item)
-    else if (part.kind !== 'author' && part.kind !== 'channel') yield part
+  for await (const part of readWxr(files)) {
+    if (part.kind === 'item') yield* recordsOfItem(part)
+    else if (part.kind === 'broken' || part.kind === 'fault') yield part
   }
 }
 
-function recordsOfItem(item: WxrItem): readonly DisqusRecord[] {
-  const texts = {
-    title: field(item, 'title'),
-    link: field(item, 'link'),
-    id: field(item, 'dsq:thread_identifier'),
-    createdAt: `${field(item, 'wp:post_date_gmt')}Z`,
+function recordOfTree(tree: XmlElement): readonly DisqusRecord[] {
+  // Without elements in it: where a closing tag is missing, these would be the author's mail address and more.
+  const text = (...path: readonly string[]): string => {
+    const found = path.reduce(
+      (above, name) => above.flatMap((each) => elementsIn(each, name)),
+      [tree],
+    )
+    return DomUtils.textContent(found.flatMap(({ children }) => children.filter(isText))).trim()
   }
-  const thread = texts.id || texts.link
-  const comments = item.comments.map((fields): DisqusRecord => {
-    const stated = (name: string): string => fields.get(`wp:comment_${name}`)?.trim() ?? ''
-    return {
-      kind: 'post',
-      texts: new Map([
-        ['message', stated('content')],
-        ['createdAt', `${stated('date_gmt')}Z`],
-        ['author/name', stated('author')],
-        ['author/email', stated('author_email')],
-        ['author/url', stated('author_url')],
-        ['isApproved', stated('approved')],
-        ['isSpam', String(stated('approved') === 'spam')],
-      ]),
-      numbers: new Map([
-        ['', stated('id')],
-        ['thread', thread],
-        ['parent', stated('parent').replace(/^0$/, '')],
-      ]),
+  const isYes = (name: string): boolean => /^(?:true|1)$/i.test(text(name))
+  const numberIn = (element: XmlElement | undefined, own: string): string =>
+    element?.attribs['dsq:id']?.trim() || (own && `own:${own}`)
+  const reference = (name: string): string => numberIn(elementsIn(tree, name)[0], text(name))
+  const number = numberIn(tree, text('id'))
+  if (tree.name === 'thread') {
+    const page = { identifier: text('id'), link: text('link'), title: text('title') }
+    return [
+      {
+        kind: 'thread',
+        number,
+        ...page,
+        createdAt: text('createdAt'),
+        isDeleted: isYes('isDeleted'),
+      },
+    ]
+  }
+  const comment: DisqusComment = {
+    kind: 'comment',
+    id: number,
+    thread: reference('thread'),
+    parent: reference('parent'),
+    author: text('author', 'name'),
+    username: text('author', 'username'),
+    email: text('author', 'email'),
+    website: text('author', 'url'),
+    date: { zoned: text('createdAt') },
+    text: text('message'),
+    status: isYes('isSpam') ? 'spam' : statusOf(text('isApproved')),
+    isInTrash: isYes('isDeleted'),
+  }
+  return tree.name === 'post' ? [comment] : []
+}
+
+const statusOf = (approved: string): OldComment['status'] =>
+  /^(?:false|0)$/i.test(approved) ? 'pending' : 'approved'
+
+function* recordsOfItem({
+  row,
+  address: link,
+  disqusId: identifier,
+  comments,
+}: WxrItem): Generator<DisqusRecord> {
+  const number = identifier || link
+  const createdAt = `${row.post_date_gmt.trim()}Z`
+  yield {
+    kind: 'thread',
+    number,
+    identifier,
+    link,
+    title: row.post_title,
+    createdAt,
+    isDeleted: false,
+  }
+  for (const each of comments) {
+    const { parent = '', date, status, ...comment } = oldCommentOf(each)
+    yield {
+      ...comment,
+      kind: 'comment',
+      thread: number,
+      username: '',
+      parent: parent.replace(/^0$/, ''),
+      date: { zoned: `${date?.utc ?? ''}Z` },
+      status: status === 'spam' ? status : statusOf(each.comment_approved.trim()),
+      isInTrash: false,
     }
-  })
-  return [
-    { kind: 'thread', texts: new Map(Object.entries(texts)), numbers: new Map([['', thread]]) },
-    ...comments,
-  ]
+  }
 }
 
 /* Converts a comment of a Disqus export. IP addresses of visitors are not imported. */
@@ -145,50 +157,25 @@ export interface CommentContext {
   readonly threadDate: string
 }
 
-/** Disqus's number of a record, or of the thread or parent that it refers to; else the site's own id. */
-export function numberOf(record: DisqusRecord, reference: '' | 'thread' | 'parent' = ''): string {
-  const number = record.numbers.get(reference) ?? ''
-  if (number !== '') return number
-  const own = elementText(record, reference === '' ? 'id' : reference)
-  return own === '' ? '' : `own:${own}`
-}
-
-export function elementText({ texts }: DisqusRecord, name: string): string {
-  return (texts.get(name) ?? '').trim()
-}
-
-const isYes = (record: DisqusRecord, name: string): boolean =>
-  /^(?:true|1)$/i.test(elementText(record, name))
-
-/** Not imported; threads mark its place where it has answers. */
-export function isDeleted(record: DisqusRecord): boolean {
-  return isYes(record, 'isDeleted')
-}
-
 /** @returns undefined for a comment without words. @param note - receives what was left out or changed. */
 export function readComment(
-  record: DisqusRecord,
+  { id = '', parent = '', email = '', website = '', ...record }: DisqusComment,
   { postId, names, threadDate }: CommentContext,
   note: (note: Note) => void,
 ): SourceComment | undefined {
   const notes: Note[] = []
-  const html = printable(elementText(record, 'message'), notes)
+  const html = printable(record.text, notes)
   const body = commentBody(autop(withNames(withoutDetours(html), names)), note)
   notes.forEach(note)
   if (body.trim() === '') return undefined
-  const name = elementText(record, 'author/name') || elementText(record, 'author/username')
-  const parent = numberOf(record, 'parent')
+  const name = record.author || record.username
   return {
-    id: commentId(postId, numberOf(record) || JSON.stringify([name, html])),
+    id: commentId(postId, id || JSON.stringify([name, html])),
     parent: parent === '' ? null : commentId(postId, parent),
-    ...commentAuthor(name, elementText(record, 'author/email'), elementText(record, 'author/url')),
+    ...commentAuthor(name, email, website),
     body,
-    status: isYes(record, 'isSpam')
-      ? 'spam'
-      : /^(?:false|0)$/i.test(elementText(record, 'isApproved'))
-        ? 'pending'
-        : 'approved',
-    createdAt: readDate(elementText(record, 'createdAt'))?.iso ?? threadDate,
+    status: record.status,
+    createdAt: readDate(record.date?.zoned ?? '')?.iso ?? threadDate,
   }
 }
 

@@ -20,9 +20,10 @@ import { CountedNotes, type Note } from '../text/notes.ts'
 import { ImportStoppedError, type ImportOptions, type ImportReport } from '../run/import-run.ts'
 import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { XmlFile } from '../source/xml-files.ts'
-import { isDeleted, numberOf, readComment, recordsOf } from './disqus-reader.ts'
+import { readComment, recordsOf } from './disqus-reader.ts'
 import { commentName, survey, type Survey, type SurveyedThread } from './disqus-survey.ts'
 import { oldPath, postOfThread, type FoundPost } from './thread-posts.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 /** Comments that are collected by post before they are stored, so that each thread is written less often. */
 const disqusHeldCommentsMax = 5_000
@@ -115,8 +116,8 @@ class DisqusRun {
     posts: ReadonlyMap<SurveyedThread, string>,
   ): Promise<void> {
     for await (const part of recordsOf(this.#files)) {
-      if (part.kind !== 'post' || isDeleted(part)) continue
-      const thread = threads.get(numberOf(part, 'thread'))
+      if (part.kind !== 'comment' || part.isInTrash === true) continue
+      const thread = threads.get(part.thread)
       const postId = thread && posts.get(thread)
       if (thread === undefined || postId === undefined) continue
       const origin = commentName(part)
@@ -246,8 +247,7 @@ async function commentsThere(
 ): Promise<CommentsThere> {
   const first = comments.at(0)
   const last = comments.at(-1)
-  const ids = new Set<string>()
-  const bySaying = new Map<string, CommentView[]>()
+  const stored: CommentView[] = []
   const from = `${first?.createdAt.slice(0, 19) ?? ''}Z`
   let cursor: string | null = cursorAt({ id: lowestId, createdAt: from })
   while (cursor !== null) {
@@ -256,16 +256,12 @@ async function commentsThere(
       all: true,
       cursor,
     })
-    for (const there of page.comments) {
-      ids.add(there.id)
-      const saying = sayingOf(there)
-      const same = bySaying.get(saying)
-      if (same === undefined) bySaying.set(saying, [there])
-      else same.push(there)
-    }
+    stored.push(...page.comments)
     const reached = page.comments.at(-1)?.createdAt ?? ''
     cursor = reached.slice(0, 19) > (last?.createdAt.slice(0, 19) ?? '') ? null : page.next
   }
+  const ids = new Set(stored.map(({ id }) => id))
+  const bySaying = groupBy(stored, sayingOf)
   return {
     has: (id) => ids.has(id),
     takeDuplicate: (comment) => {

@@ -7,7 +7,7 @@ import { plainLine } from '../html/html-tree.ts'
 import { cut } from '../text/plain-text.ts'
 import type { XmlFile } from '../source/xml-files.ts'
 import { fileFaults } from '../source/xml-records.ts'
-import { isDeleted, numberOf, elementText, recordsOf, type DisqusRecord } from './disqus-reader.ts'
+import { recordsOf, type DisqusThread, type DisqusComment } from './disqus-reader.ts'
 import type { ThreadPage } from './thread-posts.ts'
 
 /** Commenters whose names are remembered for mentions. */
@@ -42,8 +42,8 @@ export async function survey(
   let records = 0
   let comments = 0
   for await (const part of recordsOf(files, listener)) {
-    if (part.kind === 'truncated' || part.kind === 'damaged' || part.kind === 'entities') {
-      listener.noted(path, fileFaults[part.kind])
+    if (part.kind === 'fault') {
+      listener.noted(path, fileFaults[part.fault])
       continue
     }
     records += 1
@@ -51,22 +51,22 @@ export async function survey(
       listener.failed(part.name === '' ? 'a comment' : `comment ${part.name}`, part.reason)
     } else if (part.kind === 'thread') {
       const thread = threadOf(part)
-      for (const name of threadIds(part)) if (!threads.has(name)) threads.set(name, thread)
-    } else if (isDeleted(part)) {
+      // Other programs that write this format refer to a thread by the site's own id.
+      const ids = part.identifier === '' ? [part.number] : [part.number, `own:${part.identifier}`]
+      for (const name of ids) if (!threads.has(name)) threads.set(name, thread)
+    } else if (part.isInTrash === true) {
       listener.noted(commentName(part), deleted)
     } else {
-      const thread = threads.get(numberOf(part, 'thread'))
-      if (thread === undefined) {
+      const thread = threads.get(part.thread)
+      if (thread === undefined)
         listener.failed(commentName(part), 'the export does not say on which page it stands')
-        continue
+      else if (thread.isGone) listener.noted(commentName(part), inDeletedThread)
+      else {
+        thread.comments += 1
+        comments += 1
+        if (part.username === '' || names.size >= disqusNamesMax) continue
+        names.set(kept(part.username), kept(plainLine(part.author) || part.username))
       }
-      if (thread.isGone) {
-        listener.noted(commentName(part), ofGoneThread)
-        continue
-      }
-      thread.comments += 1
-      comments += 1
-      remember(names, part)
     }
   }
   if (records === 0)
@@ -76,28 +76,20 @@ export async function survey(
 
 const deleted = { kind: 'left out: comments that were deleted at Disqus', text: 'it was left out' }
 
-const ofGoneThread = {
+const inDeletedThread = {
   kind: 'left out: comments of threads that were deleted at Disqus',
   text: 'it was left out',
 }
 
-export function commentName(record: DisqusRecord): string {
-  return `comment ${numberOf(record)}`
-}
+export const commentName = ({ id = '' }: DisqusComment): string => `comment ${id}`
 
-/** Other programs that write this format refer to a thread by the site's own id. */
-function threadIds(record: DisqusRecord): readonly string[] {
-  const own = elementText(record, 'id')
-  return [numberOf(record), ...(own === '' ? [] : [`own:${own}`])]
-}
-
-function threadOf(record: DisqusRecord): SurveyedThread {
+function threadOf(record: DisqusThread): SurveyedThread {
   return {
-    title: cut(plainLine(elementText(record, 'title')), 100),
-    link: kept(elementText(record, 'link')),
-    identifier: kept(elementText(record, 'id')),
-    date: readDate(elementText(record, 'createdAt'))?.iso ?? new Date(0).toISOString(),
-    isGone: isDeleted(record),
+    title: cut(plainLine(record.title), 100),
+    link: kept(record.link),
+    identifier: kept(record.identifier),
+    date: readDate(record.createdAt)?.iso ?? new Date(0).toISOString(),
+    isGone: record.isDeleted,
     comments: 0,
   }
 }
@@ -105,10 +97,4 @@ function threadOf(record: DisqusRecord): SurveyedThread {
 /** Copies the text: in V8 a substring keeps the whole text in memory. */
 function kept(text: string): string {
   return Buffer.from(text.slice(0, limits.urlCharsMax)).toString()
-}
-
-function remember(names: Map<string, string>, record: DisqusRecord): void {
-  const written = elementText(record, 'author/username')
-  if (written === '' || names.size >= disqusNamesMax) return
-  names.set(kept(written), kept(plainLine(elementText(record, 'author/name')) || written))
 }

@@ -12,10 +12,8 @@ import { unique } from '../../kernel/text.ts'
 
 export type FoundPost =
   | { readonly kind: 'post'; readonly id: string }
-  | { readonly kind: 'none' }
-  | { readonly kind: 'deleted' }
-  /** Several posts have this slug. */
-  | { readonly kind: 'several' }
+  /** `several`: several posts have this slug. */
+  | { readonly kind: 'none' | 'deleted' | 'several' }
 
 /** Highest number behind a slug that is tried. */
 const namesakesMax = 9
@@ -98,8 +96,8 @@ const pageEnding = /\.(?:html?|php|aspx?|md)$/i
 
 /** The most reliable first. */
 function addressesOf({ link, identifier }: ThreadPage): readonly PostAddress[] {
-  const [, number, ofWordPress] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
-  const named = ofWordPress ?? identifier
+  const [, number, wordPressAddress] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
+  const named = wordPressAddress ?? identifier
   const isPlace = /^https?:\/\//i.test(named) || named.includes('/')
   const places = [link, ...(isPlace ? [named] : [])]
   const aliases = places.flatMap(aliasesOf)

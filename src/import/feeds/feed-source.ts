@@ -15,19 +15,20 @@ import { elementsIn, textIn, type XmlPart, type XmlElement } from '../source/xml
 import { readDate } from '../text/dates.ts'
 import { pathOf } from '../text/slugs.ts'
 import { asWordPressHtml, type OldPost, type OldRecord } from '../old-blog/old-post.ts'
-import { openOldBlog } from '../old-blog/old-blog-source.ts'
+import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { DomUtils } from 'htmlparser2'
 import { parsedJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
 import { listOf, objectOf, stringOf } from '../text/json-values.ts'
 import { parseUrl } from '../../kernel/text.ts'
+import { isPicture } from '../text/links.ts'
 
 export async function openFeed(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await xmlFiles(path)
   const bytes = await firstBytes(path)
   const beginning = decoderOf(bytes).decode(bytes)
   const isJson = /^\uFEFF?\s*\{/.test(beginning)
-  const read = async function* (listener?: SourceListener): AsyncGenerator<XmlPart<OldRecord>> {
+  const read: ReadRecords = async function* (_blog, listener) {
     let count = 0
     let site: URL | undefined
     for await (const part of isJson
@@ -118,9 +119,7 @@ function withoutAdditions(html: string, address: string): string {
       '',
     )
   const last = lastParagraph.exec(own)
-  const [post, site, other] = [...(last?.[0] ?? '').matchAll(/\shref="([^"]*)"/g)].map(
-    ([, to]) => to,
-  )
+  const [post, site, other] = last?.[0].match(/(?<=\shref=")[^"]*(?=")/g) ?? []
   const isAdded =
     post?.replace(/[?#].*$/, '') === address.replace(/[?#].*$/, '') &&
     site !== undefined &&
@@ -131,10 +130,10 @@ function withoutAdditions(html: string, address: string): string {
 
 /** A picture above a text without one; a sound or film that the text does not name. */
 function withFile(html: string, file: string): string {
-  const isPicture = contentTypeOf(pathOf(file))?.startsWith('image/') === true
-  if (file === '' || html.includes(file) || (isPicture && /<img\b/i.test(html))) return html
+  const isImage = isPicture(pathOf(file))
+  if (file === '' || html.includes(file) || (isImage && /<img\b/i.test(html))) return html
   const address = escapeAttribute(file)
-  return `<p>${isPicture ? `<img src="${address}" />` : address}</p>\n${html}`
+  return `<p>${isImage ? `<img src="${address}" />` : address}</p>\n${html}`
 }
 
 /** `https://blog.example/2020/to-porto.html` → `to-porto`; empty where the last part is no name. */
@@ -195,8 +194,8 @@ function entriesOfXml(
   const name = (/<(rss|rdf:RDF|feed)[\s>]/.exec(beginning)?.[1] ?? 'rss') as keyof typeof formats
   let author = ''
   return treesOf(files, formats[name], listener, function* (tree): Generator<FeedPart> {
-    if (tree.name === 'item') yield ofRss(tree)
-    else if (tree.name === 'entry') yield ofAtom(tree, author)
+    if (tree.name === 'item') yield rssEntry(tree)
+    else if (tree.name === 'entry') yield atomEntry(tree, author)
     else if (tree.name === 'author') author = textIn(tree, 'name')
     else if (/^(?:atom:)?link$/.test(tree.name)) {
       const { rel = 'alternate', href } = tree.attribs
@@ -210,7 +209,7 @@ function entriesOfXml(
 const first = (...texts: readonly (string | undefined)[]): string =>
   texts.find((text) => text !== undefined && text !== '') ?? ''
 
-function ofRss(item: XmlElement): FeedEntry {
+function rssEntry(item: XmlElement): FeedEntry {
   const stated = (name: string): string => textIn(item, name)
   const guid = stated('guid')
   const address = first(stated('feedburner:origLink'), stated('link'), /^https?:/.exec(guid)?.input)
@@ -226,14 +225,14 @@ function ofRss(item: XmlElement): FeedEntry {
     author: stated('dc:creator') || stated('author').replace(/^\S+@\S+\s*\((.*)\)$/, '$1'),
     date: first(stated('pubDate'), stated('dc:date')),
     changed: first(stated('atom:updated'), stated('dcterms:modified')),
-    tags: [...elementsIn(item, 'category'), ...elementsIn(item, 'dc:subject')].map((tag) =>
-      DomUtils.textContent(tag),
-    ),
+    tags: ['category', 'dc:subject']
+      .flatMap((name) => elementsIn(item, name))
+      .map(DomUtils.textContent),
     file: file?.attribs['url'] ?? '',
   }
 }
 
-function ofAtom(entry: XmlElement, author: string): FeedEntry {
+function atomEntry(entry: XmlElement, author: string): FeedEntry {
   const links = elementsIn(entry, 'link').map(({ attribs }) => attribs)
   const leads = (to: string): string =>
     links.find(({ rel = 'alternate' }) => rel === to)?.['href'] ?? ''
@@ -273,8 +272,8 @@ function entriesOfJson(json: string, path: string): readonly FeedPart[] {
   const feed = objectOf(parsedJson(json))
   if (!Array.isArray(feed['items']))
     throw new SourceError(`${path} is no JSON Feed: it has no items`)
-  const authorOf = (said: typeof feed): string =>
-    stringOf(objectOf(listOf(said['authors'])[0] ?? said['author'])['name'])
+  const authorOf = (holder: typeof feed): string =>
+    stringOf(objectOf(listOf(holder['authors'])[0] ?? holder['author'])['name'])
   const site: FeedPart = { kind: 'site', address: stringOf(feed['home_page_url']) }
   const older = stringOf(feed['next_url'])
   const entries = feed['items'].map((each): FeedEntry => {

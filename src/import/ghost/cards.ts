@@ -6,9 +6,10 @@
 
 import type { Note } from '../text/notes.ts'
 import { plainLine, wordsInJson } from '../html/html-tree.ts'
-import { escapeText, escapeAttribute, linkHtml } from '../html/escape-html.ts'
-import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
+import { escapeText, escapeAttribute, linkHtml, elementHtml } from '../html/escape-html.ts'
+import { listOf, objectOf, numberOf, textsOfJson } from '../text/json-values.ts'
 import type { JsonObject } from '../../kernel/json.ts'
+import { unique } from '../../kernel/text.ts'
 
 /** A part of a text: HTML from the editor becomes Markdown; Markdown and HTML cards (`own html`) stay so. */
 export interface Piece {
@@ -19,196 +20,126 @@ export interface Piece {
 /** For newsletters only, or the beginning of a part for members. */
 const leftOut = new Set(['email', 'email-cta', 'paywall'])
 
-type Card = (payload: JsonObject) => readonly Piece[]
+/** @param text - gives a field as a text. @returns HTML. */
+type Card = (text: (name: string) => string, payload: JsonObject) => string
 
-const html = (text: string): readonly Piece[] => (text === '' ? [] : [{ kind: 'html', text }])
-const paragraph = (inner: string): string => (inner === '' ? '' : `<p>${inner}</p>`)
+const paragraph = (inner: string): string => elementHtml('p', inner)
+/** For HTML that Ghost keeps also where it has no words. */
+const ifWords = (name: string, html: string): string =>
+  plainLine(html) === '' ? '' : elementHtml(name, html)
+const caption = (html: string): string => paragraph(ifWords('em', html.trim()))
+const captioned = (shown: string, words: string): string =>
+  shown && paragraph(shown) + caption(words)
+const player = (name: string, source: string): string =>
+  `<${name} src="${escapeAttribute(source)}" controls></${name}>`
 
-function picture(payload: JsonObject): string {
-  const source = stringOf(payload['src'])
-  if (source === '') return ''
-  const alt = stringOf(payload['alt']) || plainLine(stringOf(payload['caption']))
-  const title = stringOf(payload['title'])
-  const named = title === '' ? '' : ` title="${escapeAttribute(title)}"`
-  const shown = `<img src="${escapeAttribute(source)}" alt="${escapeAttribute(alt)}"${named}>`
-  const href = stringOf(payload['href'])
-  return href === '' ? shown : `<a href="${escapeAttribute(href)}">${shown}</a>`
+function picture(image: unknown): string {
+  const text = textsOfJson(image)
+  if (text('src') === '') return ''
+  const alt = text('alt') || plainLine(text('caption'))
+  const title = text('title') && ` title="${escapeAttribute(text('title'))}"`
+  const shown = `<img src="${escapeAttribute(text('src'))}" alt="${escapeAttribute(alt)}"${title}>`
+  return text('href') === '' ? shown : `<a href="${escapeAttribute(text('href'))}">${shown}</a>`
 }
 
-/** @param caption - HTML, as Ghost keeps it. */
-const withCaption = (shown: string, caption: unknown): string =>
-  shown === '' ? '' : `<p>${shown}</p>${paragraph(emphasised(stringOf(caption)))}`
-
-const emphasised = (caption: string): string =>
-  plainLine(caption) === '' ? '' : `<em>${caption.trim()}</em>`
-
-function code({ code: text, language, caption }: JsonObject): readonly Piece[] {
-  const name = stringOf(language).replace(/[^\w+#-]/g, '')
-  const of = name === '' ? '' : ` class="language-${name}"`
-  const block = `<pre><code${of}>${escapeText(stringOf(text))}</code></pre>`
-  return html(block + paragraph(emphasised(stringOf(caption))))
-}
-
-function gallery({ images, caption }: JsonObject): readonly Piece[] {
-  const shown = listOf(images).flatMap((image) => {
-    const one = picture(objectOf(image))
-    const words = stringOf(objectOf(image)['caption']).trim()
-    const under = plainLine(words) === '' ? '' : `<figcaption>${words}</figcaption>`
-    return one === '' ? [] : [`<figure>${one}${under}</figure>`]
-  })
-  const pictures = shown.length === 0 ? '' : `<div class="gallery">${shown.join('')}</div>`
-  return html(pictures + paragraph(emphasised(stringOf(caption))))
-}
-
-function bookmark(payload: JsonObject): readonly Piece[] {
-  const about = objectOf(payload['metadata'])
-  const address = stringOf(payload['url']) || stringOf(about['url'])
-  const title = stringOf(about['title']) || stringOf(payload['title'])
-  const by = [stringOf(about['author']), stringOf(about['publisher'])].filter((each) => each !== '')
-  const words = [
-    `<strong>${linkHtml(address, title)}</strong>`,
-    escapeText(stringOf(about['description'])),
-    by.length === 0 ? '' : `<em>${escapeText([...new Set(by)].join(', '))}</em>`,
-  ].filter((each) => each !== '')
-  const caption = paragraph(stringOf(payload['caption']))
-  return html(`<blockquote><p>${words.join('<br>')}</p>${caption}</blockquote>`)
-}
-
-function embed(payload: JsonObject): readonly Piece[] {
-  const address = stringOf(payload['url'])
-  const given = stringOf(payload['html'])
-  const isFrame = /^\s*<iframe\b[^>]*>\s*(?:<\/iframe>)?\s*$/i.test(given)
-  const caption = paragraph(emphasised(stringOf(payload['caption'])))
-  // Embedded posts contain their text; the script would only style it.
-  if (isFrame || plainLine(given) !== '') return html(given + caption)
-  const title = stringOf(objectOf(payload['metadata'])['title'])
-  return html(paragraph(linkHtml(address, title)) + caption)
-}
-
-function callout(payload: JsonObject): readonly Piece[] {
-  const sign = escapeText(stringOf(payload['calloutEmoji']))
-  const words = stringOf(payload['calloutText'])
-  if (words === '') return []
-  // Its words are paragraphs, or one without a tag.
-  const [first = ''] = /^\s*<p\b[^<>]*>/.exec(words) ?? []
-  const begun = `${first || '<p>'}${sign === '' ? '' : `${sign} `}${words.slice(first.length)}`
-  return html(`<blockquote>${begun}${first === '' ? '</p>' : ''}</blockquote>`)
-}
-
-function toggle(payload: JsonObject): readonly Piece[] {
-  const heading = stringOf(payload['heading'])
-  const content = stringOf(payload['content'])
-  if (plainLine(heading) === '') return html(content)
-  return html(`<details><summary>${heading}</summary>${content}</details>`)
+const code: Card = (text) => {
+  const name = text('language').replace(/[^\w+#-]/g, '')
+  const language = name && ` class="language-${name}"`
+  return `<pre><code${language}>${escapeText(text('code'))}</code></pre>${caption(text('caption'))}`
 }
 
 /** Buttons that were switched off keep their words. */
-const button = (payload: JsonObject): string =>
-  stringOf(payload['buttonText']) === '' ||
-  payload['buttonEnabled'] === false ||
-  payload['showButton'] === false
+const button: Card = (text, { buttonEnabled, showButton }) =>
+  buttonEnabled === false || showButton === false
     ? ''
-    : paragraph(linkHtml(stringOf(payload['buttonUrl']), stringOf(payload['buttonText'])))
+    : text('buttonText') && paragraph(linkHtml(text('buttonUrl'), text('buttonText')))
 
-function header(payload: JsonObject): readonly Piece[] {
-  const head = stringOf(payload['header'])
-  const under = stringOf(payload['subheader'])
-  const image = picture({ src: payload['backgroundImageSrc'] })
-  return html(
-    paragraph(image) +
-      (plainLine(head) === '' ? '' : `<h2>${head}</h2>`) +
-      paragraph(under) +
-      paragraph(stringOf(payload['disclaimer'])) +
-      button(payload),
-  )
-}
+const header: Card = (text) =>
+  paragraph(picture({ src: text('backgroundImageSrc') })) +
+  ifWords('h2', text('header')) +
+  paragraph(text('subheader')) +
+  paragraph(text('disclaimer'))
 
-function product(payload: JsonObject): readonly Piece[] {
-  const title = stringOf(payload['productTitle'])
-  const stars = numberOf(payload['productStarRating'])
-  const isRated = payload['productRatingEnabled'] === true && stars >= 1 && stars <= 5
-  return html(
-    paragraph(picture({ src: payload['productImageSrc'], alt: plainLine(title) })) +
-      (plainLine(title) === '' ? '' : `<h4>${title}</h4>`) +
-      (isRated ? paragraph('★'.repeat(stars) + '☆'.repeat(5 - stars)) : '') +
-      stringOf(payload['productDescription']) +
-      (stringOf(payload['productButton']) === '' || payload['productButtonEnabled'] === false
-        ? ''
-        : paragraph(linkHtml(stringOf(payload['productUrl']), stringOf(payload['productButton'])))),
-  )
-}
+const cards = new Map(
+  Object.entries<Card>({
+    image: (text, payload) => captioned(picture(payload), text('caption')),
+    'before-after': (text, { beforeImage, afterImage }) =>
+      paragraph(picture(beforeImage)) + captioned(picture(afterImage), text('caption')),
+    code,
+    codeblock: code,
+    hr: () => '<hr>',
+    horizontalrule: () => '<hr>',
+    button,
+    header: (text, payload) => header(text, payload) + button(text, payload),
+    // A form for subscribers has nowhere to lead.
+    signup: header,
+    audio: (text) =>
+      text('src') && paragraph(escapeText(text('title'))) + player('audio', text('src')),
+    video: (text) => text('src') && player('video', text('src')) + caption(text('caption')),
+    gallery(text, { images }) {
+      const figures = listOf(images).map((image) => {
+        const words = ifWords('figcaption', textsOfJson(image)('caption').trim())
+        return picture(image) && `<figure>${picture(image)}${words}</figure>`
+      })
+      const all = figures.join('')
+      return (all && `<div class="gallery">${all}</div>`) + caption(text('caption'))
+    },
+    bookmark(text, { metadata }) {
+      const about = textsOfJson(metadata)
+      const lines = [
+        `<strong>${linkHtml(text('url') || about('url'), about('title') || text('title'))}</strong>`,
+        escapeText(about('description')),
+        elementHtml('em', escapeText(unique([about('author'), about('publisher')]).join(', '))),
+      ]
+      return `<blockquote><p>${lines.filter(Boolean).join('<br>')}</p>${paragraph(text('caption'))}</blockquote>`
+    },
+    embed(text, { metadata }) {
+      const isFrame = /^\s*<iframe\b[^>]*>\s*(?:<\/iframe>)?\s*$/i.test(text('html'))
+      const link = paragraph(linkHtml(text('url'), textsOfJson(metadata)('title')))
+      // Embedded posts contain their text; the script would only style it.
+      return (
+        (isFrame || plainLine(text('html')) !== '' ? text('html') : link) + caption(text('caption'))
+      )
+    },
+    callout(text) {
+      const sign = text('calloutEmoji') && `${escapeText(text('calloutEmoji'))} `
+      const words = text('calloutText')
+      // Its words are paragraphs, or one without a tag.
+      const [tag] = /^\s*<p\b[^<>]*>/.exec(words) ?? []
+      const inner =
+        tag === undefined ? `<p>${sign}${words}</p>` : tag + sign + words.slice(tag.length)
+      return words && `<blockquote>${inner}</blockquote>`
+    },
+    toggle(text) {
+      const summary = ifWords('summary', text('heading'))
+      return summary === '' ? text('content') : `<details>${summary}${text('content')}</details>`
+    },
+    product(text, { productStarRating, productRatingEnabled, productButtonEnabled }) {
+      const stars = numberOf(productStarRating)
+      const isRated = productRatingEnabled === true && stars >= 1 && stars <= 5
+      const label = productButtonEnabled === false ? '' : text('productButton')
+      return (
+        paragraph(picture({ src: text('productImageSrc'), alt: plainLine(text('productTitle')) })) +
+        ifWords('h4', text('productTitle')) +
+        (isRated ? paragraph('★'.repeat(stars) + '☆'.repeat(5 - stars)) : '') +
+        text('productDescription') +
+        (label && paragraph(linkHtml(text('productUrl'), label)))
+      )
+    },
+    file(text) {
+      const about = text('fileCaption') && `<br>${escapeText(text('fileCaption'))}`
+      return paragraph(linkHtml(text('src'), text('fileTitle') || text('fileName')) + about)
+    },
+    'call-to-action'(text, payload) {
+      const image = paragraph(picture({ src: text('imageUrl') }))
+      const sponsor = payload['hasSponsorLabel'] === false ? '' : text('sponsorLabel')
+      return `<blockquote>${sponsor}${image}${text('textValue')}${button(text, payload)}</blockquote>`
+    },
+  }),
+)
 
-function sound(payload: JsonObject): readonly Piece[] {
-  const source = stringOf(payload['src'])
-  if (source === '') return []
-  const title = stringOf(payload['title'])
-  return html(
-    paragraph(escapeText(title)) + `<audio src="${escapeAttribute(source)}" controls></audio>`,
-  )
-}
-
-function film(payload: JsonObject): readonly Piece[] {
-  const source = stringOf(payload['src'])
-  if (source === '') return []
-  const caption = paragraph(emphasised(stringOf(payload['caption'])))
-  return html(`<video src="${escapeAttribute(source)}" controls></video>${caption}`)
-}
-
-function file(payload: JsonObject): readonly Piece[] {
-  const name = stringOf(payload['fileTitle']) || stringOf(payload['fileName'])
-  const about = stringOf(payload['fileCaption'])
-  const words = about === '' ? '' : `<br>${escapeText(about)}`
-  return html(paragraph(linkHtml(stringOf(payload['src']), name) + words))
-}
-
-function callToAction(payload: JsonObject): readonly Piece[] {
-  const image = picture({ src: payload['imageUrl'] })
-  const sponsor = payload['hasSponsorLabel'] === false ? '' : stringOf(payload['sponsorLabel'])
-  const text = stringOf(payload['textValue'])
-  return html(`<blockquote>${sponsor}${paragraph(image)}${text}${button(payload)}</blockquote>`)
-}
-
-const horizontalRule: Card = () => html('<hr>')
-const ownMarkdown: Card = ({ markdown }) =>
-  stringOf(markdown).trim() === '' ? [] : [{ kind: 'markdown', text: stringOf(markdown) }]
-const pictureCard: Card = (payload) => html(withCaption(picture(payload), payload['caption']))
-
-const cards: ReadonlyMap<string, Card> = new Map<string, Card>([
-  ['image', pictureCard],
-  ['gallery', gallery],
-  ['markdown', ownMarkdown],
-  ['card-markdown', ownMarkdown],
-  [
-    'html',
-    ({ html: own }) =>
-      stringOf(own).trim() === '' ? [] : [{ kind: 'own html', text: stringOf(own) }],
-  ],
-  ['code', code],
-  ['codeblock', code],
-  ['hr', horizontalRule],
-  ['horizontalrule', horizontalRule],
-  ['bookmark', bookmark],
-  ['embed', embed],
-  ['callout', callout],
-  ['toggle', toggle],
-  ['button', (payload) => html(button(payload))],
-  ['header', header],
-  // A form for subscribers has nowhere to lead.
-  ['signup', (payload) => header({ ...payload, buttonText: '' })],
-  ['product', product],
-  ['audio', sound],
-  ['video', film],
-  ['file', file],
-  ['call-to-action', callToAction],
-  [
-    'before-after',
-    ({ beforeImage, afterImage, caption }) =>
-      html(
-        paragraph(picture(objectOf(beforeImage))) +
-          withCaption(picture(objectOf(afterImage)), caption),
-      ),
-  ],
-])
+/** Cards whose text stays as it was typed. */
+const typed = /^(?:markdown|card-markdown|html)$/
 
 /** @param payload - the card's fields. */
 export function readCard(name: string, payload: unknown, notes: Note[]): readonly Piece[] {
@@ -222,12 +153,20 @@ export function readCard(name: string, payload: unknown, notes: Note[]): readonl
     notes.push({ kind: 'cards that not everybody could see, left out', text })
     return []
   }
-  const card = cards.get(name)
-  if (card !== undefined) return card(objectOf(payload))
-  const words = wordsInJson(payload)
-  const text = `a card "${name.slice(0, 40)}" became its words`
-  notes.push({ kind: 'cards that are not known, of which the words were kept', text })
-  return html(words.map((each) => paragraph(escapeText(each))).join(''))
+  const field = textsOfJson(payload)
+  if (typed.test(name)) {
+    const text = field(name === 'html' ? 'html' : 'markdown')
+    return text.trim() === '' ? [] : [{ kind: name === 'html' ? 'own html' : 'markdown', text }]
+  }
+  let html = cards.get(name)?.(field, objectOf(payload))
+  if (html === undefined) {
+    const text = `a card "${name.slice(0, 40)}" became its words`
+    notes.push({ kind: 'cards that are not known, of which the words were kept', text })
+    html = wordsInJson(payload)
+      .map((each) => paragraph(escapeText(each)))
+      .join('')
+  }
+  return html === '' ? [] : [{ kind: 'html', text: html }]
 }
 
 /** Ghost 5.100 keeps it as `web.nonMember`, before as `showOnWeb`. */
@@ -236,5 +175,5 @@ function isForMembers({ web, showOnWeb }: JsonObject): boolean {
 }
 
 export function isCard(name: string): boolean {
-  return cards.has(name) || leftOut.has(name)
+  return cards.has(name) || typed.test(name) || leftOut.has(name)
 }

@@ -9,15 +9,15 @@
  */
 
 import { SourceError, type ImportedFile } from '../source/import-source.ts'
-import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
+import { listOf, objectOf, numberOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { isJsonObject, type JsonObject } from '../../kernel/json.ts'
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
-import { decoderOf, assertSize } from '../source/decode-text.ts'
-import { openSourceFolder, type SourceFolder } from '../source/source-folder.ts'
-import { openZipFolder } from '../source/zip-folder.ts'
+import { decoderOf, assertSize, wholeFile } from '../source/decode-text.ts'
+import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
+import { isZipName, openFolder } from '../source/zip-folder.ts'
 import { pathOf } from '../text/slugs.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
@@ -63,10 +63,9 @@ export function readGhostExport(json: string, path: string): GhostExport {
       }
     }),
     settings: new Map(
-      listOf(data['settings']).map((row) => [
-        stringOf(objectOf(row)['key']),
-        stringOf(objectOf(row)['value']),
-      ]),
+      listOf(data['settings'])
+        .map(textsOfJson)
+        .map((row) => [row('key'), row('value')]),
     ),
   }
 }
@@ -96,9 +95,9 @@ function joined(
   const sorted = listOf(rows)
     .map(objectOf)
     .sort((a, b) => order(a) - order(b))
-  const ofPosts = groupBy(sorted, (row) => stringOf(row['post_id']))
+  const byPost = groupBy(sorted, (row) => stringOf(row['post_id']))
   return (post) =>
-    (ofPosts.get(post) ?? []).map((row) => others.get(stringOf(row[column]))).filter(isJsonObject)
+    (byPost.get(post) ?? []).map((row) => others.get(stringOf(row[column]))).filter(isJsonObject)
 }
 
 /*
@@ -129,10 +128,9 @@ const contentPath = /(?:^|\/)content\/((?:images|media|files)\/.+)$/
 
 /** @param media - the old site's `content` folder; undefined: searched beside the export. */
 export async function openGhostFiles(path: string, media: string | undefined): Promise<GhostFiles> {
-  const isFolder = (await stat(path)).isDirectory()
-  const zip = !isFolder && /\.zip$/i.test(path) ? await openZipFolder(path) : undefined
-  const folder = zip ?? (await openSourceFolder(isFolder ? path : dirname(path)))
-  const name = isFolder || zip !== undefined ? exportIn(folder) : basename(path)
+  const isAlone = !isZipName(path) && !(await stat(path)).isDirectory()
+  const folder = await (isAlone ? openSourceFolder(dirname(path)) : openFolder(path))
+  const name = isAlone ? basename(path) : exportIn(folder)
   // A zip may have the site in a folder of its own.
   const root = name?.replace(/[^/]*$/, '') ?? ''
   const find = filesIn(folder, [root, ''])
@@ -144,10 +142,7 @@ export async function openGhostFiles(path: string, media: string | undefined): P
   }
   return {
     json: async () => {
-      if (!isFolder && zip === undefined) {
-        assertSize(path, (await stat(path)).size, 'a Ghost export')
-        return decoded(path, await readFile(path))
-      }
+      if (isAlone) return decoded(path, await wholeFile(path, 'a Ghost export'))
       const file = name === undefined ? undefined : await folder.find(name)
       if (file === undefined) throw new SourceError(`${path} holds no export of Ghost (.json)`)
       const place = `${path}: ${file.name}`
@@ -156,7 +151,7 @@ export async function openGhostFiles(path: string, media: string | undefined): P
     },
     readConfig: async (config) => (await small(config)) ?? (await small(`data/${config}`)),
     find: async (target) => (await given?.(target)) ?? find(target),
-    close: async () => zip?.close(),
+    close: async () => folder.close?.(),
   }
 }
 
@@ -196,9 +191,7 @@ function filesIn(folder: SourceFolder, roots: readonly string[]): GhostFiles['fi
       const found = await folder.find(place)
       if (found === undefined) continue
       if (found.byteLength > limits.mediaBytesMax) return 'too large'
-      const hash = await found.hash().catch(() => undefined)
-      if (hash === undefined) return undefined
-      return { hash, name: found.name, contentType, bytes: () => found.bytes() }
+      return importedFile(found, contentType).catch(() => undefined)
     }
     return undefined
   }

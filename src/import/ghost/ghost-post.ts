@@ -3,19 +3,20 @@
 import type { Tagged } from '../../../buckets/tags.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine } from '../../kernel/text.ts'
-import type { SourcePost } from '../source/import-source.ts'
-import type { Note } from '../text/notes.ts'
+import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
+import { draftNow, type Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { plainLine } from '../html/html-tree.ts'
 import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
 import type { GhostPost } from './ghost-export.ts'
 import { readLexical } from './lexical.ts'
 import { readMobiledoc } from './mobiledoc.ts'
-import { escapeAttribute } from '../html/escape-html.ts'
+import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
 import { type Piece } from './cards.ts'
-import { stringOf } from '../text/json-values.ts'
+import { stringOf, textsOfJson } from '../text/json-values.ts'
 import { fromDialect } from '../text/dialects.ts'
 import { textOfHtml } from '../html/post-html.ts'
+import type { JsonObject } from '../../kernel/json.ts'
 
 export function isPage({ fields }: GhostPost): boolean {
   return fields['type'] === 'page' || fields['page'] === 1 || fields['page'] === true
@@ -37,14 +38,15 @@ export function ghostDate(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? readDate(value)?.iso : undefined
 }
 
-export type Placed = Pick<SourcePost, 'id' | 'slug' | 'aliases'>
+export type GhostAddresses = Pick<SourcePost, 'id' | 'slug' | 'aliases'>
 
 export function readGhostPost(
   post: GhostPost,
-  { id, slug, aliases }: Placed,
+  { id, slug, aliases }: GhostAddresses,
   html: 'keep' | 'markdown',
 ): SourcePost {
   const { fields } = post
+  const text = textsOfJson(fields)
   const notes: Note[] = []
   const status = statusOf(post, notes)
   const publishedAt = ghostDate(fields['published_at'])
@@ -57,10 +59,7 @@ export function readGhostPost(
     origin: originOf(post),
     title: postTitle(stringOf(fields['title']), notes, () => plainLine(stringOf(fields['html']))),
     body: localAddresses(bodyOf(piecesOf(post, notes), html, notes)),
-    summary: cut(
-      oneLine(printable(stringOf(fields['custom_excerpt']), [])),
-      limits.summaryCharsMax,
-    ),
+    summary: cut(oneLine(printable(text('custom_excerpt'), [])), limits.summaryCharsMax),
     ...tagsOf(post, notes),
     slug,
     isSlugStated: stringOf(fields['slug']) !== '',
@@ -70,19 +69,13 @@ export function readGhostPost(
     pinned: fields['featured'] === true || fields['featured'] === 1,
     publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
     dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
-    ...knownToFeeds(post),
+    // Until version 1 posts were numbered, and feeds had the other id.
+    ...knownToFeeds(
+      text(typeof fields['id'] === 'string' ? 'id' : 'uuid'),
+      ghostDate(fields['updated_at']),
+    ),
     aliases,
     notes,
-  }
-}
-
-function knownToFeeds({ fields }: GhostPost): Pick<SourcePost, 'feedId' | 'revisedAt'> {
-  // Until version 1 posts were numbered, and feeds had the other id.
-  const feedId = stringOf(typeof fields['id'] === 'string' ? fields['id'] : fields['uuid'])
-  const revisedAt = ghostDate(fields['updated_at'])
-  return {
-    ...(feedId === '' ? {} : { feedId }),
-    ...(revisedAt === undefined ? {} : { revisedAt }),
   }
 }
 
@@ -100,11 +93,11 @@ function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
     notes.push({ kind: 'texts that were taken from their HTML', text })
   }
   const markdown = stringOf(fields['markdown'])
-  const pieces =
-    own ??
-    (rendered === '' && markdown !== ''
-      ? [{ kind: 'markdown', text: markdown } as const]
-      : [{ kind: 'html', text: withoutMarks(rendered) } as const])
+  const isMarkdown = rendered === '' && markdown !== ''
+  const other: Piece = isMarkdown
+    ? { kind: 'markdown', text: markdown }
+    : { kind: 'html', text: withoutMarks(rendered) }
+  const pieces = own ?? [other]
   const clean = pieces.map(({ kind, text }): Piece => ({ kind, text: printable(text, notes) }))
   return [...featured(post, clean), ...clean]
 }
@@ -119,7 +112,7 @@ function featured({ fields, meta }: GhostPost, pieces: readonly Piece[]): readon
   const alt = stringOf(meta['feature_image_alt'])
   const caption = stringOf(meta['feature_image_caption'])
   const under = plainLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
-  const text = `<p><img src="${escapeAttribute(source)}" alt="${escapeAttribute(alt)}"></p>${under}`
+  const text = `<p>${imageHtml(source, alt)}</p>${under}`
   return [{ kind: 'html', text }]
 }
 
@@ -134,10 +127,7 @@ export const behindPassword = 'behind the password of the site'
 function statusOf({ fields }: GhostPost, notes: Note[]): 'draft' | 'published' {
   const status = stringOf(fields['status']) || 'published'
   const visibility = stringOf(fields['visibility']) || 'public'
-  const become = (what: string): 'draft' => {
-    notes.push({ kind: `${what}, which are drafts now`, text: 'it is a draft now' })
-    return 'draft'
-  }
+  const become = (what: string): 'draft' => draftNow(what, notes)
   if (status === 'draft') return 'draft'
   if (status === 'scheduled') return become('scheduled posts (their date is kept)')
   if (status === 'sent') return become('posts that were sent as letters only')
@@ -147,26 +137,19 @@ function statusOf({ fields }: GhostPost, notes: Note[]): 'draft' | 'published' {
 }
 
 function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
-  const names = tags.map(({ name, slug, visibility }) => ({
-    name: stringOf(name) || stringOf(slug),
-    isInternal: visibility === 'internal' || stringOf(name).startsWith('#'),
-  }))
-  const internal = names.filter(({ isInternal }) => isInternal)
-  if (internal.length > 0) {
-    const text = internal.map(({ name }) => name).join(', ')
-    notes.push({ kind: 'internal tags, which are left out', text: text.slice(0, 200) })
+  const isInternal = ({ name, visibility }: JsonObject): boolean =>
+    visibility === 'internal' || stringOf(name).startsWith('#')
+  if (tags.some(isInternal)) {
+    const text = tags.filter(isInternal).map(nameOrSlug).join(', ').slice(0, 200)
+    notes.push({ kind: 'internal tags, which are left out', text })
   }
-  const shown = names.filter(({ isInternal }) => !isInternal)
-  return importTags(
-    shown.map(({ name }) => name),
-    notes,
-  )
+  return importTags(tags.filter((tag) => !isInternal(tag)).map(nameOrSlug), notes)
 }
 
+const nameOrSlug = ({ name, slug }: JsonObject): string => stringOf(name) || stringOf(slug)
+
 function authorsOf({ authors }: GhostPost): string {
-  const names = authors.map(({ name, slug }) =>
-    oneLine(printable(stringOf(name) || stringOf(slug), [])),
-  )
+  const names = authors.map((author) => oneLine(printable(nameOrSlug(author), [])))
   return bylineOf(names.filter((name) => name !== '').join(', '))
 }
 

@@ -15,17 +15,18 @@ import { plainHost, withNewLinks, pathOf, slugOfTitle, uniqueSlugs } from '../te
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { behindPassword, ghostDate, isPage, originOf, readGhostPost } from './ghost-post.ts'
-import type { Placed } from './ghost-post.ts'
+import type { GhostAddresses } from './ghost-post.ts'
 import { listOf, objectOf, stringOf } from '../text/json-values.ts'
 import { parse } from 'yaml'
 import type { Note } from '../text/notes.ts'
-import { isJsonObject, parsedJson } from '../../kernel/json.ts'
+import { parsedJson } from '../../kernel/json.ts'
 import { zoneNamed } from '../text/dates.ts'
 import { TagAddresses } from '../text/plain-text.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 interface PlannedPost {
   readonly post: GhostPost
-  readonly placed: Placed
+  readonly placed: GhostAddresses
 }
 
 export async function openGhost(path: string, options: FormatOptions): Promise<ImportSource> {
@@ -37,15 +38,11 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
     plan: async (listener, { importedSlug }) => {
       const { posts: all, settings } = readGhostExport(await files.json(), path)
       listener.read(1, 1)
-      const redirects = redirectsOf(
-        await files.readConfig('redirects.json'),
-        await files.readConfig('redirects.yaml'),
-        (note) => listener.noted('redirects', note),
+      const [json, yaml, routes] = await Promise.all(
+        ['redirects.json', 'redirects.yaml', 'routes.yaml'].map(files.readConfig),
       )
-      const permalinks = permalinksOf(
-        await files.readConfig('routes.yaml'),
-        settings.get('permalinks'),
-      )
+      const redirects = redirectsOf(json, yaml, (note) => listener.noted('redirects', note))
+      const permalinks = permalinksOf(routes, settings.get('permalinks'))
       const isClosed = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
       const shown = isClosed ? all.map(closed) : all
       const planned = await place(shown, permalinks, redirects, listener, importedSlug)
@@ -82,8 +79,7 @@ async function place(
 ): Promise<readonly PlannedPost[]> {
   const ownSlug = uniqueSlugs()
   const ids = new Set<string>()
-  const leadTo = new Map<string, string[]>()
-  for (const [from, to] of redirects) leadTo.set(to, [...(leadTo.get(to) ?? []), from])
+  const leadTo = groupBy(redirects.keys(), (from) => redirects.get(from))
   const placed: PlannedPost[] = []
   for (const [number, post] of posts.entries()) {
     const { fields } = post
@@ -208,16 +204,14 @@ function redirectsOf(
   yaml: string | undefined,
   note: (note: Note) => void,
 ): ReadonlyMap<string, string> {
-  const rows = listOf(parsedJson(json ?? '')).map((row) => {
-    const { from, to } = objectOf(row)
-    return [stringOf(from), stringOf(to)] as const
-  })
-  const tables = Object.values(objectOf(parsedYaml(yaml ?? ''))).filter(isJsonObject)
-  const lines = tables.flatMap((table) =>
-    Object.entries(table).map(([from, to]) => [from, stringOf(to)] as const),
-  )
+  const rows = listOf(parsedJson(json ?? '')).map(objectOf)
+  const tables = Object.values(objectOf(parsedYaml(yaml ?? ''))).map(objectOf)
+  const pairs = [
+    ...rows.map(({ from, to }) => [from, to]),
+    ...tables.flatMap(Object.entries<unknown>),
+  ]
   const found = new Map<string, string>()
-  for (const [from, to] of [...rows, ...lines]) {
+  for (const [from = '', to = ''] of pairs.map((pair) => pair.map(stringOf))) {
     const plain = from
       .replace(/^\^/, '')
       .replace(/(?:\/\?)?\$?$/, '')

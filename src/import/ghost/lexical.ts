@@ -72,21 +72,11 @@ function block(node: JsonObject, reading: Reading, depth: number): readonly Piec
   const wrap = (name: string): readonly Piece[] => [
     { kind: 'html', text: `<${name}>${inside(children, reading, depth + 1)}</${name}>` },
   ]
-  switch (type.replace(/^extended-/, '')) {
-    case 'paragraph':
-      return children.length === 0 ? [] : wrap('p')
-    case 'heading': {
-      const level = stringOf(node['tag'])
-      return wrap(/^h[1-6]$/.test(level) ? level : 'h2')
-    }
-    case 'quote':
-    case 'aside':
-      return wrap('blockquote')
-    case 'list':
-      return [{ kind: 'html', text: list(node, reading, depth + 1) }]
-    default:
-      break
-  }
+  const plain = type.replace(/^extended-/, '')
+  if (plain === 'paragraph') return children.length === 0 ? [] : wrap('p')
+  if (plain === 'heading') return wrap(/^h[1-6]$/.exec(stringOf(node['tag']))?.[0] ?? 'h2')
+  if (plain === 'quote' || plain === 'aside') return wrap('blockquote')
+  if (plain === 'list') return [{ kind: 'html', text: list(node, reading, depth + 1) }]
   if (isCard(type)) return readCard(type, node, reading.notes)
   return children.length > 0
     ? blocks(children, reading, depth + 1)
@@ -111,14 +101,12 @@ function list(node: JsonObject, reading: Reading, depth: number): string {
     const inner = listOf(item['children'])
     // A nested list is an item that contains only that list: it belongs to the item before it.
     const isOfList = inner.length > 0 && inner.every((each) => objectOf(each)['type'] === 'list')
-    const isChecked = typeof item['checked'] === 'boolean'
-    const box = !isChecked
-      ? ''
-      : `<input type="checkbox" disabled${item['checked'] === true ? ' checked' : ''}> `
-    const words =
-      item['type'] === 'listitem'
-        ? inside(inner, reading, depth + 1)
-        : inside([child], reading, depth + 1)
+    const { type, checked } = item
+    const box =
+      typeof checked === 'boolean'
+        ? `<input type="checkbox" disabled${checked ? ' checked' : ''}> `
+        : ''
+    const words = inside(type === 'listitem' ? inner : [child], reading, depth + 1)
     if (isOfList && items.endsWith('</li>')) items = `${items.slice(0, -5)}${words}</li>`
     else items += `<li>${box}${words}</li>`
   }
@@ -175,13 +163,7 @@ function inline(node: unknown, reading: Reading, depth: number): string | undefi
 }
 
 function formatted(text: string, format: number): string {
-  const names = formats.filter(([bit]) => (format & bit) !== 0).map(([, name]) => name)
-  return (
-    names.map((name) => `<${name}>`).join('') +
-    escapeText(text) +
-    names
-      .reverse()
-      .map((name) => `</${name}>`)
-      .join('')
-  )
+  return formats
+    .filter(([bit]) => (format & bit) !== 0)
+    .reduceRight((inner, [, name]) => `<${name}>${inner}</${name}>`, escapeText(text))
 }

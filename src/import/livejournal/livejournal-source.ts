@@ -16,7 +16,7 @@ const xml = { around: ['livejournal'], records: ['entry'] }
 export async function openLiveJournal(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await xmlFiles(path)
   const recordsOf = (tree: XmlElement): OldRecord[] => (tree.name === 'entry' ? [postOf(tree)] : [])
-  return openOldBlog(path, (listener) => treesOf(files, xml, listener, recordsOf), options)
+  return openOldBlog(path, (_blog, listener) => treesOf(files, xml, listener, recordsOf), options)
 }
 
 function postOf(entry: XmlElement): OldRecord {

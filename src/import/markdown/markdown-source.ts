@@ -26,7 +26,7 @@ import {
 } from '../source/text-names.ts'
 import { withIncludedFiles } from './included-files.ts'
 import { withLeadPicture, findPicture } from './pictures.ts'
-import { readMarkdownPost, type MarkdownPost } from './markdown-post.ts'
+import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
 import type { DateHabits } from '../front-matter/text-date.ts'
 import { isNotebook, markdownOfNotebook } from './notebook.ts'
 import { openSite } from '../sites/open-site.ts'
@@ -68,6 +68,7 @@ interface Folder extends TargetBlog {
 export function markdownSource(files: SourceFolder): ImportSource {
   return {
     readsIn: 'files',
+    close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
       const site = await openSite(files)
       if (site !== undefined) {
@@ -164,18 +165,13 @@ async function plan(
   let leftOut = 0
   for (const [index, file] of files.entries()) {
     folder.listener.read(index, files.length)
-    if (file.problem !== undefined) {
-      if (await isCopy(folder.files, file)) {
-        leaveOut(folder, file.path, 'copies, whose names differ only in how accents are stored')
-        leftOut += 1
-      } else folder.listener.failed(file.path, file.problem)
-      continue
+    const read = await readPost(folder, file)
+    if (read.kind === 'odd') folder.listener.failed(file.path, read.reason)
+    if (read.kind === 'left out') {
+      leaveOut(folder, file.path, read.reason)
+      leftOut += 1
     }
-    const read = (await isSourceOf(folder.files, file.path))
-      ? leaveOut(folder, file.path, 'sources of texts that lie beside them')
-      : await readPost(folder, file.path)
-    if (read === 'left out') leftOut += 1
-    if (read === undefined || read === 'left out') continue
+    if (read.kind !== 'post') continue
     const { post, language } = read
     const titleSlug = read.isSlugOfTitle
       ? await slugOfTitle(post.title, post.id, folder.importedSlug)
@@ -222,9 +218,14 @@ async function* inOrder(
     ),
   )
   for (const { path, slug, read: held } of planned) {
-    const read = held ?? (await readPost(folder, path))
-    if (read === 'left out') folder.listener.failed(path, 'it changed while it was read')
-    if (read === undefined || read === 'left out') continue
+    const read = held ?? (await readPost(folder, { path }))
+    if (read.kind !== 'post') {
+      folder.listener.failed(
+        path,
+        read.kind === 'odd' ? read.reason : 'it changed while it was read',
+      )
+      continue
+    }
     const { files, site } = folder
     const { post, picture, oldAddress, inline } = read
     const notes = [...post.notes]
@@ -256,24 +257,27 @@ function withOldAddress(
   return [...aliases, path].sort()
 }
 
-/** @returns undefined where the file has been reported as failed. */
-async function readPost(folder: Folder, path: string): Promise<ReadFile | 'left out' | undefined> {
-  const { files, site, listener, nowMs, habits } = folder
-  const fail = (reason: string): undefined => void listener.failed(path, reason)
+async function readPost(
+  { files, site, nowMs, habits }: Folder,
+  file: SourceFile,
+): Promise<ReadFile | Exclude<ReadPost, MarkdownPost>> {
+  const { path, problem } = file
+  if (await isCopy(files, file)) return { kind: 'left out', reason: leftOut.copies }
+  if (problem !== undefined) return { kind: 'odd', reason: problem }
+  if (await isSourceOf(files, path)) return { kind: 'left out', reason: leftOut.sources }
   const source = await files.readText(path)
-  if (source.kind === 'odd') return fail(source.reason)
+  if (source.kind === 'odd') return source
   const whole = isNotebook(path)
     ? markdownOfNotebook(source.text)
     : await withIncludedFiles(files, path, await withResults(files, path, source.text))
-  if (whole === undefined) return fail('it is no notebook')
+  if (whole === undefined) return { kind: 'odd', reason: 'it is no notebook' }
   const isAlone = site !== undefined || files.files.length === 1
-  if (!isAlone && isAboutFolder(path, whole)) return leaveOut(folder, path, leftOut.outside)
+  if (!isAlone && isAboutFolder(path, whole)) return { kind: 'left out', reason: leftOut.outside }
   const inline = new InlineFiles()
   const text = inline.takeFrom(whole)
-  if (inline.tooLong !== undefined) return fail(inline.tooLong)
+  if (inline.tooLong !== undefined) return { kind: 'odd', reason: inline.tooLong }
   const read = readMarkdownPost({ path, nowMs, ...habits, ...source, text }, site)
-  if (read.kind !== 'post')
-    return read.kind === 'odd' ? fail(read.reason) : leaveOut(folder, path, read.reason)
+  if (read.kind !== 'post') return read
   // The files of a repository that was just copied are of today: their first commits tell more.
   const commits = read.post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
   if (commits === undefined || commits.firstMs > nowMs) return { ...read, inline }
@@ -284,9 +288,8 @@ async function readPost(folder: Folder, path: string): Promise<ReadFile | 'left 
   }
 }
 
-function leaveOut({ listener }: Folder, path: string, reason: string): 'left out' {
+function leaveOut({ listener }: Folder, path: string, reason: string): void {
   listener.noted(path, { kind: `left out: ${reason}`, text: 'it was left out', isLeftOut: true })
-  return 'left out'
 }
 
 /** R Markdown puts the text with its results beside the one with the code: readers saw that. */

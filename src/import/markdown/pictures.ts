@@ -8,7 +8,7 @@ import { decodeUri } from '../../kernel/text.ts'
 import { contentTypeOf, endingOf, realTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ImportedFile } from '../source/import-source.ts'
-import type { FoundFile, SourceFolder } from '../source/source-folder.ts'
+import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import type { Note } from '../text/notes.ts'
 import { destinationsOf, markdownLink, isPicture } from '../text/links.ts'
@@ -51,7 +51,7 @@ export async function findPicture(
     notes.push({ kind: 'pictures too large', text })
     return undefined
   }
-  return { hash: await file.hash(), name: file.name, contentType, bytes: () => file.bytes() }
+  return importedFile(file, contentType)
 }
 
 /** Looks in the places that site generators know, the likeliest first. @param inside - its path from the root. */
@@ -98,8 +98,7 @@ async function withoutEndingIn(
   if (file === undefined || file.byteLength > limits.mediaBytesMax) return undefined
   const contentType = realTypeOf(await file.bytes())
   if (contentType?.startsWith('image/') !== true) return undefined
-  const name = `${file.name}.${endingOf(contentType) ?? ''}`
-  return { hash: await file.hash(), name, contentType, bytes: () => file.bytes() }
+  return importedFile(file, contentType, `${file.name}.${endingOf(contentType) ?? ''}`)
 }
 
 function byName({ pictures }: SourceFolder, target: string): string | undefined {

@@ -32,17 +32,9 @@ export async function openMovableType(path: string, options: FormatOptions): Pro
   }
   // Other languages have a few such letters.
   const isJapanese = (text.match(/[\u3041-\u30ff]/g)?.length ?? 0) > text.length / 50
-  let zone = 'UTC'
-  const read: ReadRecords = (listener) => records(path, encoding, zone, listener)
-  const source = await openOldBlog(path, read, options)
-  return {
-    ...source,
-    plan: (listener, blog) => {
-      const ofBlog = blog.timeZone ?? 'UTC'
-      zone = ofBlog === 'UTC' && isJapanese ? 'Asia/Tokyo' : ofBlog
-      return source.plan(listener, blog)
-    },
-  }
+  const read: ReadRecords = ({ timeZone = 'UTC' }, listener) =>
+    records(path, encoding, timeZone === 'UTC' && isJapanese ? 'Asia/Tokyo' : timeZone, listener)
+  return openOldBlog(path, read, options)
 }
 
 async function* records(
@@ -178,7 +170,7 @@ export interface EntryPart {
 
 const named = /^([A-Z][A-Z ]*): ?(.*)$/
 /** Other words before a colon begin the text. */
-const ofComment = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET)$/
+const commentField = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET)$/
 const withValues = new Set(['', 'COMMENT', 'PING'])
 
 function entryParts(lines: readonly string[]): readonly EntryPart[] {
@@ -196,7 +188,7 @@ function entryParts(lines: readonly string[]): readonly EntryPart[] {
       let at = 0
       for (; withValues.has(name) && at < inner.length; at++) {
         const [, key, value = ''] = named.exec(inner[at] ?? '') ?? []
-        if (key === undefined || (name !== '' && !ofComment.test(key))) break
+        if (key === undefined || (name !== '' && !commentField.test(key))) break
         values.set(key, [...(values.get(key) ?? []), value.trim()])
       }
       return { name, values, text: inner.slice(at).join('\n').trim() }

@@ -21,20 +21,21 @@ import { filesOf, resolveFiles, type FormatOptions, type OldSite } from '../sour
 import { InlineFiles } from '../text/inline-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
-import { idAndSlugOf, Planner, type PostPlan } from './post-plan.ts'
+import { idAndSlugOf, PostPlan } from './post-plan.ts'
 import { readComments, isTag, leftOutAs, offsetOf, originOf, readPost } from './source-post.ts'
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { openSourceFolder, type SourceFolder } from '../source/source-folder.ts'
+import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
 import { TagAddresses } from '../text/plain-text.ts'
 import { zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
 
-/** Reads all records, from the first one on. */
-export type ReadRecords = (listener?: SourceListener) => AsyncIterable<XmlPart<OldRecord>>
+/** Reads all records, from the first one on. Only the first pass has a listener. */
+export type ReadRecords = (
+  blog: TargetBlog,
+  listener?: SourceListener,
+) => AsyncIterable<XmlPart<OldRecord>>
 
-/**
- * @param ownUploads - the files of the old site, where nobody names a folder of them.
- */
+/** @param ownUploads - the files of the old site, where nobody names a folder of them. They are closed with it. */
 export async function openOldBlog(
   path: string,
   read: ReadRecords,
@@ -46,29 +47,30 @@ export async function openOldBlog(
   return {
     readsIn: 'bytes',
     isFetching: options.fetched !== undefined,
+    close: async () => ownUploads?.close?.(),
     plan: async (listener, blog) => {
-      const { postPlan, ...planned } = await plan(path, read, listener, blog, options.oldSite)
-      return { ...planned, posts: () => posts(read, postPlan, options, uploads, listener) }
+      const plan = new PostPlan()
+      plan.addSite(options.oldSite ?? '')
+      const found = await firstPass(path, read(blog, listener), plan, listener, blog)
+      return { ...found, posts: () => posts(read(blog), plan, options, uploads, listener) }
     },
   }
 }
 
-async function plan(
+async function firstPass(
   path: string,
-  read: ReadRecords,
+  records: AsyncIterable<XmlPart<OldRecord>>,
+  plan: PostPlan,
   listener: SourceListener,
   blog: TargetBlog,
-  oldSite: string | undefined,
-): Promise<Omit<ImportPlan, 'posts'> & { readonly postPlan: PostPlan }> {
-  const planner = new Planner()
-  if (oldSite !== undefined) planner.site({ kind: 'site', address: oldSite })
+): Promise<Omit<ImportPlan, 'posts'>> {
   /** An export names no time zone, but each post has its local time and UTC. One post of each month is enough. */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
   const tags = new TagAddresses()
   let isEmpty = true
   let number = 0
-  let total = 0
+  let broken = 0
 
   const planPost = async (post: OldPost): Promise<void> => {
     const reason = leftOutAs(post)
@@ -78,8 +80,7 @@ async function plan(
       listener.noted(originOf(post), { kind: reason, text: `it was left out${comments}` })
       return
     }
-    total += 1
-    await planner.post(number, post, blog.importedSlug)
+    await plan.addPost(number++, post, blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
       tags.add(slug, plainLine(name))
     }
@@ -88,49 +89,33 @@ async function plan(
     offsets.set(`${new Date(time.ms).toISOString().slice(0, 7)} ${time.offsetMs}`, time)
   }
 
-  for await (const part of read(listener)) {
-    isEmpty &&= part.kind in fileFaults
-    switch (part.kind) {
-      case 'post':
-        await planPost(part.post)
-        number += 1
-        break
-      case 'file':
-        planner.file(part.file)
-        if (part.file.commentsCount > 0) {
-          const text = `comments: ${part.file.commentsCount}`
-          const kind = 'left out: comments on the pages of files'
-          listener.noted(originOf(part.file), { kind, text })
-        }
-        break
-      case 'shared':
-        planner.shared(part.key, part.html)
-        break
-      case 'author':
-        planner.author(part)
-        break
-      case 'site':
-        planner.site(part)
-        break
-      case 'broken':
-        total += 1
-        listener.failed(part.name === '' ? 'an item' : `"${part.name.slice(0, 60)}"`, part.reason)
-        break
-      case 'damaged':
-      case 'entities':
-      case 'truncated':
-        if (!faults.has(part.kind)) listener.noted(path, fileFaults[part.kind])
-        faults.add(part.kind)
+  for await (const part of records) {
+    isEmpty &&= part.kind === 'fault'
+    if (part.kind === 'post') await planPost(part.post)
+    else if (part.kind === 'shared') plan.addShared(part.key, part.html)
+    else if (part.kind === 'author') plan.addAuthor(part)
+    else if (part.kind === 'site') plan.addSite(part.address, part.isExact)
+    else if (part.kind === 'file') {
+      plan.addFile(part.file)
+      const text = `comments: ${part.file.commentsCount}`
+      const kind = 'left out: comments on the pages of files'
+      if (part.file.commentsCount > 0) listener.noted(originOf(part.file), { kind, text })
+    } else if (part.kind === 'broken') {
+      broken += 1
+      listener.failed(part.name === '' ? 'an item' : `"${part.name.slice(0, 60)}"`, part.reason)
+    } else if (!faults.has(part.fault)) {
+      faults.add(part.fault)
+      listener.noted(path, fileFaults[part.fault])
     }
   }
-  for (const table of planner.unshownTables()) {
+  for (const table of plan.unshownTables()) {
     listener.noted(table, { kind: 'left out: tables that no text shows', text: 'it was left out' })
   }
   if (isEmpty) {
     throw new SourceError(`${path} is no export of WordPress or Blogger: nothing of one is in it`)
   }
   const timeZone = zoneOfOffsets([...offsets.values()])
-  return { postPlan: planner.plan, total, timeZone, tagAddresses: tags.found }
+  return { total: number + broken, timeZone, tagAddresses: tags.found }
 }
 
 /** Where WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal keep the files of a blog. */
@@ -148,7 +133,7 @@ function isUpload(target: string, { hosts, site }: PostPlan): boolean {
 }
 
 async function* posts(
-  read: ReadRecords,
+  records: AsyncIterable<XmlPart<OldRecord>>,
   plan: PostPlan,
   options: FormatOptions,
   uploads: Uploads | undefined,
@@ -160,12 +145,10 @@ async function* posts(
     fetched: options.fetched,
     address: plan.site,
   }
-  let number = -1
-  for await (const part of read()) {
-    if (part.kind !== 'post') continue
-    number += 1
-    if (leftOutAs(part.post) !== undefined) continue
-    const names = plan.renamed.get(number) ?? idAndSlugOf(part.post)
+  let number = 0
+  for await (const part of records) {
+    if (part.kind !== 'post' || leftOutAs(part.post) !== undefined) continue
+    const names = plan.renamed.get(number++) ?? idAndSlugOf(part.post)
     const inline = new InlineFiles()
     const text = inline.takeFrom(part.post.text)
     const post = readPost({ ...part.post, text }, names, plan, options.html)
@@ -184,7 +167,7 @@ async function* posts(
 }
 
 /** A copy of the site's uploads folder. */
-export type Uploads = Pick<SourceFolder, 'find'>
+export type Uploads = Pick<SourceFolder, 'find' | 'close'>
 
 const usualPlaces = ['wp-content/uploads', 'uploads']
 
@@ -214,11 +197,5 @@ async function findUpload(
   const found = (await uploads.find(path)) ?? (await uploads.find(originalOf(path)))
   if (found === undefined) return undefined
   if (found.byteLength > limits.mediaBytesMax) return 'too large'
-  return {
-    hash: await found.hash(),
-    name: found.name,
-    contentType,
-    formerly: [originalOf(pathOf(target))],
-    bytes: () => found.bytes(),
-  }
+  return { ...(await importedFile(found, contentType)), formerly: [originalOf(pathOf(target))] }
 }

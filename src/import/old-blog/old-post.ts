@@ -4,7 +4,6 @@
  * Texts that are absent or empty are not known.
  */
 
-import type { Picture } from '../wordpress/shortcodes.ts'
 import { momentIn, wallMs } from '../../kernel/time-zone.ts'
 
 export type OldStatus =
@@ -99,7 +98,7 @@ export interface OldPost {
 }
 
 /** An uploaded file, which has a page of its own in WordPress. */
-export interface OldFile extends Omit<Picture, 'caption'> {
+export interface OldFile extends Picture {
   readonly number: string
   readonly title: string
   /** HTML. */
@@ -160,4 +159,11 @@ export function unixDate(seconds: string, zone: string): OldDate {
   if (seconds === '' || !(Math.abs(ms) < 8e15)) return {}
   const at = (each: number): string => plain(new Date(each).toISOString())
   return { local: at(wallMs(ms, zone)), utc: at(ms) }
+}
+
+export interface Picture {
+  readonly url: string
+  readonly alt: string
+  /** Plain words; empty for none. */
+  readonly caption: string
 }

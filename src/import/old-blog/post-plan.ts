@@ -7,13 +7,14 @@ import { cut } from '../text/plain-text.ts'
 import { plainHost, queryOf, pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
 import { slugify, slugOfName } from '../../../buckets/slug-text.ts'
 import { plainLine } from '../html/html-tree.ts'
-import type { Picture } from '../wordpress/shortcodes.ts'
-import { tableKey, tablesIn } from '../wordpress/tables.ts'
-import type { OldFile, OldPost, OldRecord } from './old-post.ts'
+import type { Picture, OldFile, OldPost, OldRecord } from './old-post.ts'
+import { tableKey, tablesIn } from './shortcodes.ts'
+import type { SourcePost } from '../source/import-source.ts'
 
 /** Captions of all attachments are kept in memory. */
 const captionCharsMax = 400
 
+/** Receives records in the order of the file, so that every run gives the same ids and slugs. */
 export class PostPlan {
   /** The old site's address; empty where the export names none. */
   site = ''
@@ -31,62 +32,52 @@ export class PostPlan {
   readonly pictures: Map<string, Picture> = new Map()
   /** Ids of attachments, by the post that they belong to. */
   readonly picturesOf: Map<string, string[]> = new Map()
-  /** Patterns by id, tables by `keyOfTable`. */
+  /** Patterns by id, tables by `tableKey`. */
   readonly shared: Map<string, string> = new Map()
   /** Ids and slugs that differ from `idAndSlugOf`, by the post's place in the source. */
   readonly renamed: Map<number, IdAndSlug> = new Map()
-}
-
-export interface IdAndSlug {
-  readonly id: string
-  readonly slug: string
-}
-
-/** Receives items in the order of the file, so that every run gives the same ids and slugs. */
-export class Planner {
-  readonly plan: PostPlan = new PostPlan()
   readonly #ownSlug = uniqueSlugs()
   readonly #ids = new Set<string>()
   #sharedChars = 0
   readonly #tablesShown = new Set<string>()
 
-  site({ address, isExact = false }: Extract<OldRecord, { readonly kind: 'site' }>): void {
+  addSite(address: string, isExact = false): void {
     const url = parseUrl(address)
     if (url === undefined || !/^https?:/i.test(address)) return
-    this.plan.hosts.add(plainHost(url.host))
-    if (this.plan.site === '' || isExact) this.plan.site = address
+    this.hosts.add(plainHost(url.host))
+    if (this.site === '' || isExact) this.site = address
   }
 
-  author({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
-    if (isGuest === true) this.plan.guests.set(login, plainLine(name))
-    else if (name !== '') this.plan.authors.set(login, name)
+  addAuthor({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
+    if (isGuest === true) this.guests.set(login, plainLine(name))
+    else if (name !== '') this.authors.set(login, name)
   }
 
-  file({ number, url, alt, caption, post, address }: OldFile): void {
+  addFile({ number, url, alt, caption, post, address }: OldFile): void {
     if (url === '') return
     const [words, below] = [alt, caption].map((html) => cut(plainLine(html), captionCharsMax))
-    this.plan.pictures.set(number, { url, alt: words ?? '', caption: below ?? '' })
-    const siblings = this.plan.picturesOf.get(post)
-    if (siblings === undefined) this.plan.picturesOf.set(post, [number])
+    this.pictures.set(number, { url, alt: words ?? '', caption: below ?? '' })
+    const siblings = this.picturesOf.get(post)
+    if (siblings === undefined) this.picturesOf.set(post, [number])
     else siblings.push(number)
     const place = queryOf(address) ?? pathOf(address)
-    if (place !== '') this.plan.files.set(place, url)
+    if (place !== '') this.files.set(place, url)
   }
 
   /** A pattern or a table. */
-  shared(key: string, html: string): void {
+  addShared(key: string, html: string): void {
     this.#sharedChars += html.length
-    if (this.#sharedChars <= limits.wxrSharedCharsMax) this.plan.shared.set(key, html)
+    if (this.#sharedChars <= limits.wxrSharedCharsMax) this.shared.set(key, html)
   }
 
   /** Tables that no text shows. */
   unshownTables(): readonly string[] {
-    const tables = [...this.plan.shared.keys()].filter((key) => key.startsWith(tableKey('')))
+    const tables = [...this.shared.keys()].filter((key) => key.startsWith(tableKey('')))
     return tables.filter((key) => !this.#tablesShown.has(key))
   }
 
   /** @param importedSlug - what the last import of a post called it. */
-  async post(
+  async addPost(
     place: number,
     post: OldPost,
     importedSlug: (id: string) => Promise<string | undefined>,
@@ -100,13 +91,15 @@ export class Planner {
     this.#ids.add(id)
     const wanted = statedSlug(post) || (await slugOfTitle(plainLine(post.title), id, importedSlug))
     const slug = this.#ownSlug(wanted || id.toLowerCase())
-    if (id !== stated.id || slug !== stated.slug) this.plan.renamed.set(place, { id, slug })
+    if (id !== stated.id || slug !== stated.slug) this.renamed.set(place, { id, slug })
     const path = `/${post.type === 'page' ? 'pages' : 'posts'}/${encodeURIComponent(slug)}`
     for (const alias of aliasesOf(post)) {
-      if (!this.plan.paths.has(alias)) this.plan.paths.set(alias, path)
+      if (!this.paths.has(alias)) this.paths.set(alias, path)
     }
   }
 }
+
+export type IdAndSlug = Pick<SourcePost, 'id' | 'slug'>
 
 /** Id and slug without regard to other posts. */
 export function idAndSlugOf(post: OldPost): IdAndSlug {

@@ -3,20 +3,21 @@
 import type { Tagged } from '../../../buckets/tags.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine, unique } from '../../kernel/text.ts'
+import { knownToFeeds } from '../source/import-source.ts'
 import type { SourcePost, DateSource, SourceComment } from '../source/import-source.ts'
-import type { Note } from '../text/notes.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { draftNow, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
 import { plainWords, plainLine } from '../html/html-tree.ts'
 import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
 import { withNewLinks, pathOf } from '../text/slugs.ts'
-import { hasPartForMembers } from '../wordpress/members-only.ts'
-import { plainWordsOf, readText } from '../wordpress/wxr-text.ts'
 import type { OldDate, OldPost, OldStatus, OldTerm, OldComment } from './old-post.ts'
 import { aliasesOf, idAndSlugOf, type IdAndSlug, type PostPlan } from './post-plan.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
+import { hasPartForMembers } from './shortcodes.ts'
+import { plainWordsOf, readText } from './wordpress-text.ts'
+import { isPicture } from '../text/links.ts'
 
 /** @returns the reason why it is not imported; undefined for posts. */
 export function leftOutAs(post: OldPost): string | undefined {
@@ -32,20 +33,12 @@ export function leftOutAs(post: OldPost): string | undefined {
  * A text of a type that a theme or plugin made, such as a recipe. Readers could open it by name, and somebody worked on it
  * in the editor: what visitors send by a form, orders and settings lack one of both.
  */
-function isOwnText({
-  type = '',
-  status,
-  address = '',
-  terms = [],
-  isEdited,
-  text,
-}: OldPost): boolean {
+function isOwnText(post: OldPost): boolean {
+  const { type = '', status = 'other', address = '', terms = [], isEdited, text } = post
   const hasName = !/^$|[?&;](?:post_type|p)=/.test(address)
   return (
-    (status === 'draft' ||
-      status === 'waiting for review' ||
-      status === 'scheduled' ||
-      (hasName && (status === 'published' || status === 'private'))) &&
+    (['draft', 'waiting for review', 'scheduled'].includes(status) ||
+      (hasName && ['published', 'private'].includes(status))) &&
     !/^wp_|^nav_menu|template|layout|library|header|footer/.test(type) &&
     (terms.length > 0 || isEdited === true) &&
     text.trim() !== ''
@@ -78,7 +71,7 @@ export function readPost(
         (ids.length > 0 || of === '' ? ids : (plan.picturesOf.get(of) ?? []))
           .filter((each) => !without.includes(each))
           .flatMap((each) => plan.pictures.get(each) ?? [])
-          .filter(({ url }) => contentTypeOf(pathOf(url))?.startsWith('image/')),
+          .filter(({ url }) => isPicture(pathOf(url))),
       shared: plan.shared,
       isMarkdown,
     },
@@ -105,31 +98,23 @@ export function readPost(
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
     ...dateOf(post, status, notes),
-    ...knownToFeeds(post, id, plan.site),
+    ...knownToFeeds(feedIdOf(post, id, plan.site), isoOf(post.changed)),
     aliases,
     notes,
   }
 }
 
-/** What readers of the old feeds know of it. */
-function knownToFeeds(
-  post: OldPost,
-  id: string,
-  site: string,
-): Pick<SourcePost, 'feedId' | 'revisedAt'> {
+/** What the old feeds called it; empty: not known. */
+function feedIdOf(post: OldPost, id: string, site: string): string {
   const { guid = '' } = post
   // A guid without a scheme was made by an importer, and a copied post has the guid of the first one.
   const isOwn = /^[a-z][a-z\d+.-]*:/i.test(guid) && id === idAndSlugOf(post).id
   const made = post.feedId ?? (isOwn ? guid : '')
-  const isWhole = site !== '' || !made.includes('{site}')
-  const feedId = isWhole
-    ? oneLine(made.replace(/&(?:amp|#0?38);/g, '&').replace('{site}', site.replace(/\/+$/, '')))
-    : ''
-  const revisedAt = isoOf(post.changed)
-  return {
-    ...(feedId === '' || feedId.length > limits.urlCharsMax ? {} : { feedId }),
-    ...(revisedAt === undefined ? {} : { revisedAt }),
-  }
+  if (site === '' && made.includes('{site}')) return ''
+  const feedId = oneLine(
+    made.replace(/&(?:amp|#0?38);/g, '&').replace('{site}', site.replace(/\/+$/, '')),
+  )
+  return feedId.length > limits.urlCharsMax ? '' : feedId
 }
 
 /** Co-Authors Plus and PublishPress name the authors by login, or by a guest's name. */
@@ -152,10 +137,7 @@ const draftsNow: Readonly<Partial<Record<OldStatus, string>>> = {
 
 function statusOf(post: OldPost, notes: Note[]): 'draft' | 'published' {
   const { status = 'published' } = post
-  const become = (what: string): 'draft' => {
-    notes.push({ kind: `${what}, which are drafts now`, text: 'it is a draft now' })
-    return 'draft'
-  }
+  const become = (what: string): 'draft' => draftNow(what, notes)
   if (post.hasPassword === true) return become('posts with a password')
   if (status === 'published') {
     return post.isForMembers === true || hasPartForMembers(post.text)
@@ -230,7 +212,11 @@ export function* readComments(
   post: Pick<SourcePost, 'id' | 'publishedAt'>,
   note: (note: Note) => void,
 ): Generator<SourceComment, void, undefined> {
-  const kept = comments.filter((comment) => isKept(comment, note))
+  const kept = comments.filter((comment) => {
+    const kind = whyLeftOut(comment)
+    if (kind !== undefined) note({ kind, text: `comment ${comment.id ?? ''}` })
+    return kind === undefined
+  })
   const parents = parentsOf(kept, note)
   for (const comment of kept) {
     const { id = '', author, email = '', website = '', date, status } = comment
@@ -249,7 +235,7 @@ export function* readComments(
       ...commentAuthor(author.trim(), email.trim(), website.trim()),
       body,
       status,
-      createdAt: isoOf(date) ?? post.publishedAt ?? new Date(0).toISOString(),
+      createdAt: isoOf(date) ?? post.publishedAt ?? noDate,
     }
   }
 }
@@ -260,23 +246,12 @@ function derivedOf(postId: string, { id = '', author, date, text }: OldComment):
   return derivedId('import', 'wxr-comment', postId, '', ...facts)
 }
 
-function isKept(
-  { id = '', type = '', isInTrash }: OldComment,
-  note: (note: Note) => void,
-): boolean {
-  const text = `comment ${id}`
-  if (type === 'pingback' || type === 'trackback') {
-    note({ kind: 'left out: pingbacks and trackbacks', text })
-    return false
-  }
+function whyLeftOut({ type = '', isInTrash }: OldComment): string | undefined {
+  if (type === 'pingback' || type === 'trackback') return 'left out: pingbacks and trackbacks'
   // Shops call them reviews.
-  if (!/^(?:|comment|review)$/.test(type)) {
-    note({ kind: `left out, as they are no comments: ${cut(type, 40)}`, text })
-    return false
-  }
-  if (isInTrash !== true) return true
-  note({ kind: 'left out: comments in the trash', text })
-  return false
+  if (!/^(?:|comment|review)$/.test(type))
+    return `left out, as they are no comments: ${cut(type, 40)}`
+  return isInTrash === true ? 'left out: comments in the trash' : undefined
 }
 
 /** The parent of each comment, by id; missing parents and circles are dropped. */

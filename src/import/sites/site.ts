@@ -118,6 +118,8 @@ export function kindOf(
 /** Reasons for not importing a file, as counted in the report. */
 export const leftOut = {
   headless: 'files of HTML or plain text that have no front matter',
+  copies: 'copies, whose names differ only in how accents are stored',
+  sources: 'sources of texts that lie beside them',
   outside: 'files that are no texts of the site',
   lists: 'lists of posts, which this blog makes itself',
   contents: 'tables of contents',

@@ -62,8 +62,8 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso
   return even > 4 * odd ? 'utf-16be' : 'utf-8'
 }
 
-const ofLatin = ['windows-1252', 'windows-1250', 'windows-1254']
-const ofOthers = [
+const latinCodePages = ['windows-1252', 'windows-1250', 'windows-1254']
+const otherCodePages = [
   ...['windows-1251', 'koi8-r', 'windows-1253', 'windows-1255', 'windows-1256', 'windows-874'],
   ...['gb18030', 'big5', 'shift_jis', 'euc-jp', 'euc-kr'],
 ]
@@ -93,7 +93,7 @@ export function notUtf8(bytes: Uint8Array): string {
   const foreign = beginning.filter((byte) => byte > 127).length
   // Accented Latin letters stand apart; other scripts give runs of such bytes.
   const runs = beginning.filter((byte, at) => byte > 127 && (bytes[at + 1] ?? 0) > 127).length
-  const found = (runs * 2 > foreign ? ofOthers : ofLatin)
+  const found = (runs * 2 > foreign ? otherCodePages : latinCodePages)
     .map((name) => ({ name, share: shareOfFrequent(beginning, name) }))
     .sort((one, other) => other.share - one.share)
   const readings = new Map<string, string>()
@@ -147,11 +147,16 @@ function isOldJapanese(bytes: Uint8Array): boolean {
 
 /** Reads an export that is one document, such as JSON. @throws SourceError where it is too large for the memory. */
 export async function wholeText(path: string): Promise<string> {
-  assertSize(path, (await stat(path)).size, 'such an export')
-  const bytes = await readFile(path)
+  const bytes = await wholeFile(path, 'such an export')
   return decoderOf(bytes)
     .decode(bytes)
     .replace(/^\uFEFF/, '')
+}
+
+/** @param what - for the message. @throws SourceError where it is too large for the memory. */
+export async function wholeFile(path: string, what: string): Promise<Uint8Array> {
+  assertSize(path, (await stat(path)).size, what)
+  return readFile(path)
 }
 
 /** @param what - for the message. @throws SourceError where it is too large to be read whole. */

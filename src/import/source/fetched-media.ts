@@ -20,6 +20,7 @@ import { decodeUri, parseUrl } from '../../kernel/text.ts'
 import { targetsOf } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
 import type { ImportedFile } from './import-source.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 /** Files that are downloaded at the same time. */
 const fetchesAtOnce = 4
@@ -54,29 +55,21 @@ export function withoutStored(
   body: string,
 ): FetchedMedia {
   if (there?.includes('/media/') !== true) return fetched
-  const stored = fileNameCounts(there, (target) => markOf(target) !== undefined)
-  const wanted = fileNameCounts(body, (target) => markOf(target) === undefined)
+  const byName = (text: string, isStored: boolean): ReadonlyMap<string | undefined, string[]> =>
+    groupBy(
+      [...targetsOf(text)].filter((target) => (markOf(target) !== undefined) === isStored),
+      nameInAddress,
+    )
+  const [stored, wanted] = [byName(there, true), byName(body, false)]
   return {
     ...fetched,
     fetch: (address, notes) => {
       const name = nameInAddress(address)
-      const isKnown = name !== undefined && stored.get(name) === 1 && wanted.get(name) === 1
+      const isKnown =
+        name !== undefined && stored.get(name)?.length === 1 && wanted.get(name)?.length === 1
       return isKnown ? Promise.resolve(undefined) : fetched.fetch(address, notes)
     },
   }
-}
-
-/** How many files of a text have each name. */
-function fileNameCounts(
-  text: string,
-  isMeant: (target: string) => boolean,
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const target of targetsOf(text)) {
-    const name = nameInAddress(target)
-    if (name !== undefined && isMeant(target)) counts.set(name, (counts.get(name) ?? 0) + 1)
-  }
-  return counts
 }
 
 export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMedia> {
@@ -101,21 +94,15 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
     const hash = sha256(got)
     const path = join(folder, hash)
     await writeFile(path, got, { mode: 0o600 })
-    return {
-      hash,
-      name: downloadName(address, contentType),
-      contentType,
-      bytes: () => readFile(path),
-    }
+    // The name in the address, with the ending that fits its real type.
+    const name = fileNameOf(decodeUri(new URL(address).pathname.replace(/^.*\//, '')), contentType)
+    return { hash, name, contentType, bytes: () => readFile(path) }
   }
 
   return {
     async fetch(address, notes) {
-      let found = known.get(address)
-      if (found === undefined) {
-        found = inTurn(() => fetchOne(address))
-        known.set(address, found)
-      }
+      const found = known.get(address) ?? inTurn(() => fetchOne(address))
+      known.set(address, found)
       const file = await found
       if (typeof file !== 'string') return file
       const kind = 'files that could not be fetched: their links stay'
@@ -124,10 +111,4 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
     },
     close: () => rm(folder, { recursive: true, force: true }),
   }
-}
-
-/** The name in the address, with the ending that fits its real type. */
-function downloadName(address: string, contentType: string): string {
-  const last = new URL(address).pathname.split('/').at(-1) ?? ''
-  return fileNameOf(decodeUri(last), contentType)
 }

@@ -34,7 +34,7 @@ export async function resolveFiles(
   const notes: Note[] = []
   for (const target of targetsOf(body)) {
     const isInline = target.startsWith('data:')
-    const file = isInline ? ofDataUri(inline.uriOf(target)) : await find(target, notes)
+    const file = isInline ? fileOfDataUri(inline.uriOf(target)) : await find(target, notes)
     if (file === undefined) continue
     const { formerly = [] } = files.get(file.hash) ?? file
     const isWhole = /^(?:https?:\/)?\/\w/i.test(target)
@@ -46,20 +46,15 @@ export async function resolveFiles(
   return { body: inline.backInto(linked), files: [...files.values()], notes }
 }
 
-function ofDataUri(uri: string): ImportedFile | undefined {
+function fileOfDataUri(uri: string): ImportedFile | undefined {
   const head = /^data:(image\/[\w.+-]+);base64,/i.exec(uri.slice(0, 100))
   if (head === null) return undefined
   const contentType = (head[1] ?? '').toLowerCase()
   const extension = endingOf(contentType)
   const bytes = new Uint8Array(Buffer.from(uri.slice(head[0].length), 'base64'))
   if (extension === undefined || bytes.length === 0) return undefined
-  const hash = sha256(bytes)
-  return {
-    hash,
-    name: `picture.${extension}`,
-    contentType,
-    bytes: () => Promise.resolve(bytes),
-  }
+  const name = `picture.${extension}`
+  return { hash: sha256(bytes), name, contentType, bytes: () => Promise.resolve(bytes) }
 }
 
 /* Finds uploaded files of the old site: in a copy beside the export, else by download. */
@@ -72,7 +67,7 @@ export interface FormatOptions {
   readonly encoding?: string | undefined
   /** Undefined: nothing is downloaded. */
   readonly fetched?: FetchedMedia | undefined
-  /** The old site's address, for formats that do not name it. */
+  /** The old site's address, for formats that do not name it. Users may leave out `https://`. */
   readonly oldSite?: string | undefined
 }
 

@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import { SourceError } from './import-source.ts'
+import { SourceError, type ImportedFile } from './import-source.ts'
 import { commitTimes, type CommitTimes, type FileTimes } from './commit-times.ts'
 import { decodeText, notUtf8 } from './decode-text.ts'
 import { isMarkdownName, isTextName, isLeftOut, listed } from './text-names.ts'
@@ -31,6 +31,8 @@ export interface SourceFolder extends Listed {
   commitsOf?(path: string): Promise<CommitTimes | undefined>
   /** A picture beside a text. @returns undefined where there is none inside the folder. */
   find(path: string): Promise<FoundFile | undefined>
+  /** Only a zip has it. */
+  close?(): Promise<void>
 }
 
 export type ReadText =
@@ -44,6 +46,15 @@ export interface FoundFile {
   hash(): Promise<string>
   /** @throws SourceError where the file is gone, or has changed since `hash` read it. */
   bytes(): Promise<Uint8Array>
+}
+
+/** @param name - default: the file's own. */
+export async function importedFile(
+  file: FoundFile,
+  contentType: string,
+  name: string = file.name,
+): Promise<ImportedFile> {
+  return { hash: await file.hash(), name, contentType, bytes: () => file.bytes() }
 }
 
 /** Texts without a folder around them, by the paths that they would have there. */
@@ -73,7 +84,11 @@ const commitWords = /\bgit (?:last modified|created)\b/i
 export async function openSourceFolder(path: string, codePage?: string): Promise<SourceFolder> {
   const given = await stat(path)
   const root = await realpath(given.isDirectory() ? path : dirname(resolve(path)))
-  const names = given.isDirectory() ? await walk(root) : alone(path, given.isFile())
+  const alone = {
+    path: basename(path),
+    ...(given.isFile() ? {} : { problem: 'not a regular file' }),
+  }
+  const names = given.isDirectory() ? await walk(root) : listed([], [alone])
   let commits: Promise<ReadonlyMap<string, CommitTimes>> | undefined
   const commitsOf = async (file: string): Promise<CommitTimes | undefined> =>
     (await (commits ??= commitTimes(root))).get(file)
@@ -96,11 +111,6 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
   }
 }
 
-function alone(path: string, isFile: boolean): Listed {
-  const file = { path: basename(path), ...(isFile ? {} : { problem: 'not a regular file' }) }
-  return { files: [file], foreign: new Map(), dataFiles: new Set(), pictures: new Map() }
-}
-
 /** A folder named `x.md` is reported; the files in it are read all the same. */
 async function walk(root: string): Promise<Listed> {
   const names: string[] = []
@@ -109,10 +119,8 @@ async function walk(root: string): Promise<Listed> {
     const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(
       (error: unknown) => {
         if (folder === '') throw error
-        odd.push({
-          path: folder,
-          problem: `the folder cannot be read (${systemReason(error)})`,
-        })
+        const problem = `the folder cannot be read (${systemReason(error)})`
+        odd.push({ path: folder, problem })
         return []
       },
     )
@@ -211,14 +219,11 @@ function wholeOf(file: number, size: number): Uint8Array | undefined {
   return wholeOf(file, Math.min(textBytesMax, 2 * size + 65_536))
 }
 
-interface Located {
-  /** Absolute, without links. */
-  readonly target: string
-  readonly byteLength: number
-}
-
-/** @returns undefined for what is no regular file inside the folder. */
-async function locate(root: string, path: string): Promise<Located | undefined> {
+/** @returns its absolute path without links; undefined for what is no regular file inside the folder. */
+async function locate(
+  root: string,
+  path: string,
+): Promise<{ target: string; byteLength: number } | undefined> {
   try {
     const named = join(root, path)
     // Most of what a text links to is no file here, and this is told without another thread.

@@ -1,7 +1,7 @@
 /** What the files of a folder or a zip are for an import, by their names: texts, data, pictures. */
 
 import { compareText } from '../../kernel/text.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { isPicture } from '../text/links.ts'
 
 /** As Jekyll, Hugo, Hexo and Pelican call Markdown, and what becomes Markdown: reStructuredText and notebooks. */
 const markdownEnding =
@@ -19,7 +19,7 @@ const html = /\.(?:html?|xhtml|njk|liquid)$/i
 export const database = 'a database'
 export const drawing = 'a drawing'
 /** Formats in which people write posts, and which cannot be imported. */
-const foreign: readonly (readonly [pattern: RegExp, name: string])[] = [
+const foreignFormats: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\.org$/i, 'Org mode'],
   [/\.(?:adoc|asciidoc|asc)$/i, 'AsciiDoc'],
   [/\.textile$/i, 'Textile'],
@@ -50,11 +50,6 @@ export function isTextName(path: string): boolean {
 
 export function withoutEnding(path: string): string {
   return path.replace(anyEnding, '')
-}
-
-/** @returns the name of the format; undefined for other files. */
-function foreignFormat(path: string): string | undefined {
-  return foreign.find(([pattern]) => pattern.test(path))?.[1]
 }
 
 export interface SourceFile {
@@ -90,11 +85,11 @@ export function listed(names: Iterable<string>, odd: readonly SourceFile[] = [])
   const dataFiles = new Set<string>()
   const pictures = new Map<string, string>()
   for (const path of names) {
-    const format = foreignFormat(path)
+    const [, format] = foreignFormats.find(([pattern]) => pattern.test(path)) ?? []
     if (isTextName(path)) files.push({ path })
     else if (/\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
     else if (format !== undefined) foreign.set(path, format)
-    else if (contentTypeOf(path)?.startsWith('image/') === true) {
+    else if (isPicture(path)) {
       const name = path.replace(/^.*\//, '')
       pictures.set(name, pictures.has(name) ? '' : path)
     }

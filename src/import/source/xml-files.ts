@@ -5,23 +5,19 @@
  * refused.
  */
 
-import { createReadStream } from 'node:fs'
+import { pipeline } from 'node:stream'
+import { createReadStream, type ReadStream } from 'node:fs'
 import { open, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { createGunzip } from 'node:zlib'
-import { ArchiveError } from '../../export/archive.ts'
+import { createGunzip, type Gunzip } from 'node:zlib'
+import { inWords } from '../../export/archive.ts'
 import { openZip, type ZipReader } from '../../export/zip-reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
 import { decoderOf } from './decode-text.ts'
 import { SourceError, type SourceListener } from './import-source.ts'
-import {
-  XmlTrees,
-  type XmlPart,
-  type XmlRecords,
-  type XmlElement,
-  type XmlFormat,
-} from './xml-records.ts'
+import { XmlReader } from './xml-records.ts'
+import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
 
 /** Unpacked bytes for each packed one: XML shrinks to a tenth, a zip bomb to a thousandth. */
 const wxrPackedRatioMax = 200
@@ -30,47 +26,45 @@ export interface XmlFile {
   /** An estimate for packed files. */
   readonly byteLength: number
   /** @param damaged - called where data is cut off or its checksum is wrong. @throws SourceError where none is left. */
-  chunks(damaged?: (reason: string) => void): AsyncIterable<Uint8Array>
+  chunks(damaged?: () => void): AsyncIterable<Uint8Array>
 }
 
-/** Everything in the files of an export, one after another. @param open - a reader for each file. */
-export async function* partsOf<T>(
-  files: readonly XmlFile[],
-  open: () => XmlRecords<T>,
-  listener?: Pick<SourceListener, 'read'>,
-): AsyncGenerator<XmlPart<T>, void, undefined> {
-  const size = files.reduce((sum, { byteLength }) => sum + byteLength, 0)
-  let bytes = 0
-  for (const file of files) {
-    const reader = open()
-    let decoder: TextDecoder | undefined
-    let isDamaged = false
-    const pieces = file.chunks(() => {
-      isDamaged = true
-    })
-    for await (const piece of pieces) {
-      decoder ??= decoderOf(piece)
-      bytes += piece.length
-      yield* reader.write(decoder.decode(piece, { stream: true }))
-      listener?.read(bytes, Math.max(bytes, size))
-    }
-    yield* reader.write(decoder?.decode() ?? '')
-    yield* reader.end(isDamaged)
-  }
-}
-
-/** What `recordsOf` makes of each element below `around`, with the faults of the files between them. */
+/** What `recordsOf` makes of each tree in the files of an export, with the faults of the files between them. */
 export async function* treesOf<T>(
   files: readonly XmlFile[],
-  format: Omit<XmlFormat, 'charsMax'>,
+  format: XmlFormat,
   listener: SourceListener | undefined,
-  recordsOf: (tree: XmlElement) => Iterable<T> | AsyncIterable<T>,
+  recordsOf: (tree: XmlElement, record: XmlElement) => Iterable<T> | AsyncIterable<T>,
 ): AsyncGenerator<XmlPart<T>> {
-  const open = (): XmlTrees => new XmlTrees({ ...format, charsMax: limits.wxrItemCharsMax })
-  for await (const part of partsOf(files, open, listener)) {
-    if (part.kind === 'tree') yield* recordsOf(part.tree)
-    else yield part
+  const progress = progressOf(files, listener)
+  async function* partsOf(file: XmlFile): AsyncGenerator<readonly XmlPart<XmlTree>[]> {
+    const reader = new XmlReader(format)
+    let decoder: TextDecoder | undefined
+    let isDamaged = false
+    for await (const piece of file.chunks(() => (isDamaged = true))) {
+      yield reader.write((decoder ??= decoderOf(piece)).decode(piece, { stream: true }))
+      progress(piece)
+    }
+    yield [...reader.write(decoder?.decode() ?? ''), ...reader.end(isDamaged)]
   }
+  for (const file of files) {
+    for await (const parts of partsOf(file)) {
+      for (const part of parts) {
+        if (part.kind === 'tree') yield* recordsOf(part.tree, part.record)
+        else yield part
+      }
+    }
+  }
+}
+
+/** @returns a function to call with each piece of the files that was read. */
+export function progressOf(
+  files: readonly XmlFile[],
+  listener: SourceListener | undefined,
+): (piece: Uint8Array) => void {
+  const size = files.reduce((sum, { byteLength }) => sum + byteLength, 0)
+  let bytes = 0
+  return ({ length }) => listener?.read((bytes += length), Math.max(bytes, size))
 }
 
 /**
@@ -93,12 +87,18 @@ export async function xmlFiles(
   const { size } = facts
   const beginning = (await firstBytes(path, 4)).toString('latin1')
   if (beginning.startsWith('PK\x03\x04') || beginning.startsWith('PK\x05\x06'))
-    return ofZip(path, ending)
-  const isPacked = beginning.startsWith('\x1f\x8b')
-  const plain = (): AsyncIterable<Uint8Array> => createReadStream(path, { highWaterMark: 262_144 })
-  const chunks: XmlFile['chunks'] = (damaged) =>
-    isPacked ? unpacked(path, size, damaged) : plain()
-  return [{ byteLength: isPacked ? size * usualRatio : size, chunks }]
+    return filesInZip(path, ending)
+  const read = (): ReadStream => createReadStream(path, { highWaterMark: 262_144 })
+  if (!beginning.startsWith('\x1f\x8b')) return [{ byteLength: size, chunks: read }]
+  // Errors reach the reader of the last stream.
+  const unpacked = (): Gunzip =>
+    pipeline(read(), createGunzip({ chunkSize: 262_144 }), () => undefined)
+  return [
+    {
+      byteLength: size * usualRatio,
+      chunks: (damaged) => bounded(path, unpacked(), size, damaged),
+    },
+  ]
 }
 
 /** Typical gzip ratio of XML. */
@@ -118,29 +118,12 @@ export async function firstBytes(path: string, countMax: number = beginningBytes
   }
 }
 
-async function* unpacked(
-  path: string,
-  size: number,
-  damaged: ((reason: string) => void) | undefined,
-): AsyncGenerator<Uint8Array> {
-  const file = createReadStream(path)
-  const gunzip = createGunzip({ chunkSize: 262_144 })
-  file.on('error', (error) => gunzip.destroy(error))
-  file.pipe(gunzip)
-  try {
-    yield* bounded(path, gunzip, size, damaged)
-  } finally {
-    file.destroy()
-    gunzip.destroy()
-  }
-}
-
 /** A damaged stream ends where the damage is: what came before it is imported. */
 async function* bounded(
   name: string,
   chunks: AsyncIterable<unknown>,
   packedBytes: number,
-  damaged: (reason: string) => void = () => undefined,
+  damaged?: () => void,
 ): AsyncGenerator<Uint8Array> {
   let bytes = 0
   try {
@@ -154,19 +137,20 @@ async function* bounded(
       yield chunk as Uint8Array
     }
   } catch (error) {
-    if (error instanceof SourceError || bytes === 0) throw asSourceError(name, error)
-    damaged(error instanceof Error ? error.message : String(error))
+    if (error instanceof SourceError) throw error
+    const message = error instanceof Error ? error.message : String(error)
+    if (bytes === 0)
+      throw new SourceError(`${name} cannot be unpacked: ${message}`, { cause: error })
+    damaged?.()
   }
 }
 
-function asSourceError(name: string, error: unknown): SourceError {
-  if (error instanceof SourceError) return error
-  const message = error instanceof Error ? error.message : String(error)
-  return new SourceError(`${name} cannot be unpacked: ${message}`, { cause: error })
-}
-
-async function ofZip(path: string, ending: RegExp): Promise<readonly XmlFile[]> {
-  const zip = await zipAt(path)
+async function filesInZip(path: string, ending: RegExp): Promise<readonly XmlFile[]> {
+  const zipAt = (): Promise<ZipReader> =>
+    openZip(path).catch((error: unknown) => {
+      throw new SourceError(`${path}: ${inWords(error).message}`, { cause: error })
+    })
+  const zip = await zipAt()
   await zip.close()
   const [strange] = zip.strange
   if (strange !== undefined) throw new SourceError(`${path}: ${strange}`)
@@ -177,7 +161,7 @@ async function ofZip(path: string, ending: RegExp): Promise<readonly XmlFile[]> 
   return wanted.map(({ name, byteLength, packedBytes }) => ({
     byteLength,
     chunks: async function* (damaged) {
-      const opened = await zipAt(path)
+      const opened = await zipAt()
       try {
         const chunks = await opened.read(name)
         if (chunks !== undefined) yield* bounded(name, chunks, packedBytes, damaged)
@@ -186,14 +170,4 @@ async function ofZip(path: string, ending: RegExp): Promise<readonly XmlFile[]> 
       }
     },
   }))
-}
-
-async function zipAt(path: string): Promise<ZipReader> {
-  try {
-    return await openZip(path)
-  } catch (error) {
-    throw error instanceof ArchiveError
-      ? new SourceError(`${path}: ${error.message}`, { cause: error })
-      : error
-  }
 }

@@ -5,35 +5,44 @@
  * finds the posts of the other.
  */
 
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { sha256 } from '../../kernel/sha256.ts'
-import { inWords } from '../../export/archive.ts'
-import { insideName } from '../../export/zip-reader.ts'
+import { inWords, ArchiveError } from '../../export/archive.ts'
+import { insideName, openZip, type ZipReader, type ZipEntry } from '../../export/zip-reader.ts'
 import { decodeText } from './decode-text.ts'
 import { SourceError } from './import-source.ts'
 import { isLeftOut, listed, isTextName } from './text-names.ts'
-import { openParts, type ZipFiles } from './inner-files.ts'
-import { textBytesMax, textOfFile, tooLarge } from './source-folder.ts'
-import type { FoundFile, SourceFolder } from './source-folder.ts'
+import { textBytesMax, textOfFile, tooLarge, openSourceFolder } from './source-folder.ts'
+import type { SourceFolder } from './source-folder.ts'
+import { createWriteStream } from 'node:fs'
+import { mkdtemp, rm, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { pipeline } from 'node:stream/promises'
 
-export interface ZipFolder extends SourceFolder {
-  close(): Promise<void>
+export const isZipName = (path: string): boolean => /\.zip$/i.test(path)
+
+/** A zip, by its name, or else as `openSourceFolder`. */
+export async function openFolder(path: string, codePage?: string): Promise<SourceFolder> {
+  const isZip = isZipName(path) && !(await stat(path)).isDirectory()
+  return (isZip ? openZipFolder : openSourceFolder)(path, codePage)
 }
 
 /** @param codePage - as for `openSourceFolder`. @throws ArchiveError */
-export async function openZipFolder(path: string, codePage?: string): Promise<ZipFolder> {
+async function openZipFolder(path: string, codePage?: string): Promise<SourceFolder> {
   const zip = await openParts(path)
-  const bytesOf = async (file: PackedFile): Promise<Uint8Array> => {
+  const bytesOf = async (file: ZipEntry): Promise<Uint8Array> => {
     const chunks: Uint8Array[] = []
     for await (const chunk of (await zip.read(file.name)) ?? []) chunks.push(chunk)
     return Buffer.concat(chunks)
   }
+  const dataOf = async (file: ZipEntry): Promise<string | undefined> =>
+    decodeText(await bytesOf(file).catch(() => Buffer.of(0)), codePage)
   const nameless = zip.files.flatMap(({ rawName }) => rawName ?? [])
-  const decode =
-    nameless.length === 0
-      ? undefined
-      : decoderOfNames(nameless, await someTexts(zip.files, bytesOf, codePage))
-  const files = filesOf(zip, decode)
+  const texts = zip.files.filter(({ name, byteLength }) => isTextName(name) && byteLength < 262_144)
+  const seen = await Promise.all(
+    texts.slice(0, nameless.length === 0 ? 0 : textsSeenMax).map(dataOf),
+  )
+  const files = filesOf(zip, decoderOfNames(nameless, seen.join('\n')))
   return {
     ...listed(
       [...files.keys()].filter((name) => !name.split('/').some(isLeftOut)),
@@ -51,24 +60,28 @@ export async function openZipFolder(path: string, codePage?: string): Promise<Zi
     },
     async readData(name) {
       const file = files.get(name)
-      if (file === undefined || file.byteLength > textBytesMax) return undefined
-      return decodeText(await bytesOf(file).catch(() => Buffer.of(0)), codePage)
+      return file === undefined || file.byteLength > textBytesMax ? undefined : dataOf(file)
     },
     find: (name) => {
       // macOS writes accents as characters of their own.
       const file = files.get(name) ?? files.get(name.normalize('NFD'))
-      return Promise.resolve(file && foundFile(name, file.byteLength, () => bytesOf(file)))
+      if (file === undefined) return Promise.resolve(undefined)
+      const bytes = (): Promise<Uint8Array> =>
+        bytesOf(file).catch((error: unknown) => {
+          throw new SourceError(`${name} cannot be read: ${inWords(error).message}`, {
+            cause: error,
+          })
+        })
+      const hash = async (): Promise<string> => sha256(await bytes())
+      return Promise.resolve({ name: basename(name), byteLength: file.byteLength, hash, bytes })
     },
     close: () => zip.close(),
   }
 }
 
-type PackedFile = ZipFiles['files'][number]
+type Decoder = (name: Uint8Array) => string
 
-function filesOf(
-  { files }: ZipFiles,
-  decode: ((name: Uint8Array) => string) | undefined,
-): ReadonlyMap<string, PackedFile> {
+function filesOf({ files }: ZipReader, decode: Decoder | undefined): ReadonlyMap<string, ZipEntry> {
   const named = files.map((file) => {
     const name = file.rawName && decode?.(file.rawName).replaceAll('\\', '/')
     return [name === undefined ? file.name : insideName(name), file] as const
@@ -82,28 +95,6 @@ function filesOf(
 /** Enough to have seen the letters of a language. */
 const textsSeenMax = 30
 
-async function someTexts(
-  files: readonly PackedFile[],
-  bytesOf: (file: PackedFile) => Promise<Uint8Array>,
-  codePage: string | undefined,
-): Promise<readonly string[]> {
-  const texts = files.filter(({ name, byteLength }) => isTextName(name) && byteLength < 262_144)
-  const read = texts.slice(0, textsSeenMax).map(async (file) => {
-    return decodeText(await bytesOf(file).catch(() => Buffer.of(0)), codePage) ?? ''
-  })
-  return Promise.all(read)
-}
-
-function foundFile(name: string, byteLength: number, read: () => Promise<Uint8Array>): FoundFile {
-  const bytes = (): Promise<Uint8Array> =>
-    read().catch((error: unknown) => {
-      throw new SourceError(`${name} cannot be read: ${inWords(error).message}`, { cause: error })
-    })
-  return { name: basename(name), byteLength, hash: async () => sha256(await bytes()), bytes }
-}
-
-type Decoder = (name: Uint8Array) => string
-
 /** What stands behind ASCII in the code pages 850, of Western Europe and America, and 852, of Central Europe. */
 const tables = [
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0',
@@ -115,16 +106,17 @@ const codePages = ['ibm866', 'shift_jis', 'gb18030', 'big5', 'euc-kr', 'windows-
  * Names in a zip that Windows has packed: they are in the code page of its language, which the zip does not name. It is the
  * one in which they have the letters of the texts in the zip.
  *
- * @param texts - of the zip. @returns undefined where no code page gives the names their letters.
+ * @returns undefined where no code page gives the names their letters.
  */
-function decoderOfNames(
-  names: readonly Uint8Array[],
-  texts: readonly string[],
-): Decoder | undefined {
-  const letters = new Set(texts.flatMap((text) => foreignIn(text)))
+function decoderOfNames(names: readonly Uint8Array[], texts: string): Decoder | undefined {
+  const letters = new Set(foreignIn(texts))
   const all = Buffer.concat(names.flatMap((name) => [name, Buffer.of(10)]))
   let best: { readonly decode?: Decoder; readonly share: number } = { share: 0 }
-  for (const decode of [...tables.map(ofTable), ...codePages.map(ofCodePage)]) {
+  for (const codePage of [...tables, ...codePages]) {
+    const decode: Decoder = (name) =>
+      codePages.includes(codePage)
+        ? new TextDecoder(codePage).decode(name)
+        : Array.from(name, (byte) => codePage[byte - 128] ?? String.fromCharCode(byte)).join('')
     const read = foreignIn(decode(all))
     const share = read.filter((letter) => letters.has(letter)).length / read.length
     if (share > best.share) best = { decode, share }
@@ -138,14 +130,93 @@ const foreignIn = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[^\x00-\x7f]/gu) ?? []
 
-const ofTable =
-  (table: string): Decoder =>
-  (name) =>
-    Array.from(name, (byte) => (byte < 128 ? String.fromCharCode(byte) : table[byte - 128])).join(
-      '',
-    )
+/*
+ * A zip that holds nothing but zips, as Notion gives an export out, or its posts as `posts.zip`, as Tumblr does: its parts
+ * are read as one.
+ *
+ * They are unpacked into a temporary folder, as a zip can only be read where any place in it can be reached.
+ */
 
-const ofCodePage =
-  (codePage: string): Decoder =>
-  (name) =>
-    new TextDecoder(codePage).decode(name)
+/** A zip does not get smaller when it is packed again. */
+const packedRatioMax = 2
+
+/** @throws ArchiveError */
+async function openParts(path: string): Promise<ZipReader> {
+  const zip = await openZip(path)
+  const files = ownFiles(zip)
+  const isOfZips = files.every(({ name }) => /\.zip$/i.test(name))
+  const parts = files.filter(({ name }) => isOfZips || /^(?:[^/]+\/)?posts\.zip$/.test(name))
+  if (parts.length === 0) return { ...zip, files }
+  const folder = await mkdtemp(join(tmpdir(), 'ringpost-parts-'))
+  const opened = [{ zip, start: '' }]
+  const close = async (): Promise<void> => {
+    await Promise.all(opened.map((part) => part.zip.close()))
+    await rm(folder, { recursive: true, force: true })
+  }
+  try {
+    for (const { name, byteLength, packedBytes } of parts) {
+      // defence: bytes-of-packed-parts
+      if (byteLength > packedBytes * packedRatioMax) throw new ArchiveError(`${name} is no zip`)
+      const place = await unpack(zip, name, join(folder, `${opened.length}.zip`))
+      opened.push({ zip: await openZip(place), start: name.replace(/[^/]*$/, '') })
+    }
+  } catch (error) {
+    await close()
+    throw error
+  }
+  return {
+    strange: opened.flatMap((part) => part.zip.strange),
+    files: opened
+      .flatMap(({ zip: part, start }) =>
+        ownFiles(part).map((file) => ({ ...file, name: start + file.name, rawName: undefined })),
+      )
+      .filter((file) => !parts.some(({ name }) => name === file.name)),
+    async read(name) {
+      for (const part of opened) {
+        const isIn = name.startsWith(part.start)
+        const chunks = isIn ? await part.zip.read(name.slice(part.start.length)) : undefined
+        if (chunks !== undefined) return chunks
+      }
+      return undefined
+    },
+    close,
+  }
+}
+
+/** Without what macOS adds to a zip. */
+function ownFiles({ files }: ZipReader): ZipReader['files'] {
+  return files.filter(({ name }) => !name.startsWith('__MACOSX/'))
+}
+
+/* An export that was packed alone, as people send one and as Dotclear offers it: its format is read from a file. */
+
+export interface UnpackedFile {
+  readonly path: string
+  readonly close: () => Promise<void>
+}
+
+/** @returns undefined where `path` is no zip of one text or JSON alone. @throws ArchiveError where it is damaged. */
+export async function unpackedAlone(path: string): Promise<UnpackedFile | undefined> {
+  const zip = await openZip(path).catch(() => undefined)
+  if (zip === undefined) return undefined
+  try {
+    const [file, ...others] = ownFiles(zip)
+    if (file === undefined || others.length > 0 || !/\.(?:txt|json)$/i.test(file.name))
+      return undefined
+    const folder = await mkdtemp(join(tmpdir(), 'ringpost-unpacked-'))
+    const close = (): Promise<void> => rm(folder, { recursive: true, force: true })
+    try {
+      return { path: await unpack(zip, file.name, join(folder, basename(file.name))), close }
+    } catch (error) {
+      await close()
+      throw error
+    }
+  } finally {
+    await zip.close()
+  }
+}
+
+async function unpack(zip: ZipReader, name: string, to: string): Promise<string> {
+  await pipeline((await zip.read(name)) ?? [], createWriteStream(to, { mode: 0o600 }))
+  return to
+}

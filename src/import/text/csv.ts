@@ -1,4 +1,21 @@
-/** Tables as text: CSV, with commas, semicolons or tabs between the cells. Source: RFC 4180. */
+/** Rows with named columns, and tables as text: CSV, with commas, semicolons or tabs between the cells. Source: RFC 4180. */
+
+/** The names in a list with blanks between them. */
+export type Column<List extends string> = List extends `${infer First} ${infer Rest}`
+  ? First | Column<Rest>
+  : List
+
+/** A row whose columns the compiler knows. What is NULL or missing is empty. */
+export type Row<List extends string> = Readonly<Record<Column<List>, string>>
+
+export function rowOf<List extends string>(
+  columns: List,
+  cell: (column: string) => string | undefined,
+): Row<List> {
+  return Object.fromEntries(
+    columns.split(' ').map((column) => [column, cell(column) ?? '']),
+  ) as Row<List>
+}
 
 /** @returns the cells of each row; quotes around them are gone. */
 export function csvRows(text: string, separator = ','): readonly (readonly string[])[] {

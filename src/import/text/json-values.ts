@@ -22,3 +22,8 @@ export function numberOf(value: unknown): number {
   const text = stringOf(value)
   return text === '' ? Number.NaN : Number(text)
 }
+
+/** @returns a function that gives a field of an object as `stringOf` does. */
+export function textsOfJson(value: unknown): (name: string) => string {
+  return (name) => stringOf(objectOf(value)[name])
+}

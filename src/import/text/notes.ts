@@ -45,3 +45,9 @@ export class CountedNotes {
       .sort((a, b) => b.count - a.count)
   }
 }
+
+/** Notes that a post is a draft now. @param what - such posts, in the plural. */
+export function draftNow(what: string, notes: Note[]): 'draft' {
+  notes.push({ kind: `${what}, which are drafts now`, text: 'it is a draft now' })
+  return 'draft'
+}

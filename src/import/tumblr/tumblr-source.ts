@@ -16,7 +16,7 @@ import type { FormatOptions } from '../source/resolve-files.ts'
 import { openSourceFolder, type FoundFile } from '../source/source-folder.ts'
 import { treesOf, type XmlFile } from '../source/xml-files.ts'
 import { elementsIn, textIn, type XmlElement } from '../source/xml-records.ts'
-import { openZipFolder } from '../source/zip-folder.ts'
+import { openFolder, isZipName } from '../source/zip-folder.ts'
 import { asWordPressHtml } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog, type Uploads, type ReadRecords } from '../old-blog/old-blog-source.ts'
@@ -28,49 +28,38 @@ const xml = { around: ['tumblr', 'posts'], records: ['post'] }
 
 /** @param path - the export as a folder or zip, or its `posts.xml`. */
 export async function openTumblr(path: string, options: FormatOptions): Promise<ImportSource> {
-  const { folder, table, close } = await openExport(path)
+  const { folder, table } = await openExport(path)
   if (table === undefined) {
-    await close()
+    await folder.close?.()
     throw new SourceError(
       `${path}: its posts.xml is missing, which says what was public: import the .zip that Tumblr gave out`,
     )
   }
-  const read: ReadRecords = (listener) =>
+  const read: ReadRecords = (_blog, listener) =>
     treesOf([fileOf(table)], xml, listener, (tree) => recordsOf(tree, folder))
-  return { ...(await openOldBlog(path, read, options, folder)), close }
+  return openOldBlog(path, read, options, folder)
 }
 
-interface Export {
-  /** The files of the old site. */
-  readonly folder: Uploads
-  /** The file with all posts. */
-  readonly table: FoundFile | undefined
-  readonly close: () => Promise<void>
-}
-
-async function openExport(path: string): Promise<Export> {
-  const isFolder = (await stat(path)).isDirectory()
+/** @returns the files of the old site, and the file with all posts. */
+async function openExport(
+  path: string,
+): Promise<{ folder: Uploads; table: FoundFile | undefined }> {
   const tableIn = async (folder: Uploads): Promise<FoundFile | undefined> =>
     (await folder.find('posts/posts.xml')) ?? folder.find('posts.xml')
-  if (!isFolder && !/\.zip$/i.test(path)) {
-    const table = await (await openSourceFolder(path)).find(basename(path))
+  const folder = await openFolder(path)
+  if (!isZipName(path) && !(await stat(path)).isDirectory()) {
     // Only the media folder is opened, not all that lies beside the file.
     const media = [join(path, '../media'), join(path, '../../media')].find((each) =>
       existsSync(each),
     )
     const files = media === undefined ? undefined : await openSourceFolder(media)
-    const find: Uploads['find'] = (name) =>
-      files?.find(name.replace(/^media\//, '')) ?? Promise.resolve(undefined)
-    return { folder: { find }, table, close: () => Promise.resolve() }
+    const find: Uploads['find'] = async (name) => files?.find(name.replace(/^media\//, ''))
+    return { folder: { find }, table: await folder.find(basename(path)) }
   }
-  const folder = isFolder ? await openSourceFolder(path) : undefined
-  const table = folder && (await tableIn(folder))
-  const packed = isFolder ? join(path, 'posts.zip') : path
-  if (folder !== undefined && (table !== undefined || !existsSync(packed))) {
-    return { folder, table, close: () => Promise.resolve() }
-  }
-  const zip = await openZipFolder(packed)
-  return { folder: folder ?? zip, table: await tableIn(zip), close: () => zip.close() }
+  const table = await tableIn(folder)
+  if (table !== undefined || !existsSync(join(path, 'posts.zip'))) return { folder, table }
+  const zip = await openFolder(join(path, 'posts.zip'))
+  return { folder: { ...zip, find: (name) => folder.find(name) }, table: await tableIn(zip) }
 }
 
 const pieceBytes = 262_144

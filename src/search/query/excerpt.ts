@@ -7,7 +7,7 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import { PreparedQuery } from './passages.ts'
+import type { PreparedQuery } from './passages.ts'
 import type { PreparedPassage, PreparedText, SoughtWords, ReadablePassage } from './passages.ts'
 import { readableText } from '../words/readable-text.ts'
 import { termsOf, tokens, type Token } from '../words/tokens.ts'

@@ -129,7 +129,7 @@ describe('words in quotes', () => {
         expect(find(`"${phrase}"`).ids.toSorted()).toEqual(expected)
         const saved = ask('save', { markMs: 0, isWhole: true })
         const loaded = engineOf()
-        loaded.ask('load', { bytes: saved as Uint8Array })
+        loaded.ask('load', { bytes: saved })
         expect(loaded.find(`"${phrase}"`).ids.toSorted()).toEqual(expected)
       }),
       { numRuns: 40 },

@@ -1,8 +1,7 @@
-import { crc32 } from 'node:zlib'
-
 import { describe, expect, test } from 'vitest'
 
-import { engineOf, searchable } from '../../support/search-posts.ts'
+import { SearchEngine } from '../../../src/search/engine.ts'
+import { askedEngine, engineOf, searchable } from '../../support/search-posts.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const posts = Array.from({ length: 300 }, (_, n) =>
@@ -16,7 +15,7 @@ const posts = Array.from({ length: 300 }, (_, n) =>
 const saved = (): Uint8Array => {
   const bytes = engineOf(...posts).ask('save', { markMs: 77, isWhole: true })
   expect(bytes).toBeInstanceOf(Uint8Array)
-  return bytes as Uint8Array
+  return bytes
 }
 
 describe('a saved index', () => {
@@ -46,7 +45,7 @@ describe('a saved index', () => {
 
   test('of no posts is one, too', () => {
     const bytes = engineOf().ask('save', { markMs: 0, isWhole: true })
-    expect(engineOf().ask('load', { bytes: bytes as Uint8Array }).state.posts).toBe(0)
+    expect(engineOf().ask('load', { bytes: bytes }).state.posts).toBe(0)
   })
 
   test('is over shared memory: a thread hands it on without a copy', () => {
@@ -73,7 +72,6 @@ describe('a saved index', () => {
     const bytes = saved()
     const view = new DataView(bytes.buffer)
     view.setUint32(8, 99, true)
-    view.setUint32(16, crc32(bytes.subarray(20)), true)
     expect(engineOf().ask('load', { bytes }).unusable).toContain('format 99')
   })
 
@@ -81,10 +79,7 @@ describe('a saved index', () => {
     const bytes = saved()
     const engine = engineOf()
     expect(engine.ask('load', { bytes }).unusable).toBeUndefined()
-    const text = Buffer.from(bytes.buffer)
-    const at = text.indexOf('"site":"blog"')
-    text.write('"site":"glob"', at)
-    new DataView(bytes.buffer).setUint32(16, crc32(bytes.subarray(20)), true)
-    expect(engineOf().ask('load', { bytes }).unusable).toContain('glob')
+    const other = askedEngine(new SearchEngine({ site: 'glob', elapsedMs: () => 0 }))
+    expect(other.ask('load', { bytes }).unusable).toBe('it is of the site blog')
   })
 })

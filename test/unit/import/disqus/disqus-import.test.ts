@@ -8,7 +8,6 @@ import { importAll, ImportStoppedError } from '../../../../src/import/run/import
 import { markdownSource } from '../../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder } from '../../../../src/import/source/source-folder.ts'
 import { xmlFiles } from '../../../../src/import/source/xml-files.ts'
-import { openWxr } from '../../../../src/import/old-blog/wxr-source.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Blog, CommentView } from '../../../../src/store/blog/blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
@@ -20,6 +19,7 @@ import {
   importInto,
   writeInto,
 } from '../../../support/import-into.ts'
+import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog

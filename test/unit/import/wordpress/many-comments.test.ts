@@ -3,8 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openWxr } from '../../../../src/import/old-blog/wxr-source.ts'
-import { WxrReader, type WxrItem } from '../../../../src/import/wordpress/wxr-reader.ts'
+import { openWxr, readWxr, type WxrItem } from '../../../../src/import/wordpress/wxr-source.ts'
 import { hears, importFrom } from '../../../support/import-into.ts'
 import { wordpressExport } from '../../../support/large-blog.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
@@ -14,31 +13,35 @@ const comment = (id: number): string =>
   `<wp:comment><wp:comment_id>${id}</wp:comment_id><wp:comment_author>Bo</wp:comment_author>
 <wp:comment_content>${'So true. '.repeat(20)}</wp:comment_content><wp:comment_agent>${'x'.repeat(200)}</wp:comment_agent></wp:comment>`
 
-function itemWith(comments: number, reader: WxrReader): readonly WxrItem[] {
-  const found: WxrItem[] = []
-  const take = (text: string): void => {
-    for (const part of reader.write(text)) if (part.kind === 'item') found.push(part.item)
+async function itemsWith(comments: number, charsMax?: number): Promise<readonly WxrItem[]> {
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from('<rss><channel><item><title>Pears</title>')
+    for (let id = 1; id <= comments; id += 1) yield Buffer.from(comment(id))
+    yield Buffer.from(
+      '<wp:post_id>1</wp:post_id></item><item><title>Plums</title></item></channel></rss>',
+    )
   }
-  take('<rss><channel><item><title>Pears</title>')
-  for (let id = 1; id <= comments; id += 1) take(comment(id))
-  take('<wp:post_id>1</wp:post_id></item><item><title>Plums</title></item></channel></rss>')
+  const found: WxrItem[] = []
+  for await (const part of readWxr([{ byteLength: 0, chunks }], undefined, charsMax)) {
+    if (part.kind === 'item') found.push(part)
+  }
   return found
 }
 
-test('all of 100,000 comments are there, without what nobody needs of a visitor', () => {
-  const [pears, plums] = itemWith(100_000, new WxrReader())
+test('all of 100,000 comments are there, without what nobody needs of a visitor', async () => {
+  const [pears, plums] = await itemsWith(100_000)
   expect(pears?.comments).toHaveLength(100_000)
-  expect([...(pears?.comments.at(-1)?.keys() ?? [])]).toEqual([
-    'wp:comment_id',
-    'wp:comment_author',
-    'wp:comment_content',
+  expect(Object.values(pears?.comments.at(-1) ?? {}).filter(Boolean)).toEqual([
+    '100000',
+    'Bo',
+    'So true. '.repeat(20),
   ])
-  expect([pears?.fields.get('wp:post_id'), plums?.fields.get('title')]).toEqual(['1', 'Plums'])
+  expect([pears?.row.ID, plums?.row.post_title]).toEqual(['1', 'Plums'])
 })
 
-test('beyond the limit comments are counted, and the post is there', () => {
-  const [pears] = itemWith(50, new WxrReader(10_000))
-  expect(pears?.fields.get('title')).toBe('Pears')
+test('beyond the limit comments are counted, and the post is there', async () => {
+  const [pears] = await itemsWith(50, 10_000)
+  expect(pears?.row.post_title).toBe('Pears')
   expect((pears?.comments.length ?? 0) + (pears?.commentsLeftOut ?? 0)).toBe(50)
   expect(pears?.commentsLeftOut).toBeGreaterThan(0)
 })

@@ -1,7 +1,7 @@
 /** Films and other embeds that a text names by their number or address alone. */
 
 import { expect, test } from 'vitest'
-import { shortcodesToHtml } from '../../../../src/import/wordpress/shortcodes.ts'
+import { shortcodesToHtml } from '../../../../src/import/old-blog/shortcodes.ts'
 
 test.each([
   ['[wpvideo 802yP2nw]', 'https://videopress.com/v/802yP2nw'],

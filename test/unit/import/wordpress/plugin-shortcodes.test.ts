@@ -1,11 +1,11 @@
 /** What readers see of shortcodes that only a plugin or a page builder can show. */
 
 import { expect, test } from 'vitest'
-import { withoutPluginShortcodes } from '../../../../src/import/wordpress/plugin-shortcodes.ts'
-import type { FindPictures } from '../../../../src/import/wordpress/shortcodes.ts'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { autop } from '../../../../src/import/html/autop.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
+import { withoutPluginShortcodes } from '../../../../src/import/old-blog/plugin-shortcodes.ts'
+import type { FindPictures } from '../../../../src/import/old-blog/shortcodes.ts'
 
 const pictures: FindPictures = ({ ids }) =>
   ids.map((id) => ({ url: `/${id}.jpg`, alt: '', caption: '' }))

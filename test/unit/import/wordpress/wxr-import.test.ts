@@ -9,12 +9,12 @@ import { describe, expect, test, vi } from 'vitest'
 import { ZipFile } from 'yazl'
 import { openFetchedMedia } from '../../../../src/import/source/fetched-media.ts'
 import type { ImportReport } from '../../../../src/import/run/import-run.ts'
-import { openWxr } from '../../../../src/import/old-blog/wxr-source.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { craftedZip } from '../../../support/crafted-zip.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import type { FormatOptions } from '../../../../src/import/source/resolve-files.ts'
 import { emptyForEach, hears, importFrom, counts, postAt } from '../../../support/import-into.ts'
+import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 const preview = fileURLToPath(
   new URL('../../../../../shared/data/theme-preview.xml', import.meta.url),

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { openWxr } from '../../../../src/import/old-blog/wxr-source.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { wordpressSite, type WordpressItem } from '../../../support/wordpress-site.ts'
 import { emptyForEach, importFrom, anyPostAt } from '../../../support/import-into.ts'
+import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog

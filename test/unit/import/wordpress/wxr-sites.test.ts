@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest'
 
 import { createApp } from '../../../../src/http/app.tsx'
 import type { ImportReport } from '../../../../src/import/run/import-run.ts'
-import { openWxr } from '../../../../src/import/old-blog/wxr-source.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
@@ -18,6 +17,7 @@ import {
 } from '../../../support/wordpress-site.ts'
 import type { FormatOptions } from '../../../../src/import/source/resolve-files.ts'
 import { emptyForEach, importFrom, postAt } from '../../../support/import-into.ts'
+import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog

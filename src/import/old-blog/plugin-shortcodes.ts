@@ -15,8 +15,8 @@
 
 import { decodeUri } from '../../kernel/text.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
-import { attributesOf, galleryHtml, pictureHtml, type FindPictures } from './shortcodes.ts'
 import { isPicture } from '../text/links.ts'
+import { attributesOf, galleryHtml, pictureHtml, type FindPictures } from './shortcodes.ts'
 
 export interface PluginShortcodes {
   readonly html: string

@@ -7,7 +7,7 @@
  */
 
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
-import { markdownSource } from '../markdown/markdown-source.ts'
+import { markdownSource } from './markdown-source.ts'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
 import { folderOfTexts } from '../source/source-folder.ts'
 import { wholeText } from '../source/decode-text.ts'

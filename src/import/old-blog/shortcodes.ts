@@ -8,14 +8,9 @@ import { limits } from '../../kernel/limits.ts'
 import { replaceEnclosed } from '../text/enclosed.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 import { filmPlaces } from '../text/links.ts'
-import { quoted } from '../html/escape-html.ts'
-
-export interface Picture {
-  readonly url: string
-  readonly alt: string
-  /** Plain words; empty for none. */
-  readonly caption: string
-}
+import { quoted, tableHtml, escapeCode } from '../html/escape-html.ts'
+import { csvRows, separatorOf } from '../text/csv.ts'
+import type { Picture } from './old-post.ts'
 
 /** What a gallery shows: pictures by their ids; without ids those of a post, its own if none is named. */
 export interface GalleryChoice {
@@ -141,4 +136,62 @@ export function attributesOf(text: string): ReadonlyMap<string, string> {
       a ?? b ?? c ?? '',
     ]),
   )
+}
+
+/*
+ * Tables of plugins, which a post shows by a shortcode:
+ *
+ *     [table id=3 /]                 the table 3 of TablePress, which is an item of its own in the export
+ *     [table]Day,Hours⏎…[/table]     cells with commas between them
+ */
+
+/** What texts call a table. */
+export const tableKey = (id: string): string => `table ${id}`
+
+const tableShortcode = /\[table\s{1,9}id=["']?([\w-]{1,80})["']?(?:\s[^[\]]{0,2000})?\/?\]/g
+
+export const tablesIn = (text: string): readonly string[] =>
+  Array.from(text.matchAll(tableShortcode), ([, id = '']) => tableKey(id))
+
+/** @param shared - by `tableKey`. */
+export function withTables(text: string, shared: ReadonlyMap<string, string>): string {
+  if (!/\[(?:easy)?table\b/.test(text)) return text
+  const whole = text.replace(tableShortcode, (tag, id: string) => {
+    const table = shared.get(tableKey(id))
+    return table === undefined ? tag : `\n\n${table}\n\n`
+  })
+  return replaceEnclosed(whole, /\[((?:easy)?table)(?:\s[^[\]]{0,2000})?\]/g, '[/$1]', (inner) => {
+    const cells = inner.replace(/<br\s*\/?>|<\/?p>/gi, '\n')
+    // Tables of other plugins have shortcodes or elements for their rows.
+    if (/\[\w|<t[dr]/i.test(cells) || !cells.includes('\n')) return undefined
+    return `\n\n${cellsHtml(csvRows(cells, separatorOf(cells.trim())), true)}\n\n`
+  })
+}
+
+/** Cells hold HTML. `#colspan#` and `#rowspan#` belong to the cell before or above. */
+export function cellsHtml(rows: readonly (readonly string[])[], hasHead: boolean): string {
+  const html = (cell: string): string =>
+    /^#(?:col|row)span#$/.test(cell) ? '' : cell.trim().replace(/\n/g, '<br />')
+  return tableHtml(
+    rows.map((row) => row.map(html)),
+    hasHead ? 1 : 0,
+  )
+}
+
+/* A post with a part for members becomes a draft as a whole, as only the plugin knew which part was public. */
+
+const blocksForMembers = /<!--\s*wp:(?:premium-content\/|jetpack\/paywall|pmpro\/membership)/
+
+const shortcode = /(?<!\[)\[([a-z][\w-]{1,40})(?=[\s\]])/gi
+
+const namesForMembers =
+  /member|restrict|private|protect|premium|paid|logged|subscri|paywall|^mepr|^s2if|(?<!show[-_]?)hide/i
+
+export const hasPartForMembers = (text: string): boolean =>
+  blocksForMembers.test(text) || (text.includes('[/') && hidesWords(text))
+
+function hidesWords(content: string): boolean {
+  const html = codeShortcodes(escapeCode(content))
+  const names = new Set([...html.matchAll(shortcode)].map(([, name = '']) => name))
+  return [...names].some((name) => namesForMembers.test(name) && html.includes(`[/${name}]`))
 }

@@ -1,0 +1,151 @@
+/** A post of WordPress, as its export and its database both have it, and what it means. */
+
+import type { Row } from '../text/csv.ts'
+import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
+import { listOf, stringOf, objectOf } from '../text/json-values.ts'
+import { parsedJson } from '../../kernel/json.ts'
+import { tableKey, cellsHtml } from '../old-blog/shortcodes.ts'
+
+export const postColumns =
+  'ID guid post_name post_type post_status post_title post_content post_excerpt post_parent post_password comment_status post_date post_date_gmt post_modified post_modified_gmt'
+export const commentColumns =
+  'comment_ID comment_parent comment_type comment_approved comment_author comment_author_email comment_author_url comment_content comment_date comment_date_gmt'
+
+export type WordPressComment = Row<typeof commentColumns>
+
+export interface WordPressPost {
+  readonly row: Row<typeof postColumns>
+  readonly address: string
+  /** The login of its author. */
+  readonly author: string
+  readonly isSticky: boolean
+  /** The address of an attachment's file. */
+  readonly fileUrl: string
+  /** Its date with an offset, which only an export has. */
+  readonly pubDate?: string
+  readonly terms: readonly OldTerm[]
+  /** Only what `wantedMeta` names. */
+  readonly meta: readonly (readonly [key: string, value: string])[]
+  readonly comments: readonly WordPressComment[]
+  /** How many more it has than are read. */
+  readonly commentsLeftOut?: number
+}
+
+/** Where plugins keep for whom a post is: Jetpack, Members, Groups, Restrict Content (Pro). */
+const accessMeta = [
+  '_jetpack_newsletter_access',
+  '_jetpack_memberships_contains_paywalled_content',
+  '_members_access_role',
+  'groups-read',
+  'rcUserLevel',
+  'rcp_subscription_level',
+  '_is_paid',
+]
+const forAll = /^(?:|0|none|all|everybody|a:0:\{\})$/i
+
+/** Plugins keep whole pages in a post's meta: only these are read. */
+export const wantedMeta: ReadonlySet<string> = new Set([
+  ...accessMeta,
+  'cap-display_name',
+  '_edit_last',
+  '_thumbnail_id',
+  '_wp_attachment_image_alt',
+  '_wp_attached_file',
+  '_wp_old_slug',
+  'footnotes',
+  '_tablepress_export_table_id',
+  '_tablepress_table_options',
+])
+
+const statuses: Readonly<Record<string, OldStatus>> = {
+  '': 'published',
+  publish: 'published',
+  draft: 'draft',
+  future: 'scheduled',
+  private: 'private',
+  pending: 'waiting for review',
+  expired: 'expired',
+  trash: 'in the trash',
+  'auto-draft': 'never written',
+}
+
+const metaOf = ({ meta }: WordPressPost, name: string): readonly string[] =>
+  meta.filter(([key]) => key === name).map(([, value]) => value)
+
+/** Files, tables, patterns and guest authors are posts there, too. */
+export function* recordsOfPost(post: WordPressPost): Generator<OldRecord> {
+  const { ID: number, post_type: type, post_title: title, ...row } = trimmed(post.row)
+  const first = (name: string): string | undefined => metaOf(post, name)[0]
+  if (type === 'attachment') {
+    const picture = {
+      url: post.fileUrl,
+      alt: first('_wp_attachment_image_alt') ?? '',
+      caption: row.post_excerpt,
+    }
+    const page = { number, title, address: post.address, commentsCount: post.comments.length }
+    yield { kind: 'file', file: { ...picture, ...page, post: row.post_parent } }
+  } else if (type === 'tablepress_table') {
+    // Its rows are JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
+    const cells = listOf(parsedJson(row.post_content)).map((each) => listOf(each).map(stringOf))
+    const { table_head: head } = objectOf(parsedJson(first('_tablepress_table_options') ?? ''))
+    const key = tableKey(first('_tablepress_export_table_id') ?? number)
+    yield { kind: 'shared', key, html: cellsHtml(cells, head !== false && head !== 0) }
+  } else if (type === 'wp_block') {
+    yield { kind: 'shared', key: number, html: post.row.post_content }
+  } else {
+    const name = first('cap-display_name') ?? title
+    if (type === 'guest-author') yield { kind: 'author', login: row.post_name, name, isGuest: true }
+    yield { kind: 'post', post: oldPostOf(post) }
+  }
+}
+
+function oldPostOf(post: WordPressPost): OldPost {
+  const row = trimmed(post.row)
+  const authors = post.terms.filter(({ taxonomy }) => taxonomy === 'author')
+  return {
+    guid: row.guid,
+    number: row.ID,
+    address: post.address,
+    slug: row.post_name,
+    type: row.post_type || 'post',
+    status: statuses[row.post_status] ?? 'other',
+    hasPassword: row.post_password !== '',
+    isForMembers: post.meta.some(([key, value]) => accessMeta.includes(key) && !forAll.test(value)),
+    isSticky: post.isSticky,
+    areCommentsClosed: row.comment_status === 'closed',
+    title: row.post_title,
+    text: post.row.post_content,
+    excerpt: row.post_excerpt,
+    author: post.author,
+    authors,
+    published: { utc: row.post_date_gmt, local: row.post_date, zoned: post.pubDate ?? '' },
+    changed: { utc: row.post_modified_gmt, local: row.post_modified },
+    terms: post.terms.filter((term) => !authors.includes(term)),
+    comments: post.comments.map(oldCommentOf),
+    commentsLeftOut: post.commentsLeftOut ?? 0,
+    isEdited:
+      authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
+    formerSlugs: metaOf(post, '_wp_old_slug'),
+    pictureNumber: metaOf(post, '_thumbnail_id')[0] ?? '',
+    footnotes: metaOf(post, 'footnotes')[0] ?? '',
+  }
+}
+
+export function oldCommentOf(comment: WordPressComment): OldComment {
+  const { comment_approved: state, ...row } = trimmed(comment)
+  return {
+    id: row.comment_ID,
+    parent: row.comment_parent,
+    author: row.comment_author,
+    email: row.comment_author_email,
+    website: row.comment_author_url,
+    date: { utc: row.comment_date_gmt, local: row.comment_date },
+    text: row.comment_content,
+    status: /^(?:1|approved?)$/.test(state) ? 'approved' : state === 'spam' ? 'spam' : 'pending',
+    isInTrash: state.includes('trash'),
+    type: row.comment_type,
+  }
+}
+
+const trimmed = <R extends Readonly<Record<string, string>>>(row: R): R =>
+  Object.fromEntries(Object.entries(row).map(([column, value]) => [column, value.trim()])) as R

@@ -1,0 +1,140 @@
+/**
+ * The XML of a WordPress export (WXR): items with their categories, meta and comments, and what the channel says
+ * of the whole site.
+ *
+ * Source: wordpress-develop src/wp-admin/includes/export.php (WXR 1.2); WXR 1.0 and 1.1 are subsets of it.
+ */
+
+import { recordsOfPost, commentColumns, postColumns, wantedMeta } from './wordpress-post.ts'
+import type { WordPressPost, WordPressComment } from './wordpress-post.ts'
+import type { FormatOptions } from '../source/resolve-files.ts'
+import type { ImportSource, SourceListener } from '../source/import-source.ts'
+import { xmlFiles, treesOf, type XmlFile } from '../source/xml-files.ts'
+import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { XmlPart, XmlElement } from '../source/xml-records.ts'
+import type { OldRecord } from '../old-blog/old-post.ts'
+import { DomUtils } from 'htmlparser2'
+import { isElement } from '../html/html-tree.ts'
+import { rowOf, type Row } from '../text/csv.ts'
+
+export interface WxrItem extends WordPressPost {
+  readonly kind: 'item'
+  /** Programs that write such a file for Disqus name a post by it. */
+  readonly disqusId: string
+}
+
+const wxr = { around: ['rss', 'channel'], records: ['item'], apart: 'wp:comment' }
+/** The names of what is within these mean something else than in an item, or in the channel. */
+const group = /^(?:wp:(?:author|comment|postmeta|commentmeta|category|tag|term|termmeta)|image)$/
+/** Other columns have their own name behind `wp:`. */
+const elementNames: Readonly<Record<string, string>> = {
+  ID: 'wp:post_id',
+  guid: 'guid',
+  post_status: 'wp:status',
+  post_title: 'title',
+  post_content: 'content:encoded',
+  post_excerpt: 'excerpt:encoded',
+}
+/** What a comment costs in memory without its texts, in characters. */
+const commentChars = 640
+
+export async function openWxr(path: string, options: FormatOptions): Promise<ImportSource> {
+  const files = await xmlFiles(path)
+  const read: ReadRecords = async function* (_blog, listener) {
+    for await (const part of readWxr(files, listener)) {
+      if (part.kind === 'item') yield* recordsOfPost(part)
+      else yield part
+    }
+  }
+  return openOldBlog(path, read, options)
+}
+
+/** @param commentsCharsMax - a post may have more comments than text: these have a bound of their own, and never cost the post. */
+export function readWxr(
+  files: readonly XmlFile[],
+  listener?: SourceListener,
+  commentsCharsMax: number = limits.wxrCommentsCharsMax,
+): AsyncGenerator<XmlPart<WxrItem | OldRecord>> {
+  let open = { item: {}, comments: [] as WordPressComment[], chars: 0, leftOut: 0 }
+  return treesOf(files, wxr, listener, (tree, record): readonly (WxrItem | OldRecord)[] => {
+    if (record.name !== 'item') return recordsOfChannel(tree)
+    if (open.item !== record) open = { item: record, comments: [], chars: 0, leftOut: 0 }
+    if (tree === record) return [itemOf(tree, open.comments, open.leftOut)]
+    // The address and the browser of a visitor are none of these columns.
+    const comment = rowIn(fieldsOf(tree), commentColumns)
+    open.chars += Object.values(comment).reduce((sum, text) => sum + text.length, commentChars)
+    if (open.chars > commentsCharsMax) open.leftOut += 1
+    else open.comments.push(comment)
+    return []
+  })
+}
+
+function recordsOfChannel(tree: XmlElement): readonly OldRecord[] {
+  return partsOf(tree).flatMap((part): readonly OldRecord[] => {
+    if (part.name === 'wp:author') {
+      const [login = '', name = ''] = ['login', 'display_name'].map((each) =>
+        fieldsOf(part)(`wp:author_${each}`).trim(),
+      )
+      return [{ kind: 'author', login, name }]
+    }
+    // Not `wp:base_site_url`: on wordpress.com that is the address of the whole network.
+    const isExact = part.name === 'wp:base_blog_url'
+    const address = isExact || part.name === 'link' ? DomUtils.textContent(part).trim() : ''
+    return group.test(part.name) ? [] : [{ kind: 'site', address, isExact }]
+  })
+}
+
+function itemOf(
+  item: XmlElement,
+  comments: readonly WordPressComment[],
+  commentsLeftOut: number,
+): WxrItem {
+  const field = fieldsOf(item)
+  const named = (name: string): readonly XmlElement[] =>
+    partsIn(item).filter((part) => part.name === name)
+  return {
+    kind: 'item',
+    row: rowIn(field, postColumns),
+    address: field('link').trim(),
+    author: field('dc:creator').trim(),
+    isSticky: field('wp:is_sticky').trim() === '1',
+    fileUrl: field('wp:attachment_url').trim(),
+    pubDate: field('pubDate').trim(),
+    disqusId: field('dsq:thread_identifier').trim(),
+    terms: named('category').map((term) => ({
+      name: DomUtils.textContent(term).trim(),
+      slug: term.attribs['nicename'] ?? '',
+      taxonomy: term.attribs['domain'] ?? '',
+    })),
+    meta: named('wp:postmeta')
+      .map(fieldsOf)
+      .map((meta) => [meta('wp:meta_key').trim(), meta('wp:meta_value').trim()] as const)
+      .filter(([key]) => wantedMeta.has(key)),
+    comments,
+    commentsLeftOut,
+  }
+}
+
+/** Groups, and elements with only a text, at any depth: where a closing tag is missing, all that follows is within. */
+function partsOf(element: XmlElement): readonly XmlElement[] {
+  return group.test(element.name) || !element.children.some(isElement)
+    ? [element]
+    : partsIn(element)
+}
+
+const partsIn = ({ children }: XmlElement): readonly XmlElement[] =>
+  children.filter(isElement).flatMap(partsOf)
+
+/** @returns a function that gives the text of the first element of a name. */
+function fieldsOf(element: XmlElement): (name: string) => string {
+  const parts = new Map(
+    partsIn(element)
+      .toReversed()
+      .map((part) => [part.name, part]),
+  )
+  return (name) => DomUtils.textContent(parts.get(name) ?? [])
+}
+
+const rowIn = <C extends string>(field: (name: string) => string, columns: C): Row<C> =>
+  rowOf(columns, (column) => field(elementNames[column] ?? `wp:${column.toLowerCase()}`))
