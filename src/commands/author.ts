@@ -3,7 +3,7 @@
 import { ownNames } from '../kernel/own-names.ts'
 import type { AuthorView, Role } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import { withBlog, type StoreRequest, type BlogCommand } from './store/open-store.ts'
 import { readPassword } from '../terminal/read-password.ts'
 
 /** The name that the history of an account shows for these changes. */
@@ -11,12 +11,14 @@ const { operator } = ownNames
 
 export async function addAuthor(
   request: StoreRequest,
-  account: { readonly name: string; readonly role: Role; readonly displayName?: string },
+  name: string,
+  { role, displayName }: { readonly role: Role; readonly displayName?: string },
 ): Promise<void> {
-  const password = await readPassword(`Password for ${account.name}`, request.terminal)
+  const password = await readPassword(`Password for ${name}`, request.terminal)
   await withBlog(request, async (blog, terminal) => {
     const { isSettled } = await blog.health()
-    const made = await blog.authors.add({ ...account, password }, operator)
+    const profile = displayName === undefined ? {} : { displayName }
+    const made = await blog.authors.add({ name, role, ...profile, password }, operator)
     terminal.print(`${made.name} may sign in, with the role ${made.role}.`)
     if (!isSettled) {
       terminal.tell(
@@ -27,24 +29,22 @@ export async function addAuthor(
   })
 }
 
-export async function listAuthors(request: StoreRequest): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const { isSettled } = await blog.health()
-    const accounts = await blog.authors.list()
-    for (const account of accounts) terminal.print(lineOf(account))
-    if (!isSettled) terminal.tell('A node is away or has just returned: accounts may be missing.')
-    if (accounts.length === 0) {
-      const { site } = request.environment
-      terminal.tell(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
-    }
-    for (const { name, setAside } of accounts.filter((each) => each.setAside.length > 0)) {
-      const times = setAside.map(({ createdAt }) => createdAt).join(', ')
-      terminal.tell(
-        `${name} was added more than once while servers could not see each other. The first one ` +
-          `stands; set aside were those of ${times}: give these people another name.`,
-      )
-    }
-  })
+export async function listAuthors({ blog, terminal, environment }: BlogCommand): Promise<void> {
+  const { isSettled } = await blog.health()
+  const accounts = await blog.authors.list()
+  for (const account of accounts) terminal.print(lineOf(account))
+  if (!isSettled) terminal.tell('A node is away or has just returned: accounts may be missing.')
+  if (accounts.length === 0) {
+    const { site } = environment
+    terminal.tell(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
+  }
+  for (const { name, setAside } of accounts.filter((each) => each.setAside.length > 0)) {
+    const times = setAside.map(({ createdAt }) => createdAt).join(', ')
+    terminal.tell(
+      `${name} was added more than once while servers could not see each other. The first one ` +
+        `stands; set aside were those of ${times}: give these people another name.`,
+    )
+  }
 }
 
 function lineOf({ name, role, displayName, createdAt }: AuthorView): string {
@@ -63,46 +63,42 @@ export async function setAuthorPassword(request: StoreRequest, name: string): Pr
 }
 
 export async function setAuthorRole(
-  request: StoreRequest,
+  { blog, terminal }: BlogCommand,
   name: string,
-  role: Role,
+  { role }: { readonly role: Role },
 ): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    assertOpen(name, await blog.authors.read(name))
-    const account = assertThere(name, await blog.authors.setRole(name, role, operator))
-    terminal.print(`${account.name} has the role ${account.role} now; every session has ended.`)
-  })
+  if (assertThere(name, await blog.authors.read(name)).role === 'none') {
+    throw new CommandError(`"${name}" is closed: ringpost author add opens it again`)
+  }
+  const account = assertThere(name, await blog.authors.setRole(name, role, operator))
+  terminal.print(`${account.name} has the role ${account.role} now; every session has ended.`)
 }
 
-export async function closeAuthor(request: StoreRequest, name: string): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const account = assertThere(name, await blog.authors.close(name, operator))
-    terminal.print(`${account.name} is closed: nobody can sign in, and every session has ended.`)
-    const others = await blog.authors.list()
-    if (!others.some(({ role }) => role === 'admin')) {
-      terminal.tell('No administrator is left: ringpost author add NAME --role admin')
-    }
-  })
+export async function closeAuthor({ blog, terminal }: BlogCommand, name: string): Promise<void> {
+  const account = assertThere(name, await blog.authors.close(name, operator))
+  terminal.print(`${account.name} is closed: nobody can sign in, and every session has ended.`)
+  const others = await blog.authors.list()
+  if (!others.some(({ role }) => role === 'admin')) {
+    terminal.tell('No administrator is left: ringpost author add NAME --role admin')
+  }
 }
 
 export async function authorSessions(
-  request: StoreRequest,
+  { blog, terminal }: BlogCommand,
   name: string,
-  options: { readonly end: boolean },
+  { end = false }: { readonly end?: boolean },
 ): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const account = assertThere(name, await blog.authors.read(name))
-    const sessions = await blog.sessions.list(account)
-    for (const { startedAt, seenAt, agent } of sessions) {
-      terminal.print([startedAt, seenAt, printable(agent)].join('\t'))
-    }
-    if (sessions.length === 0) terminal.tell(`${account.name} is signed in nowhere.`)
-    if (!options.end) return
-    await blog.sessions.endAll(name, operator)
-    terminal.tell(
-      `Every session of ${account.name} has ended: at once on this store, within 5 s on every server.`,
-    )
-  })
+  const account = assertThere(name, await blog.authors.read(name))
+  const sessions = await blog.sessions.list(account)
+  for (const { startedAt, seenAt, agent } of sessions) {
+    terminal.print([startedAt, seenAt, printable(agent)].join('\t'))
+  }
+  if (sessions.length === 0) terminal.tell(`${account.name} is signed in nowhere.`)
+  if (!end) return
+  await blog.sessions.endAll(name, operator)
+  terminal.tell(
+    `Every session of ${account.name} has ended: at once on this store, within 5 s on every server.`,
+  )
 }
 
 /** A browser's name may contain control characters for the terminal. */
@@ -113,9 +109,4 @@ function printable(text: string): string {
 function assertThere(name: string, account: AuthorView | undefined): AuthorView {
   if (account !== undefined) return account
   throw new CommandError(`there is no account "${name}": ringpost author list shows all`)
-}
-
-function assertOpen(name: string, account: AuthorView | undefined): void {
-  if (assertThere(name, account).role !== 'none') return
-  throw new CommandError(`"${name}" is closed: ringpost author add opens it again`)
 }

@@ -3,22 +3,29 @@
 import { counted } from '../kernel/counted.ts'
 import { StoreError } from '../kernel/errors.ts'
 import type { KeyAnswer } from '../spam/spam-check.ts'
-import { judgeKey } from './checks/akismet.ts'
+import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'
 import { quietLog } from './checks/ask-nodes.ts'
-import { lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
-import { named, showFinding, wrong, type NamedFinding } from './checks/finding.ts'
+import {
+  named,
+  showFinding,
+  wrong,
+  type NamedFinding,
+  type Finding,
+  note,
+  ok,
+} from './checks/check.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { publicUrl } from './machine/environment.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
-import { judgeMail } from './mail.ts'
-import { openSpamCheck } from './spam.ts'
+import { openSpamCheck } from './server/site-workers.ts'
+import { type MailAccount, openMailer } from '../mail/mailer.ts'
 
-export interface DoctorOptions {
+interface DoctorOptions {
   /** One JSON object instead of lines: `{"findings":[{check, state, what, advice?}], "wrong": 0}`. */
-  readonly json: boolean
+  readonly json?: boolean
   /** Every object and every listing, however long it takes. */
-  readonly all: boolean
+  readonly all?: boolean
 }
 
 /** Prints each finding. @throws CommandError (1) if something is wrong. */
@@ -31,9 +38,8 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
   }
   report({ check: 'runtime', ...judgeRuntime(process.versions.node) })
   const folder = await lookAtFolder(environment.dataFolder)
-  named('configuration', judgeConfiguration(environment, folder, machine.clock.nowMs())).forEach(
-    report,
-  )
+  const configuration = judgeConfiguration(environment, folder, machine.clock.nowMs())
+  named('configuration', configuration).forEach(report)
   if (environment.akismetKey !== undefined) {
     report({ check: 'akismet', ...judgeKey(await askAkismet(request)) })
   }
@@ -45,7 +51,7 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
 }
 
 async function askAkismet({ environment, machine }: StoreRequest): Promise<KeyAnswer> {
-  const url = publicUrl(environment, environment.port)
+  const url = publicUrl(environment)
   const check = openSpamCheck(environment, { clock: machine.clock, log: quietLog }, url)
   try {
     return await check.verifyKey()
@@ -81,4 +87,23 @@ async function examineOpened(
 function quietly(request: StoreRequest): StoreRequest {
   if (request.environment.logLevel !== undefined) return request
   return { ...request, machine: { ...request.machine, log: quietLog } }
+}
+
+/** Whether the mail server takes our sign-in. */
+async function judgeMail(account: MailAccount | undefined): Promise<Finding> {
+  if (account === undefined) {
+    return note('SMTP_URL is not set: nobody gets mail about new comments')
+  }
+  try {
+    await openMailer(account).verify()
+    return ok(`the mail server takes the sign-in of SMTP_URL; mail comes from ${account.from}`)
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error)
+    return wrong(
+      `no mail can be sent: ${reason}`,
+      /certificate/i.test(reason)
+        ? 'name the host in SMTP_URL as its certificate does; if the authority is your own, set NODE_EXTRA_CA_CERTS to its file'
+        : 'compare SMTP_URL with what the mail provider says of name, password, host and port',
+    )
+  }
 }

@@ -10,7 +10,7 @@ import type {
   ErasureRecord,
   ErasureTarget,
 } from '../store/blog/blog.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import type { BlogCommand } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -18,29 +18,49 @@ import type { Terminal } from '../terminal/terminal.ts'
 /** What is to be typed to go on. */
 const word = 'erase'
 
-/** @param isSure - nothing is asked. */
-export async function erase(
-  request: StoreRequest,
+interface EraseFlags {
+  /** Nothing is asked. */
+  readonly yes?: boolean
+  readonly posts?: boolean
+}
+
+type Erase = (command: BlogCommand, id: string, flags: EraseFlags) => Promise<void>
+
+const eraseOne =
+  (kind: ErasureTarget['kind']): Erase =>
+  (command, id, { yes = false, posts: withPosts = false }) =>
+    erase(
+      command,
+      kind === 'person' ? { kind, id, withPosts } : { kind, id: id.toUpperCase() },
+      yes,
+    )
+
+export const erasePost: Erase = eraseOne('post')
+export const eraseComment: Erase = eraseOne('comment')
+export const erasePerson: Erase = eraseOne('person')
+
+async function erase(
+  { blog, terminal, machine }: BlogCommand,
   target: ErasureTarget,
   isSure: boolean,
-): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const found = await blog.erasures.look(target)
-    if (found === undefined) throw new CommandError(nothingFound(target))
-    if (!isSure) {
-      terminal.tell(described(found))
-      const typed = await readWord(`Type "${word}" to erase this for good: `, terminal)
-      if (typed !== word) throw new CommandError('nothing was erased')
-    }
-    const progress = showProgress(terminal, request.machine.clock, 'comments')
-    progress.begin(found.counts.comments)
-    const done = await blog.erasures
-      .erase(target, ownNames.operator, progress.reached)
-      .finally(progress.end)
-    if (done === undefined) throw new CommandError(nothingFound(target))
-    terminal.print(`Erased: ${listed(done.counts)}.`)
-    await tellWhatIsLeft(blog, terminal, found)
-  })
+) {
+  const found = await blog.erasures.look(target)
+  if (found === undefined) throw new CommandError(nothingFound(target))
+  if (!isSure) {
+    terminal.tell(described(found))
+    const typed = await readWord(`Type "${word}" to erase this for good: `, terminal)
+    if (typed !== word) throw new CommandError('nothing was erased')
+  }
+  const progress = showProgress(terminal, machine.clock, 'comments')
+  progress.begin(found.counts.comments)
+  const done = await blog.erasures
+    .erase(target, ownNames.operator, progress.reached)
+    .finally(progress.end)
+  if (done === undefined) throw new CommandError(nothingFound(target))
+  terminal.print(`Erased: ${listed(done.counts)}.`)
+  if (found.postsLeft > 0) terminal.tell(`${counted(found.postsLeft, 'post')} of theirs stayed.`)
+  terminal.tell('Exports and backups still have it: see docs/erasing.md.')
+  await tellIfUnsettled(blog, terminal)
 }
 
 /** @throws CommandError (2) where nobody is there to be asked. */
@@ -58,24 +78,20 @@ async function readWord(question: string, terminal: Terminal): Promise<string> {
   }
 }
 
-export async function eraseAgain(request: StoreRequest): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const written = await blog.erasures.again()
-    terminal.print(
-      written === 0
-        ? 'Nothing that was erased has come back.'
-        : `Erased again: ${counted(written, 'object')} had come back.`,
-    )
-    await tellIfUnsettled(blog, terminal)
-  })
+export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void> {
+  const written = await blog.erasures.again()
+  terminal.print(
+    written === 0
+      ? 'Nothing that was erased has come back.'
+      : `Erased again: ${counted(written, 'object')} had come back.`,
+  )
+  await tellIfUnsettled(blog, terminal)
 }
 
-export async function listErasures(request: StoreRequest): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const erasures = await blog.erasures.list()
-    for (const erasure of erasures) terminal.print(lineOf(erasure))
-    if (erasures.length === 0) terminal.tell('Nothing was erased yet.')
-  })
+export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
+  const erasures = await blog.erasures.list()
+  for (const erasure of erasures) terminal.print(lineOf(erasure))
+  if (erasures.length === 0) terminal.tell('Nothing was erased yet.')
 }
 
 function lineOf({ at, by, kind, counts }: ErasureRecord): string {
@@ -95,16 +111,6 @@ function described(found: ErasurePreview): string {
     )
   }
   return lines.join('\n')
-}
-
-async function tellWhatIsLeft(
-  blog: Blog,
-  terminal: Terminal,
-  { postsLeft }: ErasurePreview,
-): Promise<void> {
-  if (postsLeft > 0) terminal.tell(`${counted(postsLeft, 'post')} of theirs stayed.`)
-  terminal.tell('Exports and backups still have it: see docs/erasing.md.')
-  await tellIfUnsettled(blog, terminal)
 }
 
 async function tellIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {

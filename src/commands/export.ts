@@ -13,33 +13,33 @@ import { openStore, type OpenStore, type StoreRequest } from './store/open-store
 import type { Terminal } from '../terminal/terminal.ts'
 import { showProgress } from '../terminal/progress.ts'
 
-export interface ExportOptions {
-  /** A folder, or a file that ends in `.zip`. */
-  readonly place: string
-  readonly layout: Layout
-  readonly addresses: boolean
-  readonly replace: boolean
+export interface ExportFlags {
+  readonly format: Layout
+  readonly withoutAddresses?: boolean
+  readonly replace?: boolean
   /** The version of this program. */
-  readonly program: string
+  readonly version: string
 }
 
-/** @throws CommandError (2) if nothing can be written to `place`, (1) if the store fails or something is missing. */
-export async function runExport(request: StoreRequest, options: ExportOptions): Promise<void> {
+/**
+ * @param place - a folder, or a file that ends in `.zip`.
+ * @throws CommandError (2) if nothing can be written there, (1) if the store fails or something is missing.
+ */
+export async function runExport(
+  request: StoreRequest,
+  place: string,
+  flags: ExportFlags,
+): Promise<void> {
   const store = await openStore(request)
-  let manifest: Manifest
-  try {
-    manifest = await writeExport(options, store, request)
-    if (manifest.complete) await noteExport(manifest, store, request.terminal)
-  } finally {
-    await store.close()
-  }
-  report(options, manifest, request.terminal)
+  const manifest = await writeExport(request, store, place, flags).finally(() => store.close())
+  report(place, manifest, request.terminal)
 }
 
 async function writeExport(
-  { place, ...options }: ExportOptions,
-  { blog, isShared }: OpenStore,
   { environment, machine, terminal }: StoreRequest,
+  { blog, isShared }: OpenStore,
+  place: string,
+  { format, withoutAddresses = false, replace = false, version }: ExportFlags,
 ): Promise<Manifest> {
   const progress = showProgress(terminal, machine.clock, 'posts')
   let told = 0
@@ -47,29 +47,29 @@ async function writeExport(
     told += 1
     if (told <= limits.exportGapsNamed) progress.say(`missing: ${what}`)
   }
-  try {
-    return await exportTo(place, {
-      ...options,
-      blog,
-      clock: machine.clock,
-      isAlive,
-      isPaced: isShared,
-      url: publicUrl(environment, environment.port),
-      listener: { found: progress.begin, done: progress.reached, missing },
+  const manifest = await exportTo(place, {
+    layout: format,
+    replace,
+    addresses: !withoutAddresses,
+    program: version,
+    blog,
+    clock: machine.clock,
+    isAlive,
+    isPaced: isShared,
+    url: publicUrl(environment),
+    listener: { found: progress.begin, done: progress.reached, missing },
+  })
+    .catch((error: unknown) => {
+      throw inWords(place, error)
     })
-  } catch (error) {
-    throw inWords(place, error)
-  } finally {
-    progress.end()
-  }
-}
-
-/** An export is needed most when the disk takes no writes, and is complete without this note. */
-async function noteExport(manifest: Manifest, { blog }: OpenStore, terminal: Terminal) {
+    .finally(progress.end)
+  if (!manifest.complete) return manifest
+  // An export is needed most when the disk takes no writes, and is complete without this note.
   await blog.copies.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
     if (!(error instanceof StoreError)) throw error
     terminal.tell(`the export is complete, but the doctor will not know of it: ${error.message}`)
   })
+  return manifest
 }
 
 function inWords(place: string, error: unknown): unknown {
@@ -90,7 +90,7 @@ function inWords(place: string, error: unknown): unknown {
   return new CommandError(`cannot write ${place}: ${error.message}`, 1, { cause: error })
 }
 
-function report({ place }: ExportOptions, manifest: Manifest, terminal: Terminal): void {
+function report(place: string, manifest: Manifest, terminal: Terminal): void {
   const { posts, revisions, comments, media } = manifest.counts
   terminal.print(
     `exported ${counted(posts, 'post')}, ${counted(revisions, 'older revision')}, ` +

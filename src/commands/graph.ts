@@ -7,8 +7,13 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
 
-import { graphTables, graphText } from '../export/graph/graph-export.ts'
-import type { GraphFormat, GraphSource, GraphTable } from '../export/graph/graph-export.ts'
+import {
+  graphTables,
+  graphText,
+  type GraphFormat,
+  type GraphSource,
+  type GraphTable,
+} from '../export/graph/graph-export.ts'
 import { blocksOf } from '../export/lines.ts'
 import { counted } from '../kernel/counted.ts'
 import { publicUrl } from './machine/environment.ts'
@@ -16,13 +21,14 @@ import { withBlog, type StoreRequest } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { systemCode } from '../kernel/errors.ts'
 
-/** @param place - a file that is not there yet, of CSV a folder; absent: standard output. */
+/** @param place - a file that is not there yet, for CSV a folder; absent: standard output. */
 export async function exportGraph(
   request: StoreRequest,
-  { format, place }: { readonly format: GraphFormat; readonly place: string | undefined },
+  place: string | undefined,
+  { format }: { readonly format: GraphFormat },
 ): Promise<void> {
   const { environment, machine, terminal } = request
-  const url = publicUrl(environment, environment.port).replace(/\/+$/, '')
+  const url = publicUrl(environment).replace(/\/+$/, '')
   const missing: string[] = []
   if (format === 'csv' && place === undefined) {
     throw new CommandError('CSV is two files: name a new folder for them', 2)

@@ -1,23 +1,20 @@
 /** `ringpost index rebuild` and `ringpost index verify`. */
 
 import { counted } from '../kernel/counted.ts'
-import type { Blog } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
-import { showProgress } from '../terminal/progress.ts'
+import type { BlogCommand } from './store/open-store.ts'
+import { showProgress, type Progress } from '../terminal/progress.ts'
 
-export async function rebuildIndexes(request: StoreRequest): Promise<void> {
-  const { posts, written } = await runJob(request, ({ jobs }, reached) => jobs.rebuild(reached))
-  request.terminal.print(`${counted(posts, 'post')} looked at, ${counted(written, 'repair')}`)
+export async function rebuildIndexes(command: BlogCommand): Promise<void> {
+  const { posts, written } = await runJob(command, (reached) => command.blog.jobs.rebuild(reached))
+  command.terminal.print(`${counted(posts, 'post')} looked at, ${counted(written, 'repair')}`)
 }
 
 /** Prints each difference. @throws CommandError (1) if there is one. */
-export async function verifyIndexes(request: StoreRequest): Promise<void> {
-  const { terminal } = request
-  const { differences, isSettled } = await runJob(request, async (blog, reached) => ({
-    differences: await blog.jobs.verify(reached),
-    isSettled: (await blog.health()).isSettled,
-  }))
+export async function verifyIndexes(command: BlogCommand): Promise<void> {
+  const { blog, terminal } = command
+  const differences = await runJob(command, (reached) => blog.jobs.verify(reached))
+  const { isSettled } = await blog.health()
   for (const { kind, object, id, detail } of differences) {
     terminal.print(`${kind}  ${object}  ${id}  ${detail}`)
   }
@@ -38,17 +35,11 @@ export async function verifyIndexes(request: StoreRequest): Promise<void> {
   )
 }
 
-async function runJob<T>(
-  request: StoreRequest,
-  run: (blog: Blog, reached: (done: number) => void) => Promise<T>,
+function runJob<T>(
+  { terminal, machine }: BlogCommand,
+  run: (reached: Progress['reached']) => Promise<T>,
 ): Promise<T> {
-  return withBlog(request, async (blog, terminal) => {
-    const progress = showProgress(terminal, request.machine.clock, 'looked at')
-    try {
-      progress.begin(0)
-      return await run(blog, progress.reached)
-    } finally {
-      progress.end()
-    }
-  })
+  const progress = showProgress(terminal, machine.clock, 'looked at')
+  progress.begin(0)
+  return run(progress.reached).finally(progress.end)
 }

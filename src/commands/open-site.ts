@@ -1,7 +1,7 @@
 /**
  * One site of a server, over its open blog: pages, spam check, search, imports.
  *
- *     blog ─▶ spam, search, imports ─▶ app ─▶ mail        closed in the opposite order
+ *     blog ─▶ spam check, search, imports ─▶ app ─▶ workers        closed in the opposite order
  */
 
 import { join } from 'node:path'
@@ -17,7 +17,6 @@ import {
 } from '../http/app.tsx'
 import { journalsIn } from '../runtime/journals.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
-import { createReportWorker } from '../spam/report-worker.ts'
 import type { Search } from '../search/search.ts'
 import { limits } from '../kernel/limits.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
@@ -26,14 +25,12 @@ import type { Environment } from './machine/environment.ts'
 import type { Machine } from './machine/machine.ts'
 import { siteSecret } from './machine/session-secret.ts'
 import { startImports } from './server/imports.ts'
-import { startSearch } from './server/start-search.ts'
+import { startSearch, Searches } from './server/start-search.ts'
 import type { OpenSite } from './server/sites/awake-sites.ts'
-import { Searches } from './server/sites/searches.ts'
 import type { SiteOpener } from './server/sites/sites.ts'
-import { letterSender, openMail } from './mail.ts'
-import { openMentions } from './mentions.ts'
-import { openSpamCheck, startSpam } from './spam.ts'
+import { letterSender, openWorkers, openSpamCheck } from './server/site-workers.ts'
 import { openBlogOn } from './store/open-store.ts'
+import type { SpamCheck } from '../spam/spam-check.ts'
 
 export interface SiteOptions {
   readonly blog: Blog
@@ -48,28 +45,19 @@ export interface SiteOptions {
   readonly search: Search
   /** What it has to do with the other sites of the server, and with the cluster. */
   readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'library' | 'firstApp'>
-  /** Prints a sentence on the terminal. Absent: the key for Akismet is not checked. */
-  readonly tell?: (text: string) => void
 }
 
-export interface RunningSite {
+/** Closing it does not close the blog. */
+export interface RunningSite extends OpenSite {
   readonly app: BlogApp
-  /** A file is being imported. */
-  isBusy(): boolean
-  /** Does not close the blog. */
-  close(): Promise<void>
+  readonly spamCheck: SpamCheck
 }
 
 export function openSite(options: SiteOptions): RunningSite {
-  const { blog, environment, machine, version, config, importFolder, search, more, tell } = options
+  const { blog, environment, machine, version, config, importFolder, search, more } = options
   const { clock, log, pictures, downloads } = machine
-  const spam = startSpam({
-    environment,
-    machine,
-    reports: blog.reports,
-    url: config.publicUrl,
-    tell,
-  })
+  const { publicUrl: url, secret } = config
+  const spamCheck = openSpamCheck(environment, machine, url)
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
   const file = wholeFile(join(environment.dataFolder, 'pages', `${environment.site}.json`))
@@ -85,26 +73,24 @@ export function openSite(options: SiteOptions): RunningSite {
     imports,
     ...(sender && { sendLetter: sender.send }),
     ...more,
-    spam: spam.use,
+    spam: { check: spamCheck, mode: environment.akismetMode },
     copies: { file, version },
   })
-  const site = { blog, url: config.publicUrl, secret: config.secret, rendered: rendererOf(app) }
-  const mail = openMail(environment, machine, site)
-  mail?.start()
-  const mentions = openMentions(machine, site)
-  mentions?.start()
+  const site = { blog, url, secret, spamCheck, rendered: rendererOf(app) }
+  const workers = openWorkers(environment, machine, site)
+  workers.start()
   return {
     app,
+    spamCheck,
+    fetch: (request, bindings) => app.fetch(request, bindings),
     isBusy: () => ['arriving', 'running'].includes(imports.last()?.state ?? ''),
     close: () =>
       closeAll([
-        () => mail?.stop(),
-        () => mentions?.stop(),
+        () => workers.stop(),
         () => app.close(),
         () => imports.stop(),
         () => search.stop(),
         () => sender?.stop(),
-        () => spam.stop(),
       ]),
   }
 }
@@ -166,7 +152,7 @@ async function openOtherSite(
   shared: SharedParts,
   searches: Searches,
   site: OtherSite,
-): Promise<OpenSite & Pick<RunningSite, 'app'>> {
+): Promise<RunningSite> {
   const { machine, version, riak, first, secret, library, asked } = shared
   const environment = environmentOf(shared, site)
   const blog = await openBlogOn(riak, environment, machine, { firstBlog: first.blog })
@@ -184,41 +170,27 @@ async function openOtherSite(
   await open.app.start()
   blog.sweeper.start()
   blog.keeper.start()
-  return {
-    app: open.app,
-    fetch: (request, bindings) => open.app.fetch(request, bindings),
-    isBusy: () => open.isBusy(),
-    close: () => closeAll([() => open.close(), () => blog.stop()]),
-  }
+  return { ...open, close: () => closeAll([() => open.close(), () => blog.stop()]) }
 }
 
 /** What a sleeping site needs done, whoever asks for it: see `server/sites/rounds.ts`. */
 async function lookAfter(shared: SharedParts, site: OtherSite, stop: AbortSignal): Promise<void> {
   const { machine, riak, first } = shared
-  const { clock, random, log } = machine
   const environment = environmentOf(shared, site)
   const blog = await openBlogOn(riak, environment, machine, { firstBlog: first.blog })
-  const check = openSpamCheck(environment, machine, site.url)
-  const { reports } = blog
-  const rendered = createRenderedPosts({ blog, clock, log })
+  const secret = siteSecret(shared.secret, site.name)
+  const { url } = site
+  const spamCheck = openSpamCheck(environment, machine, url)
+  const rendered = createRenderedPosts({ ...machine, blog })
+  const workers = openWorkers(environment, machine, { blog, url, secret, spamCheck, rendered })
+  const stopWorkers = (): void => void workers.stop()
+  stop.addEventListener('abort', stopWorkers)
   try {
-    await createReportWorker({ reports, check, clock, random, log }).once()
-    const secret = siteSecret(shared.secret, site.name)
-    const mail = openMail(environment, machine, { blog, url: site.url, secret, rendered })
-    stop.addEventListener('abort', () => void mail?.stop())
-    await mail?.once()
-    const mentions = openMentions(machine, { blog, url: site.url, rendered })
-    stop.addEventListener('abort', () => void mentions?.stop())
-    if (!stop.aborted) await mentions?.once()
+    if (!stop.aborted) await workers.once()
     // This finishes what a server that died left undone since the round before.
-    await blog.sweeper.sweepOnce(clock.nowMs() - 2 * limits.siteRoundMs)
+    await blog.sweeper.sweepOnce(machine.clock.nowMs() - 2 * limits.siteRoundMs)
   } finally {
-    await closeAll([
-      () => {
-        check.stop()
-      },
-      () => rendered.close(),
-      () => blog.stop(),
-    ])
+    stop.removeEventListener('abort', stopWorkers)
+    await closeAll([() => workers.stop(), () => rendered.close(), () => blog.stop()])
   }
 }

@@ -1,10 +1,10 @@
-/** Options that several commands have. */
+/** What happens between commander and a command: the environment is read, and the command's code is loaded. */
 
 import { setFlagsFromString } from 'node:v8'
 import type { Command } from 'commander'
 import { mistypedNames, readEnvironment, type Environment } from './machine/environment.ts'
 import type { Machine } from './machine/machine.ts'
-import type { StoreRequest } from './store/open-store.ts'
+import type { StoreRequest, BlogCommand } from './store/open-store.ts'
 import { systemTerminal, type Terminal } from '../terminal/terminal.ts'
 
 export interface Opened {
@@ -30,20 +30,36 @@ export async function open(
   return { environment, machine: systemMachine(logLevel) }
 }
 
-/** The action of a command that uses the store: loads the code of the command, and runs it. */
-export function onStore<Code, Given extends readonly unknown[]>(
-  terminal: Terminal,
-  load: () => Promise<Code>,
-  run: (code: Code, request: StoreRequest, ...given: Given) => Promise<void>,
-): (this: Command, ...given: Given) => Promise<void> {
-  return async function (...given) {
-    // `--site` is RINGPOST_SITE for one call.
-    const { site } = this.opts<{ readonly site?: string }>()
-    const opened = await open({ RINGPOST_SITE: site })
-    const firstSite = site === undefined ? undefined : readEnvironment().site
-    const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
-    await run(await load(), request, ...given)
-  }
+/** A command gets what it works on, then its arguments and its flags, as commander passes them. */
+type Run<Subject, Given extends unknown[]> = (subject: Subject, ...given: Given) => Promise<void>
+type ActionOf<Code, Subject> = <Given extends unknown[]>(
+  choose: (code: Code) => Run<Subject, Given>,
+) => (this: Command, ...given: Given) => Promise<void>
+
+/** Makes actions of the functions of one file. */
+interface Actions<Code> {
+  /** For a command that opens the store itself. */
+  readonly onStore: ActionOf<Code, StoreRequest>
+  /** The blog is open while this command runs. */
+  readonly onBlog: ActionOf<Code, BlogCommand>
+}
+
+export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): Actions<Code> {
+  const onStore: Actions<Code>['onStore'] = (choose) =>
+    async function (...given) {
+      // `--site` is RINGPOST_SITE for one call.
+      const { site } = this.opts<{ readonly site?: string }>()
+      const opened = await open({ RINGPOST_SITE: site })
+      const firstSite = site === undefined ? undefined : readEnvironment().site
+      const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
+      await choose(await load())(request, ...given)
+    }
+  const onBlog: Actions<Code>['onBlog'] = (choose) =>
+    onStore((code) => async (request, ...given) => {
+      const { withBlog } = await import('./store/open-store.ts')
+      await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...given))
+    })
+  return { onStore, onBlog }
 }
 
 /** With the commands above it: `ringpost token list`. */

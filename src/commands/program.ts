@@ -3,10 +3,7 @@
 import { setPriority } from 'node:os'
 import { Command, Option } from 'commander'
 import { importFormats, type ImportFormat } from '../import/open-import.ts'
-import { fullCommandName, onStore, open } from './program-options.ts'
-import { addErase } from './program-erase.ts'
-import { addImports } from './program-imports.ts'
-import { addGraph } from './program-graph.ts'
+import { fullCommandName, open, actionsOf } from './program-options.ts'
 import {
   addRiak,
   addRiakAdmin,
@@ -17,10 +14,9 @@ import {
   type NodeOptions,
   type SyncOption,
 } from '../embedded/index.ts'
+import type { ExportFlags } from './export.ts'
 import { readEnvironment } from './machine/environment.ts'
-import { addSites, forAnySite, siteOption } from './program-site.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import type { Role, Scope } from '../store/blog/blog.ts'
 
 /** For the commands of embedded nodes: they hold the blog. */
 const nodeHost: Host = {
@@ -62,18 +58,16 @@ export function createProgram(terminal: Terminal, version: string): Command {
     })
   addRiakAdmin(program, 'riak-admin', nodeHost)
   addDoctor(program, terminal)
-  forAnySite(program, [
-    'imports',
-    'index',
-    'graph',
-    'token',
-    'author',
-    'settings',
-    'erase',
-    'doctor',
-  ])
+  for (const command of program.commands) if (ofAnySite.has(command.name())) addSiteOption(command)
   for (const command of program.commands) inherit(command, program)
   return program
+}
+
+const ofAnySite = new Set('imports index graph token author settings erase doctor'.split(' '))
+
+function addSiteOption(command: Command): void {
+  if (command.commands.length === 0) command.addOption(siteOption())
+  for (const sub of command.commands) addSiteOption(sub)
 }
 
 function inherit(command: Command, from: Command): void {
@@ -117,6 +111,7 @@ interface ImportCommand extends SyncOption {
 }
 
 function addImport(program: Command, terminal: Terminal): void {
+  const { onStore } = actionsOf(terminal, () => import('../import/own/own-archive.ts'))
   program
     .command('import')
     .description(
@@ -160,33 +155,30 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .addOption(syncOption())
     .action(
-      onStore(
-        terminal,
-        () => import('../import/own/own-archive.ts'),
-        async ({ isOwnExport }, opened, path: string, options: ImportCommand) => {
-          yieldToServer()
-          const request = { ...opened, sync: options.storageSync === 'on' }
-          if (options.format === 'json' || (await isOwnExport(path))) {
-            const { importOwn } = await import('./import-own.ts')
-            return importOwn(request, path, options.dryRun === true)
-          }
-          const { runImport } = await import('./import.ts')
-          await runImport(request, {
-            path,
-            format: options.format,
-            html: options.html,
-            media: options.media,
-            fetchMedia: options.fetchMedia === true,
-            oldSite: options.oldSite,
-            encoding: options.encoding,
-            isDryRun: options.dryRun === true,
-          })
-        },
-      ),
+      onStore(({ isOwnExport }) => async (opened, path: string, options: ImportCommand) => {
+        yieldToServer()
+        const request = { ...opened, sync: options.storageSync === 'on' }
+        if (options.format === 'json' || (await isOwnExport(path))) {
+          const { importOwn } = await import('./import-own.ts')
+          return importOwn(request, path, options.dryRun === true)
+        }
+        const { runImport } = await import('./import.ts')
+        await runImport(request, {
+          path,
+          format: options.format,
+          html: options.html,
+          media: options.media,
+          fetchMedia: options.fetchMedia === true,
+          oldSite: options.oldSite,
+          encoding: options.encoding,
+          isDryRun: options.dryRun === true,
+        })
+      }),
     )
 }
 
 function addExport(program: Command, terminal: Terminal, version: string): void {
+  const { onStore } = actionsOf(terminal, () => import('./export.ts'))
   program
     .command('export')
     .description(
@@ -207,21 +199,10 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
     .addHelpText('after', exportHelp)
     .action(
       onStore(
-        terminal,
-        () => import('./export.ts'),
-        (to, request, place: string, options: ExportFlags) => {
-          const { format: layout, replace = false, withoutAddresses = false } = options
-          const how = { layout, replace, addresses: !withoutAddresses, program: version }
-          return to.runExport(request, { place, ...how })
-        },
+        (code) => (request, place: string, flags: ExportFlags) =>
+          code.runExport(request, place, { ...flags, version }),
       ),
     )
-}
-
-interface ExportFlags {
-  readonly format: 'json' | 'markdown'
-  readonly withoutAddresses?: boolean
-  readonly replace?: boolean
 }
 
 const exportHelp = `
@@ -238,26 +219,20 @@ function addIndex(program: Command, terminal: Terminal): void {
   const index = program
     .command('index')
     .description('the listings of posts: compares them with the posts, or makes them again')
-  const load = () => import('./index-jobs.ts')
+  const { onBlog } = actionsOf(terminal, () => import('./index-jobs.ts'))
   index
     .command('rebuild')
     .description('make every listing again from the posts; loses no write made meanwhile')
-    .action(onStore(terminal, load, (to, request) => to.rebuildIndexes(request)))
+    .action(onBlog((code) => code.rebuildIndexes))
   index
     .command('verify')
     .description('compare; prints each difference and exits 1 where there is one')
-    .action(onStore(terminal, load, (to, request) => to.verifyIndexes(request)))
-}
-
-interface TokenFlags {
-  readonly name: string
-  readonly scope: Scope
-  readonly expires?: string
+    .action(onBlog((code) => code.verifyIndexes))
 }
 
 function addToken(program: Command, terminal: Terminal): void {
   const token = program.command('token').description('tokens for the JSON API')
-  const load = () => import('./token.ts')
+  const { onBlog } = actionsOf(terminal, () => import('./token.ts'))
   token
     .command('create')
     .description('prints a new token as its last line; it is not shown again')
@@ -268,104 +243,73 @@ function addToken(program: Command, terminal: Terminal): void {
         .default('write'),
     )
     .option('--expires <time>', 'when it ends by itself, such as 2027-01-01 (default: never)')
-    .action(
-      onStore(terminal, load, (to, request, { name, scope, expires }: TokenFlags) =>
-        to.createToken(request, { name, scope, expiresAt: expires ?? null }),
-      ),
-    )
+    .action(onBlog((code) => code.createToken))
   token
     .command('list')
     .description('prints those that are valid: id, scope, when made, last used and ending, name')
-    .action(onStore(terminal, load, (to, request) => to.listTokens(request)))
+    .action(onBlog((code) => code.listTokens))
   token
     .command('end')
     .description('ends a token for good; other servers notice within seconds')
     .argument('<id>', 'as `ringpost token list` prints it, or the beginning of it')
-    .action(onStore(terminal, load, (to, request, id: string) => to.endToken(request, id)))
+    .action(onBlog((code) => code.endToken))
 }
 
 function addSettings(program: Command, terminal: Terminal): void {
   const settings = program
     .command('settings')
     .description("the site's own words: title, tagline, sidebar, language")
-  const load = () => import('./settings.ts')
+  const { onStore } = actionsOf(terminal, () => import('./settings.ts'))
   settings
     .command('get')
     .description('prints one, or all of them')
     .argument('[name]', 'such as title')
-    .action(
-      onStore(terminal, load, (to, request, name: string | undefined) =>
-        to.getSettings(request, name),
-      ),
-    )
+    .action(onStore((code) => code.getSettings))
   settings
     .command('set')
     .description('changes one; the others stay')
     .argument('<name>', 'such as title')
     .argument('<value>', 'the text; "-": what comes on standard input')
-    .action(
-      onStore(terminal, load, (to, request, name: string, value: string) =>
-        to.setSetting(request, name, value),
-      ),
-    )
+    .action(onStore((code) => code.setSetting))
 }
 
 /** Adds `author`. A password may also come from a pipe, as one line. */
 function addAuthor(program: Command, terminal: Terminal): void {
   const author = program.command('author').description('accounts: who may sign in, and as what')
-  const load = () => import('./author.ts')
+  const { onStore, onBlog } = actionsOf(terminal, () => import('./author.ts'))
   author
     .command('add')
     .description('a new account, or a closed one opened again; the password on standard input')
     .argument('<name>', 'by which it signs in')
     .addOption(roleOption().makeOptionMandatory())
     .option('--display-name <name>', 'what readers see (default: the name)')
-    .action(
-      onStore(terminal, load, (to, request, name: string, options: AuthorFlags) =>
-        to.addAuthor(request, { name, ...options }),
-      ),
-    )
+    .action(onStore((code) => code.addAuthor))
   author
     .command('list')
     .description('name, role, since when, and the name readers see')
-    .action(onStore(terminal, load, (to, request) => to.listAuthors(request)))
+    .action(onBlog((code) => code.listAuthors))
   author
     .command('password')
     .description('a new password, on standard input; ends every session')
     .argument('<name>')
-    .action(
-      onStore(terminal, load, (to, request, name: string) => to.setAuthorPassword(request, name)),
-    )
+    .action(onStore((code) => code.setAuthorPassword))
   author
     .command('role')
     .description('another role; ends every session')
     .argument('<name>')
     .addOption(roleOption().makeOptionMandatory())
-    .action(
-      onStore(terminal, load, (to, request, name: string, { role }: AuthorFlags) =>
-        to.setAuthorRole(request, name, role),
-      ),
-    )
+    .action(onBlog((code) => code.setAuthorRole))
   author
     .command('close')
     .description('nobody signs in with it any more; what it wrote stays')
     .argument('<name>')
-    .action(onStore(terminal, load, (to, request, name: string) => to.closeAuthor(request, name)))
+    .action(onBlog((code) => code.closeAuthor))
   author
     .command('sessions')
     .description('where it is signed in: since, last seen, browser')
     .argument('<name>')
     .option('--end', 'and end them all')
-    .action(
-      onStore(terminal, load, (to, request, name: string, { end = false }: { end?: boolean }) =>
-        to.authorSessions(request, name, { end }),
-      ),
-    )
-}
-
-interface AuthorFlags {
-  readonly role: Role
-  readonly displayName?: string
+    .action(onBlog((code) => code.authorSessions))
 }
 
 function roleOption(): Option {
@@ -376,6 +320,7 @@ function roleOption(): Option {
 }
 
 function addDoctor(program: Command, terminal: Terminal): void {
+  const { onStore } = actionsOf(terminal, () => import('./doctor.ts'))
   program
     .command('doctor')
     .description(
@@ -386,12 +331,106 @@ function addDoctor(program: Command, terminal: Terminal): void {
       'one JSON object: findings (check, state, what, advice), and how many are wrong',
     )
     .option('--all', 'looks at every object and listing, however long it takes')
+    .action(onStore((code) => code.examine))
+}
+
+function addImports(program: Command, terminal: Terminal): void {
+  const imports = program.command('imports').description('lists imports, and takes one back')
+  const { onStore } = actionsOf(terminal, () => import('./imports.ts'))
+  imports
+    .command('list')
+    .description('the last 20 that wrote posts: id, time and file')
+    .action(onStore((code) => code.listImports))
+  imports
+    .command('undo')
+    .description('tells what taking an import back would do; posts that were changed since stay')
+    .argument('[id]', 'as the list has it (default: the last import)')
+    .option('--yes', 'takes it back')
     .action(
       onStore(
-        terminal,
-        () => import('./doctor.ts'),
-        (to, request, { json = false, all = false }: { json?: boolean; all?: boolean }) =>
-          to.examine(request, { json, all }),
+        (code) =>
+          (request, id: string | undefined, { yes }: { yes?: boolean }) =>
+            code.undo(request, id, yes === true),
       ),
     )
+}
+
+function addSites(program: Command, terminal: Terminal): void {
+  const site = program
+    .command('site')
+    .description('further sites that this server shows, each at an address of its own')
+  const { onBlog } = actionsOf(terminal, () => import('./site.ts'))
+  site
+    .command('add')
+    .description('shows a site, new or stored already; or gives it another address')
+    .argument('<name>', 'its name in the store, as in RINGPOST_SITE')
+    .requiredOption('--url <address>', 'its public address, such as https://garden.example')
+    .action(onBlog((code) => code.addSite))
+  site
+    .command('list')
+    .description('name and address of each, the first one first')
+    .action(onBlog((code) => code.listSites))
+  site
+    .command('remove')
+    .description('shows it no more; nothing that it holds is deleted')
+    .argument('<name>')
+    .action(onBlog((code) => code.removeSite))
+}
+
+function siteOption(): Option {
+  return new Option('--site <name>', 'the blog it is for (default: RINGPOST_SITE, else "blog")')
+}
+
+function addGraph(program: Command, terminal: Terminal): void {
+  const { onStore } = actionsOf(terminal, () => import('./graph.ts'))
+  program
+    .command('graph')
+    .description('published posts and how they are related')
+    .command('export')
+    .description('all of them for a graph database, while the blog is served')
+    .argument('[place]', 'a new file, of CSV a new folder (default: standard output)')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'cypher: statements for Neo4j; graphml: for Gephi, yEd and others; csv: for neo4j-admin',
+      )
+        .choices(['cypher', 'graphml', 'csv'])
+        .makeOptionMandatory(),
+    )
+    .action(onStore((code) => code.exportGraph))
+}
+
+function addErase(program: Command, terminal: Terminal): void {
+  const erase = program
+    .command('erase')
+    .description('removes posts, comments or all data of a person for good; cannot be undone')
+  const { onBlog } = actionsOf(terminal, () => import('./erase.ts'))
+  const yes = ['--yes', 'asks nothing, for scripts'] as const
+  erase
+    .command('post')
+    .description('a post with every revision, its comments, addresses, and files of its own')
+    .argument('<id>', 'as in the address of its editor, /admin/posts/ID')
+    .option(...yes)
+    .action(onBlog((code) => code.erasePost))
+  erase
+    .command('comment')
+    .description('a comment, with name, mail address and check')
+    .argument('<id>', 'as in its link, /posts/…#comment-ID')
+    .option(...yes)
+    .action(onBlog((code) => code.eraseComment))
+  erase
+    .command('person')
+    .description('all comments with a mail address, and the account with its unsaved texts')
+    .argument('<who>', 'a mail address, or the name of an account')
+    .option('--posts', 'and the posts that they began, or that carry their name')
+    .option(...yes)
+    .action(onBlog((code) => code.erasePerson))
+  erase
+    .command('again')
+    .description('removes again what a node or a backup has brought back')
+    .action(onBlog((code) => code.eraseAgain))
+  erase
+    .command('list')
+    .description('when, by whom, what kind, and how much; never what')
+    .action(onBlog((code) => code.listErasures))
 }

@@ -8,31 +8,29 @@
 
 import { join } from 'node:path'
 
-import { connectRiak } from '../riak/client/connect-riak.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
 import { probeDisk, startChecks } from './checks/at-start.ts'
 import { storeToExamine } from './checks/examine-store.ts'
-import { wrongConfiguration } from './checks/configuration.ts'
-import { showFinding } from './checks/finding.ts'
+import { wrongConfiguration, judgeKey } from './checks/configuration.ts'
+import { showFinding } from './checks/check.ts'
 import { clusterReports } from './checks/cluster-report.ts'
 import { startNode, whenFolderIsFree, type RunningNode } from '../embedded/index.ts'
 import { blogTenant } from './store/tenant.ts'
 import { setupLink, type SetupLink } from './machine/first-account.ts'
 import { listenForEnding, type Ending } from '../terminal/ending.ts'
 import { publicUrl, type Environment } from './machine/environment.ts'
-import type { Machine } from './machine/machine.ts'
-import { homeOf, openBlogOn } from './store/open-store.ts'
+import { homeOf, openBlogOn, connect, addressOf } from './store/open-store.ts'
 import { closeAll, openSite, otherSites } from './open-site.ts'
+import type { Opened } from './program-options.ts'
 import { startPageServer } from './server/page-server.ts'
 import { sessionSecret } from './machine/session-secret.ts'
 import { openLibrary } from './server/sites/library.ts'
 import { Sites } from './server/sites/sites.ts'
 import { startSearch } from './server/start-search.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import type { SpamCheck } from '../spam/spam-check.ts'
 
-export interface ServeOptions {
-  readonly environment: Environment
-  readonly machine: Machine
+export interface ServeOptions extends Opened {
   readonly terminal: Terminal
   /** The version of the program. */
   readonly version: string
@@ -79,10 +77,12 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   stops.unshift(() => node?.stop())
   if (ending.isAsked()) return
   const nodes = nodeAddresses(environment, node)
-  const home = homeOf(environment.site)
-  const { riakLogin: login } = environment
-  const how = { login, home, mayStartDown: true, isInProcess: node !== undefined }
-  const riak = await connectRiak({ nodes, clock, random, log, ...how })
+  const riak = await connect(machine, nodes, {
+    login: environment.riakLogin,
+    home: homeOf(environment.site),
+    mayStartDown: true,
+    isInProcess: node !== undefined,
+  })
   stops.unshift(() => riak.stop())
   if (ending.isAsked()) return
   const blog = await openBlogOn(riak, environment, machine)
@@ -114,9 +114,9 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
     importFolder: 'import',
     search: startSearch(blog, environment, machine, asked),
     more: { library, cluster: clusterReports(store, node?.http?.port, itsFaults), sites },
-    tell: terminal.tell,
   })
   stops.unshift(() => site.close())
+  if (site.spamCheck.state() !== 'unset') void tellWrongKey(site.spamCheck, terminal)
   const first = { blog, app: site.app }
   const shared = { environment, machine, version, riak, secret, library, asked, first }
   stops.unshift(() => sites.close())
@@ -127,36 +127,34 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   stops.unshift(() => pages.close())
   blog.sweeper.start()
   blog.keeper.start()
-  printRiak(terminal, nodes, node)
-  if (node !== undefined) {
-    terminal.print(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
-  }
-  terminal.print(`Pages   ${url}`)
-  if (setup !== undefined) printSetupLink(terminal, url, setup)
+  printAddresses(options, node, url, setup)
   for (const finding of await itsFaults()) terminal.tell(showFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.
-  if (node === undefined) stops.unshift(startChecks({ store, log, tell: terminal.tell }))
+  if (node === undefined) stops.unshift(startChecks(store, log, terminal.tell))
 }
 
-/** The link is a secret: it is printed on the terminal, and in no log. */
-function printSetupLink(terminal: Terminal, url: string, { path }: SetupLink): void {
-  terminal.print(`Set up  ${url}${path}`)
-  terminal.print('        makes the first account: once, within an hour')
+/** Checks the key in the background, so that a wrong one is reported before the first comment. */
+async function tellWrongKey(check: SpamCheck, { tell }: Terminal): Promise<void> {
+  const finding = judgeKey(await check.verifyKey())
+  if (finding.state === 'wrong') tell(showFinding(finding))
 }
 
-function printRiak(
-  terminal: Terminal,
-  nodes: readonly string[],
+function printAddresses(
+  { environment, terminal }: ServeOptions,
   node: RunningNode | undefined,
+  url: string,
+  setup: SetupLink | undefined,
 ): void {
-  if (node === undefined) {
-    terminal.print(`Riak    ${nodes.join(', ')}`)
-    return
-  }
-  terminal.print(`Riak    ${nodes.join(', ')} (Protocol Buffers, embedded node ${node.name})`)
-  if (node.http !== undefined) {
-    terminal.print(`        http://${node.http.host}:${node.http.port} (HTTP)`)
-  }
+  const { print } = terminal
+  const riak = `Riak    ${nodeAddresses(environment, node).join(', ')}`
+  print(node === undefined ? riak : `${riak} (Protocol Buffers, embedded node ${node.name})`)
+  if (node?.http !== undefined) print(`        http://${node.http.host}:${node.http.port} (HTTP)`)
+  if (node !== undefined) print(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
+  print(`Pages   ${url}`)
+  if (setup === undefined) return
+  // The link is a secret: it is printed on the terminal, and in no log.
+  print(`Set up  ${url}${setup.path}`)
+  print('        makes the first account: once, within an hour')
 }
 
 function startOwnNode(options: ServeOptions): Promise<RunningNode> {
@@ -179,5 +177,5 @@ function startOwnNode(options: ServeOptions): Promise<RunningNode> {
 
 function nodeAddresses(environment: Environment, node: RunningNode | undefined) {
   if (environment.riakNodes !== undefined) return environment.riakNodes
-  return node === undefined ? [] : [`${node.pb.host}:${node.pb.port}`]
+  return node === undefined ? [] : [addressOf(node)]
 }

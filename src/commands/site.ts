@@ -1,53 +1,46 @@
 /** `ringpost site`: the further sites that a server shows beside its first one. */
 
-import type { Blog, OtherSite } from '../store/blog/blog.ts'
 import { ownNames } from '../kernel/own-names.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import type { BlogCommand } from './store/open-store.ts'
 
-export async function addSite(request: StoreRequest, site: OtherSite): Promise<void> {
-  const { url: firstUrl, site: first } = request.environment
-  await withBlog(request, async ({ others }, terminal) => {
-    const { name, url } = await others.add(site, ownNames.operator, firstUrl)
-    terminal.print(`${name} is shown at ${url}, by a running server within seconds.`)
-    terminal.tell(`To make an account there: ringpost author add YOU --role admin --site ${name}`)
-    if (firstUrl !== undefined) return
-    terminal.tell(
-      `From now on a server without RINGPOST_URL shows "${first}" only at loopback and bare IP addresses: ` +
-        'set it there to the address of that site.',
-    )
-  })
+export async function addSite(
+  { blog, terminal, environment }: BlogCommand,
+  name: string,
+  flags: { readonly url: string },
+): Promise<void> {
+  const { url: firstUrl, site: first } = environment
+  const site = await blog.others.add({ name, url: flags.url }, ownNames.operator, firstUrl)
+  terminal.print(`${site.name} is shown at ${site.url}, by a running server within seconds.`)
+  terminal.tell(
+    `To make an account there: ringpost author add YOU --role admin --site ${site.name}`,
+  )
+  if (firstUrl !== undefined) return
+  terminal.tell(
+    `From now on a server without RINGPOST_URL shows "${first}" only at loopback and bare IP addresses: ` +
+      'set it there to the address of that site.',
+  )
 }
 
-export async function listSites(request: StoreRequest): Promise<void> {
-  const { url = 'the RINGPOST_URL of the server', site } = request.environment
-  await withBlog(request, async ({ others }, terminal) => {
-    const all = [{ name: site, url: `${url} (the first)` }, ...(await others.list())]
-    const width = Math.max(...all.map(({ name }) => name.length))
-    for (const each of all) terminal.print(`${each.name.padEnd(width)}  ${each.url}`)
-  })
+export async function listSites({ blog, terminal, environment }: BlogCommand): Promise<void> {
+  const { url = 'the RINGPOST_URL of the server', site } = environment
+  const all = [{ name: site, url: `${url} (the first)` }, ...(await blog.others.list())]
+  const width = Math.max(...all.map(({ name }) => name.length))
+  for (const each of all) terminal.print(`${each.name.padEnd(width)}  ${each.url}`)
 }
 
 /** Says what becomes of it before it is done. */
-export async function removeSite(request: StoreRequest, name: string): Promise<void> {
-  await withBlog(request, async ({ others }, terminal) => {
-    const { url } = await listedSite(others, name)
-    terminal.tell(
-      `${url} is not shown any more. Nothing that ${name} holds is deleted; this brings it back:\n` +
-        `ringpost site add ${name} --url ${url}`,
-    )
-    await others.remove(name, ownNames.operator)
-    terminal.print(`${name} is removed.`)
-  })
-}
-
-/** @throws CommandError */
-async function listedSite(others: Blog['others'], name: string): Promise<OtherSite> {
-  const listed = await others.list()
-  const site = listed.find((each) => each.name === name)
-  if (site !== undefined) return site
-  const names = listed.map((each) => each.name).join(', ')
-  throw new CommandError(
-    `there is no site "${name}" beside the first; those are: ${names === '' ? 'none' : names}`,
+export async function removeSite({ blog, terminal }: BlogCommand, name: string): Promise<void> {
+  const listed = await blog.others.list()
+  const url = listed.find((each) => each.name === name)?.url
+  if (url === undefined) {
+    const names = listed.map((each) => each.name).join(', ') || 'none'
+    throw new CommandError(`there is no site "${name}" beside the first; those are: ${names}`)
+  }
+  terminal.tell(
+    `${url} is not shown any more. Nothing that ${name} holds is deleted; this brings it back:\n` +
+      `ringpost site add ${name} --url ${url}`,
   )
+  await blog.others.remove(name, ownNames.operator)
+  terminal.print(`${name} is removed.`)
 }

@@ -2,42 +2,40 @@
 
 import type { TokenInput, TokenView } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import type { BlogCommand } from './store/open-store.ts'
 
-export async function createToken(request: StoreRequest, input: TokenInput): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const { name, scope, expiresAt, token } = await blog.tokens.create(input)
-    const until = expiresAt === null ? '' : ` until ${expiresAt}`
-    terminal.tell(`A token for "${name}" with scope ${scope}${until}. It is not shown again:`)
-    terminal.print(token)
-  })
+export async function createToken(
+  { blog, terminal }: BlogCommand,
+  flags: Pick<TokenInput, 'name' | 'scope'> & { readonly expires?: string },
+): Promise<void> {
+  const input = { name: flags.name, scope: flags.scope, expiresAt: flags.expires ?? null }
+  const { name, scope, expiresAt, token } = await blog.tokens.create(input)
+  const until = expiresAt === null ? '' : ` until ${expiresAt}`
+  terminal.tell(`A token for "${name}" with scope ${scope}${until}. It is not shown again:`)
+  terminal.print(token)
 }
 
-export async function listTokens(request: StoreRequest): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const { isSettled } = await blog.health()
-    const tokens = await blog.tokens.list()
-    for (const token of tokens) terminal.print(lineOf(token))
-    if (tokens.length === 0) terminal.tell('No tokens: ringpost token create --name NAME')
-    if (!isSettled) terminal.tell('A node is away or has just returned: tokens may be missing.')
-  })
+export async function listTokens({ blog, terminal }: BlogCommand): Promise<void> {
+  const { isSettled } = await blog.health()
+  const tokens = await blog.tokens.list()
+  for (const token of tokens) terminal.print(lineOf(token))
+  if (tokens.length === 0) terminal.tell('No tokens: ringpost token create --name NAME')
+  if (!isSettled) terminal.tell('A node is away or has just returned: tokens may be missing.')
 }
 
 /** @param beginning - the first characters of its id, as `list` prints it; they must be unique. */
-export async function endToken(request: StoreRequest, beginning: string): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const all = await blog.tokens.list()
-    const found = all.filter(({ id }) => id.startsWith(beginning.toLowerCase()))
-    const [token] = found
-    if (token === undefined || beginning === '') {
-      throw new CommandError(`no token has the id ${beginning}. See: ringpost token list`)
-    }
-    if (found.length > 1) {
-      throw new CommandError(`${found.length} tokens begin with ${beginning}: type more of the id`)
-    }
-    await blog.tokens.end(token.id)
-    terminal.print(`The token for "${token.name}" has ended; within seconds on every server.`)
-  })
+export async function endToken({ blog, terminal }: BlogCommand, beginning: string): Promise<void> {
+  const all = await blog.tokens.list()
+  const found = all.filter(({ id }) => id.startsWith(beginning.toLowerCase()))
+  const [token] = found
+  if (token === undefined || beginning === '') {
+    throw new CommandError(`no token has the id ${beginning}. See: ringpost token list`)
+  }
+  if (found.length > 1) {
+    throw new CommandError(`${found.length} tokens begin with ${beginning}: type more of the id`)
+  }
+  await blog.tokens.end(token.id)
+  terminal.print(`The token for "${token.name}" has ended; within seconds on every server.`)
 }
 
 /** 48 bits: enough to be unique. */

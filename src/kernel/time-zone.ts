@@ -16,7 +16,7 @@ export const weekdayNames: readonly string[] = [
   ...['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'],
 ]
 
-const dayMs = 86_400_000
+export const dayMs = 86_400_000
 /** Formatters take long to make, and one is enough for each zone that is in use. */
 const clocksMax = 64
 const clocks = new Map<string, Intl.DateTimeFormat>()

@@ -1,4 +1,4 @@
-/** Listens on a port, for `HttpNetwork` and `Network`. */
+/** Listens on a port. */
 
 import type { AddressInfo, Server } from 'node:net'
 
@@ -9,13 +9,14 @@ import type { Listening } from '../kernel/ports.ts'
 export function listenAt(
   server: Server,
   { host, port }: { readonly host: string; readonly port: number },
+  backlog?: number,
 ): Promise<Omit<Listening, 'close'>> {
   return new Promise((resolve, reject) => {
     server.once('error', (cause) => {
       const message = `port ${port} at ${host} ${whyNot(cause)}`
       reject(new OperationError('BLOG_UNAVAILABLE', message, 'definite', { cause }))
     })
-    server.listen({ host, port }, () => {
+    server.listen({ host, port, backlog }, () => {
       // Later errors concern only one new connection, for example because no file descriptor is left.
       server.on('error', () => undefined)
       const at = server.address() as AddressInfo

@@ -4,12 +4,8 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { askNodes } from '../../src/commands/checks/ask-nodes.ts'
 import { startChecks } from '../../src/commands/checks/at-start.ts'
 import { clusterReports, clusterReportMs } from '../../src/commands/checks/cluster-report.ts'
-import {
-  examineStore,
-  type Depth,
-  type StoreToExamine,
-} from '../../src/commands/checks/examine-store.ts'
-import type { CheckName, NamedFinding } from '../../src/commands/checks/finding.ts'
+import { examineStore, type Depth } from '../../src/commands/checks/examine-store.ts'
+import type { StoreToExamine, CheckName, NamedFinding } from '../../src/commands/checks/check.ts'
 import { seededRandom } from '../support/prng.ts'
 import type { RiakHealth, RiakKv } from '../../src/riak/riak-kv.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
@@ -147,9 +143,12 @@ describe('doctor', () => {
     node.onConnection((socket) => {
       if (++opened === 1) socket.destroy()
     })
-    const asked = await askNodes([node.address], { clock: systemClock(), random: seededRandom(9) })
-    onTestFinished(() => asked.close())
-    expect(asked.nodes).toMatchObject([{ kind: 'answers', node: 'stub@127.0.0.1' }])
+    const [asked] = await askNodes([node.address], {
+      clock: systemClock(),
+      random: seededRandom(9),
+    })
+    if (asked?.kind === 'answers') await asked.riak.stop()
+    expect(asked).toMatchObject({ kind: 'answers', node: 'stub@127.0.0.1' })
   })
 
   test('a missing type is told once, with the command; other checks do not repeat it', async () => {
@@ -379,7 +378,7 @@ describe('a server on a cluster', () => {
     const told: string[] = []
     const log = recordingLog()
     const tell = (text: string) => told.push(text)
-    onTestFinished(startChecks({ store: { ...store, riak }, log, tell }))
+    onTestFinished(startChecks({ ...store, riak }, log, tell))
     expect(told).toEqual([
       'the store does not answer yet (its node is away): pages say so until it does',
     ])

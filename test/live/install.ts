@@ -1,8 +1,11 @@
 /** Bucket types and the MapReduce module: installed through RIAK_ADMIN, or found to be there. */
 
 import { fileURLToPath } from 'node:url'
-import { bucketTypeAdvice, bucketTypeFaults } from '../../src/commands/checks/bucket-type-faults.ts'
-import type { BucketTypeFault } from '../../src/commands/checks/bucket-type-faults.ts'
+import {
+  bucketTypeAdvice,
+  bucketTypeFaults,
+  type BucketTypeFault,
+} from '../../src/commands/checks/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { runToEnd } from '../support/program.ts'
 import { commandEnv } from './own-node.ts'

@@ -1,9 +1,9 @@
 /** Asks each address of RIAK_NODES separately, on its own connection. */
 
 import { StoreError } from '../../kernel/errors.ts'
-import type { Clock, Random, Log } from '../../kernel/ports.ts'
-import { connectRiak } from '../../riak/client/connect-riak.ts'
-import type { RiakLogin, RiakKv } from '../../riak/riak-kv.ts'
+import type { Log } from '../../kernel/ports.ts'
+import { connectRiak, type ConnectOptions } from '../../riak/client/connect-riak.ts'
+import type { RiakKv } from '../../riak/riak-kv.ts'
 
 export interface AnsweringNode {
   readonly kind: 'answers'
@@ -29,42 +29,22 @@ export type AskedNode = AnsweringNode | SilentNode
 /** The same without the connection. */
 export type NodeFacts = Omit<AnsweringNode, 'riak'> | SilentNode
 
-export interface AskedNodes {
-  readonly nodes: readonly AskedNode[]
-  readonly answering: readonly AnsweringNode[]
-  close(): Promise<void>
-}
-
 const pings = 3
-/** A busy machine may leave the first connection unanswered. */
-const tries = 2
+
 /** Errors of these connections are reported as findings, not in the log. */
 export const quietLog: Log = { write: () => undefined }
 
-export interface HowToAsk {
-  readonly clock: Clock
-  readonly random: Random
-  readonly login?: RiakLogin | undefined
-}
+type HowToAsk = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
 
-/** Resolves when each has answered or failed: after about 4 s if one is silent. */
-export async function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AskedNodes> {
-  const nodes = await Promise.all(addresses.map((address) => askPatiently(address, how)))
-  const answering = nodes.filter((node) => node.kind === 'answers')
-  return {
-    nodes,
-    answering,
-    close: async () => {
-      await Promise.all(answering.map(({ riak }) => riak.stop()))
-    },
-  }
-}
-
-async function askPatiently(address: string, how: HowToAsk): Promise<AskedNode> {
-  let asked = await askNode(address, how)
-  for (let nth = 1; nth < tries && asked.kind === 'silent'; nth++)
-    asked = await askNode(address, how)
-  return asked
+/** Resolves when each has answered or failed: after about 4 s if one is silent. The caller stops their connections. */
+export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AskedNode[]> {
+  return Promise.all(
+    addresses.map(async (address) => {
+      const node = await askNode(address, how)
+      // A busy machine may leave the first connection unanswered.
+      return node.kind === 'silent' ? askNode(address, how) : node
+    }),
+  )
 }
 
 async function askNode(address: string, { clock, random, login }: HowToAsk): Promise<AskedNode> {

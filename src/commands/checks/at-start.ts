@@ -8,21 +8,25 @@
 import { ignoreStoreError, logStoreError } from '../../kernel/errors.ts'
 import type { Log, Timer } from '../../kernel/ports.ts'
 import { assertWritable } from '../../runtime/open-level.ts'
-import { probeBucket, probeKey, withProbe } from './check.ts'
-import { examineStore, type StoreToExamine } from './examine-store.ts'
-import { showFinding, type NamedFinding } from './finding.ts'
+import {
+  withProbe,
+  type StoreToExamine,
+  showFinding,
+  type NamedFinding,
+  probeAt,
+  probeContent,
+} from './check.ts'
+import { examineStore } from './examine-store.ts'
 
 /** How often a server looks whether its cluster is back, to run the checks again. */
 const checkLookMs = 1_000
 
-export interface StartChecksOptions {
-  readonly store: StoreToExamine
-  readonly log: Log
-  readonly tell: (text: string) => void
-}
-
 /** @returns ends it, without waiting for checks that are running. Idempotent. */
-export function startChecks({ store, log, tell }: StartChecksOptions): () => void {
+export function startChecks(
+  store: StoreToExamine,
+  log: Log,
+  tell: (text: string) => void,
+): () => void {
   const ending = new AbortController()
   /** Findings that were reported since the start, so that each is reported once. */
   const told = new Set<string>()
@@ -84,8 +88,7 @@ export async function probeDisk(folder: string, { riak, random }: StoreToExamine
   try {
     await assertWritable(folder)
   } catch {
-    const at = { type: 'default', bucket: probeBucket, key: probeKey('disk', random) }
-    const content = { value: new Uint8Array([49]), contentType: 'text/plain' }
-    await withProbe(riak, at, () => riak.put(at, content)).catch(ignoreStoreError)
+    const at = probeAt('default', 'disk', random)
+    await withProbe(riak, at, () => riak.put(at, probeContent)).catch(ignoreStoreError)
   }
 }

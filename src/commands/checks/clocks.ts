@@ -13,15 +13,19 @@ import { inMs } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
-import { probeBucket, probeKey, withProbe, type Check } from './check.ts'
-import { list, note, ok, wrong, type Finding } from './finding.ts'
-
-interface WriteTime {
-  readonly node: string
-  readonly address: string
-  /** How long its shortest write took, ms. */
-  readonly tookMs: number
-}
+import {
+  withProbe,
+  list,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Subject,
+  type Findings,
+  probeContent,
+  probeAt,
+} from './check.ts'
+import type { Location } from '../../kernel/location.ts'
 
 /** A larger difference between clocks is reported as a note … */
 const clockSkewNoteMs = 1_000
@@ -29,7 +33,11 @@ const clockSkewNoteMs = 1_000
 const clockSkewWrongMs = 30_000
 
 /** How far a node's clock is ahead of this machine's, ms; negative if it is behind. */
-export interface ClockFacts extends WriteTime {
+export interface ClockFacts {
+  readonly node: string
+  readonly address: string
+  /** How long its shortest write took, ms. */
+  readonly tookMs: number
   readonly offsetMs: number
   /** The offset may be wrong by this, ms. */
   readonly errorMs: number
@@ -38,15 +46,16 @@ export interface ClockFacts extends WriteTime {
 /** The put with the shortest round trip counts. */
 const puts = 3
 
-export const clocksCheck: Check = {
-  name: 'clocks',
-  isQuick: true,
-  run: async ({ answering, clock, random, isEmbedded }) => {
-    // An embedded node uses the same clock.
-    if (isEmbedded) return []
-    const facts = await Promise.all(answering.map((node) => askClock(node, clock, random)))
-    return [...judgeClocks(facts), ...judgeWriteTimes(facts)]
-  },
+export async function checkClocks({
+  answering,
+  clock,
+  random,
+  isEmbedded,
+}: Subject): Promise<Findings> {
+  // An embedded node uses the same clock.
+  if (isEmbedded) return []
+  const facts = await Promise.all(answering.map((node) => askClock(node, clock, random)))
+  return [...judgeClocks(facts), ...judgeWriteTimes(facts)]
 }
 
 async function askClock(
@@ -54,17 +63,12 @@ async function askClock(
   clock: Clock,
   random: Random,
 ): Promise<ClockFacts> {
-  const key = await ownKey({ riak, node }, random)
-  const place = { type: 'default', bucket: probeBucket, key }
-  return withProbe(riak, place, async () => {
+  const at = await ownPlace({ riak, node }, random)
+  return withProbe(riak, at, async () => {
     let best: ClockFacts | undefined
     for (let nth = 0; nth < puts; nth++) {
       const sentMs = clock.nowMs()
-      const stored = await riak.put(
-        place,
-        { value: new Uint8Array([49]), contentType: 'text/plain' },
-        { returnBody: true },
-      )
+      const stored = await riak.put(at, probeContent, { returnBody: true })
       const receivedMs = clock.nowMs()
       // If there are siblings, the latest one is from this put.
       const datedMs = Math.max(...(stored?.siblings ?? []).map((each) => each.lastModifiedMs))
@@ -79,28 +83,27 @@ async function askClock(
 }
 
 /** @returns a key of which the node has a replica; any key if the node shows no preflists. */
-async function ownKey(
+async function ownPlace(
   { riak, node }: Pick<AnsweringNode, 'riak' | 'node'>,
   random: Random,
-): Promise<string> {
-  let key = probeKey('clock', random)
-  for (let tried = 0; tried < limits.checkKeysTried; tried++) {
-    const preflist = await riak
-      .preflist({ type: 'default', bucket: probeBucket, key })
-      .catch(() => undefined)
-    if (preflist === undefined || preflist.some((entry) => entry.node === node)) break
-    key = probeKey('clock', random)
+): Promise<Location> {
+  for (let tried = 0; ; tried++) {
+    const at = probeAt('default', 'clock', random)
+    const preflist = await riak.preflist(at).catch(() => undefined)
+    const isOwn = preflist?.some((entry) => entry.node === node) ?? true
+    if (isOwn || tried === limits.checkKeysTried) return at
   }
-  return key
 }
 
-export function judgeClocks(facts: readonly ClockFacts[]): readonly Finding[] {
+export function judgeClocks(facts: readonly ClockFacts[]): Findings {
   if (facts.length === 0) return []
   const off = facts.filter((each) => leastOffsetMs(each) > clockSkewNoteMs)
   if (off.length === 0) {
     const farthestMs = Math.max(...facts.map((each) => Math.abs(each.offsetMs)))
     const within = Math.max(1, Math.ceil(farthestMs))
-    return [ok(`clocks: ${whose(facts)} within ${within} ms of this machine’s`)]
+    return [
+      ok(`clocks: ${list(facts.map(({ node }) => node))} within ${within} ms of this machine’s`),
+    ]
   }
   if (isOurs(facts)) return [judgeOurs(facts)]
   return off.map((each) => {
@@ -145,10 +148,6 @@ function judge(what: string, advice: string, leastMs: number): Finding {
   return leastMs > clockSkewWrongMs ? wrong(what, advice) : note(what, advice)
 }
 
-function whose(facts: readonly ClockFacts[]): string {
-  return facts.length === 1 ? (facts[0]?.node ?? '') : list(facts.map(({ node }) => node))
-}
-
 /** `2.0 s ahead of`, `10 min behind`. */
 function apart(offsetMs: number): string {
   const seconds = Math.abs(offsetMs) / 1_000
@@ -165,7 +164,7 @@ const slowMs = 100
 const timesSlower = 5
 
 /** Finds a node through which the same puts take much longer than through the others. */
-export function judgeWriteTimes(facts: readonly WriteTime[]): readonly Finding[] {
+export function judgeWriteTimes(facts: readonly ClockFacts[]): Findings {
   const quickestMs = Math.min(...facts.map(({ tookMs }) => tookMs))
   return facts.flatMap(({ node, address, tookMs }) => {
     if (tookMs < slowMs || tookMs < timesSlower * quickestMs) return []

@@ -16,8 +16,8 @@ import { eachBounded } from '../../kernel/async.ts'
 import { RingView } from '../../store/ring/ring-view.ts'
 import type { AnsweringNode, NodeFacts } from './ask-nodes.ts'
 import { hasNoPreflists } from './cluster.ts'
-import { adminOf, examineStore, type StoreToExamine } from './examine-store.ts'
-import type { Finding } from './finding.ts'
+import { adminOf, examineStore } from './examine-store.ts'
+import type { StoreToExamine, Finding, Findings } from './check.ts'
 
 /** Time for a node to answer /stats. */
 const clusterStatsMs = 500
@@ -28,17 +28,17 @@ export const clusterReportMs = 5_000
 
 /**
  * @param statsPort - the HTTP port of the embedded node.
- * @param ofServer - what is wrong with the server itself, such as a full disk.
+ * @param serverFindings - what is wrong with the server itself, such as a full disk.
  */
 export function clusterReports(
   store: StoreToExamine,
   statsPort?: number,
-  ofServer: () => Promise<readonly Finding[]> = () => Promise.resolve([]),
+  serverFindings: () => Promise<Findings> = () => Promise.resolve([]),
 ): () => Promise<ClusterReport> {
   let last: { readonly report: Promise<ClusterReport>; untilMs: number } | undefined
   return () => {
     if (last !== undefined && store.clock.monotonicMs() < last.untilMs) return last.report
-    const made = { report: look(store, statsPort, ofServer), untilMs: Infinity }
+    const made = { report: look(store, statsPort, serverFindings), untilMs: Infinity }
     last = made
     made.report.then(
       () => {
@@ -55,26 +55,23 @@ export function clusterReports(
 async function look(
   store: StoreToExamine,
   statsPort: number | undefined,
-  ofServer: () => Promise<readonly Finding[]>,
+  serverFindings: () => Promise<Findings>,
 ): Promise<ClusterReport> {
-  const findings = [...(await ofServer())]
+  const findings = [...(await serverFindings())]
   const [nodes, owners] = await Promise.all([
     examineStore(store, 'quick', (finding) => findings.push(finding)),
     ownersOf(store.riak, store.site),
   ])
-  const told = findings.filter(({ state }) => state !== 'ok')
-  const isWrong = ({ state }: Finding): boolean => state === 'wrong'
+  const ofState = (wanted: Finding['state']) => findings.filter(({ state }) => state === wanted)
   return {
     isEmbedded: store.isEmbedded,
     nodes: await Promise.all(nodes.map((node) => reported(store.riak, node, statsPort))),
     owners,
-    findings: [...told.filter(isWrong), ...told.filter((finding) => !isWrong(finding))].map(
-      (finding) => ({
-        isWrong: isWrong(finding),
-        what: finding.what,
-        advice: finding.advice,
-      }),
-    ),
+    findings: [...ofState('wrong'), ...ofState('note')].map(({ state, what, advice }) => ({
+      isWrong: state === 'wrong',
+      what,
+      advice,
+    })),
     admin: adminOf(store.riakAdmin, nodes),
   }
 }
@@ -111,10 +108,8 @@ async function reported(
   const times = riak.times?.().find((each) => each.address === address)
   const { node: name, version, roundTripMs } = node
   const numbers = await numbersOf(node, statsPort)
-  const isStranger = riak.health().nodes?.some((each) => {
-    return each.address === address && each.isStranger === true
-  })
-  const kept = isStranger === true ? { isStranger } : {}
+  const health = riak.health().nodes?.find((each) => each.address === address)
+  const kept = health?.isStranger === true ? { isStranger: true } : {}
   const about = { address, name, version, roundTripMs, numbers, ...kept }
   return { ...about, reads: times?.reads, writes: times?.writes }
 }

@@ -19,8 +19,20 @@ import { judgeNodes, membersOf, type RingReport } from '../../riak/one-cluster.t
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
-import { probeBucket, probeKey, withProbe, type Check } from './check.ts'
-import { inOneLine, list, note, ok, wrong, type Finding } from './finding.ts'
+import {
+  probeBucket,
+  withProbe,
+  inOneLine,
+  list,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Subject,
+  type Findings,
+  probeAt,
+  probeContent,
+} from './check.ts'
 
 /** The owners of a key, and whether all of them are up. */
 export interface KeyLook {
@@ -57,16 +69,22 @@ interface Judged {
 /** A cluster with fewer members has two replicas of a key on one node. */
 const membersMin = 3
 
-export const clusterCheck: Check = {
-  name: 'cluster',
-  isQuick: true,
-  run: async ({ answering, nodes, isEmbedded, admin, random, site }) => {
-    if (isEmbedded || answering.length === 0) return []
-    const facts = await Promise.all(answering.map((node) => lookAt(node, site)))
-    const twins = await findSameNodes(answering, random)
-    const silent = nodes.flatMap((node) => (node.kind === 'silent' ? [node.address] : []))
-    return judgeCluster({ facts, silent, isOne: (a, b) => twins.has(pair(a, b)), admin })
-  },
+export async function checkCluster({
+  answering,
+  nodes,
+  isEmbedded,
+  admin,
+  random,
+  site,
+}: Subject): Promise<Findings> {
+  if (isEmbedded || answering.length === 0) return []
+  const facts = await Promise.all(answering.map((node) => lookAt(node, site)))
+  const twins = new Set<string>()
+  for (const [a, b] of namesakes(answering)) {
+    if (await isSameStore(a.riak, b.riak, random)) twins.add(`${a.address} ${b.address}`)
+  }
+  const silent = nodes.flatMap((node) => (node.kind === 'silent' ? [node.address] : []))
+  return judgeCluster({ facts, silent, isOne: (a, b) => twins.has(`${a} ${b}`), admin })
 }
 
 const lookKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, at) => `ring-${at}`)
@@ -127,14 +145,8 @@ function ownersSeenBy({ looks }: ClusterFacts): readonly string[] | undefined {
   return looks && [...new Set(looks.flatMap(({ owners }) => owners))].sort()
 }
 
-interface Suspects {
-  readonly away: readonly string[]
-  /** Nodes that answer us, but not the node that was asked. */
-  readonly unseen: readonly string[]
-}
-
-/** Nodes that may be away: each of their keys lacks an owner, and no other owner of it is silent towards us. */
-function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<string>): Suspects {
+/** Nodes that may be away: each of their keys lacks an owner, and no other owner of it is silent towards us. `unseen` ones answer us, but not the node that was asked. */
+function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<string>) {
   const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
   const unmet = looks
     .filter(({ isMet }) => !isMet)
@@ -145,37 +157,24 @@ function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<s
   return { away: [...away].sort(), unseen: [...unseen].sort() }
 }
 
-/** @returns pairs of addresses that lead to the same node. */
-async function findSameNodes(
-  answering: readonly AnsweringNode[],
-  random: Random,
-): Promise<ReadonlySet<string>> {
-  const twins = new Set<string>()
-  for (const [index, a] of answering.entries()) {
-    for (const b of answering.slice(index + 1)) {
-      if (a.node === b.node && (await isSameStore(a.riak, b.riak, random))) {
-        twins.add(pair(a.address, b.address))
-      }
-    }
-  }
-  return twins
-}
-
 /** Stores an object through one address and reads it through the other: in Docker, different nodes may have the same name. */
 function isSameStore(writer: RiakKv, reader: RiakKv, random: Random): Promise<boolean> {
-  const at = { type: 'default', key: probeKey('twin', random) }
+  const at = probeAt('default', 'twin', random)
   return withProbe(writer, at, async () => {
-    const place = { ...at, bucket: probeBucket }
-    await writer.put(place, { value: new Uint8Array([49]), contentType: 'text/plain' })
-    return (await reader.get(place, { r: 1, notFoundOk: false })) !== undefined
+    await writer.put(at, probeContent)
+    return (await reader.get(at, { r: 1, notFoundOk: false })) !== undefined
   })
 }
 
-function pair(a: string, b: string): string {
-  return [a, b].sort().join(' ')
+/** Each two addresses whose nodes have the same name. */
+function namesakes<T extends { readonly node: string }>(all: readonly T[]): (readonly [T, T])[] {
+  return all.flatMap((a, at) =>
+    all.slice(at + 1).flatMap((b) => (a.node === b.node ? [[a, b] as const] : [])),
+  )
 }
 
-export function judgeCluster({ facts: all, silent, isOne, admin }: Judged): readonly Finding[] {
+export function judgeCluster(cluster: Judged): Findings {
+  const { facts: all, silent, isOne, admin } = cluster
   const { strangers, ours: facts } = tellStrangers(all, admin)
   const findings = [...judgeNames(all, isOne), ...strangers, ...judgeIdle(facts, admin)]
   const members = [...new Set(facts.flatMap((each) => ownersSeenBy(each) ?? []))]
@@ -194,9 +193,7 @@ export function judgeCluster({ facts: all, silent, isOne, admin }: Judged): read
       ),
     )
   }
-  const isOurs = ({ node }: ClusterFacts): boolean => facts.some((each) => each.node === node)
-  const gone = new Set(all.filter((each) => !isOurs(each)).map(({ node }) => node))
-  findings.push(...judgeAway(facts, { answering, gone, silent, admin }))
+  findings.push(...judgeAway(facts, cluster))
   if (silent.length === 0 && members.length < membersMin && findings.length === 0) {
     findings.push(
       note(
@@ -223,28 +220,18 @@ function judgeNothing(facts: readonly ClusterFacts[]): Finding {
   )
 }
 
-function judgeNames(
-  facts: readonly ClusterFacts[],
-  isOne: (a: string, b: string) => boolean,
-): Finding[] {
-  const findings: Finding[] = []
-  for (const [index, a] of facts.entries()) {
-    for (const b of facts.slice(index + 1)) {
-      if (a.node !== b.node) continue
-      findings.push(
-        isOne(a.address, b.address)
-          ? note(
-              `${a.address} and ${b.address} are one node, ${a.node}`,
-              'name each node once in RIAK_NODES: two addresses of one are lost together',
-            )
-          : wrong(
-              `${a.address} and ${b.address} are two nodes of the same name, ${a.node}, that do not know each other`,
-              'nodename in the riak.conf of each must be its own (riak@<its address>), before it has data; then join them: cluster/README.md',
-            ),
-      )
-    }
-  }
-  return findings
+function judgeNames(facts: readonly ClusterFacts[], isOne: Judged['isOne']): Finding[] {
+  return namesakes(facts).map(([a, b]) =>
+    isOne(a.address, b.address)
+      ? note(
+          `${a.address} and ${b.address} are one node, ${a.node}`,
+          'name each node once in RIAK_NODES: two addresses of one are lost together',
+        )
+      : wrong(
+          `${a.address} and ${b.address} are two nodes of the same name, ${a.node}, that do not know each other`,
+          'nodename in the riak.conf of each must be its own (riak@<its address>), before it has data; then join them: cluster/README.md',
+        ),
+  )
 }
 
 /** Nodes that have joined, but own no partitions yet, or that are leaving and own none any more. */
@@ -263,26 +250,18 @@ function judgeIdle(facts: readonly ClusterFacts[], admin: string): Finding[] {
 
 function judgeAway(
   facts: readonly ClusterFacts[],
-  {
-    answering,
-    gone,
-    silent,
-    admin,
-  }: {
-    readonly answering: ReadonlySet<string>
-    /** Strangers with the names of members: they are reported already. */
-    readonly gone: ReadonlySet<string>
-    readonly silent: readonly string[]
-    readonly admin: string
-  },
-): readonly Finding[] {
+  { facts: all, silent, admin }: Judged,
+): Findings {
+  const answering = new Set(all.map(({ node }) => node))
+  // A stranger may have the name of a member: it is reported already.
+  const hasStranger = all.some(({ node }) => !facts.some((each) => each.node === node))
   const findings: Finding[] = []
   const away = new Set<string>()
   for (const each of facts) {
     const suspects = suspectsOf(each, answering)
     for (const node of suspects.away) away.add(node)
     for (const node of suspects.unseen) {
-      if (gone.size > 0) continue
+      if (hasStranger) continue
       findings.push(
         wrong(
           `${each.node} counts ${node} as away, though it answers here: it is still starting, or the two do not reach each other`,
@@ -311,12 +290,6 @@ export function hasNoPreflists(error: StoreError): boolean {
   return error.code === 'BLOG_REFUSED_BY_RIAK'
 }
 
-interface NodesByCluster {
-  readonly strangers: readonly Finding[]
-  /** The nodes of the blog's cluster. */
-  readonly ours: readonly ClusterFacts[]
-}
-
 /** More than any key has. */
 const replicasMax = 16
 
@@ -334,7 +307,7 @@ function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): Ring
  * A node that came back with an empty disk should join again under its old name: then it also hands over what it stored
  * while it was alone. If it is replaced instead, that is lost.
  */
-function tellStrangers(facts: readonly ClusterFacts[], admin: string): NodesByCluster {
+function tellStrangers(facts: readonly ClusterFacts[], admin: string) {
   const verdicts = judgeNodes(facts.map(reportOf))
   const ours = facts.filter((_, at) => verdicts[at] === undefined)
   const members = [...new Set(ours.flatMap((each) => membersOf(reportOf(each))))].sort()

@@ -1,12 +1,13 @@
-/** Checks the version of Node.js, the environment variables, and the data folder. */
+/** Checks the version of Node.js, the environment variables, the data folder, and the key for Akismet. */
 
 import { X509Certificate } from 'node:crypto'
 import { readFile, stat, statfs } from 'node:fs/promises'
+import { dayMs } from '../../kernel/time-zone.ts'
 import { isLoopback } from '../../kernel/text.ts'
 import { assertWritable, writeRefusal, type WriteRefusal } from '../../runtime/open-level.ts'
 import type { Environment } from '../machine/environment.ts'
-import { judgeKey } from './akismet.ts'
-import { named, note, ok, wrong, type Finding } from './finding.ts'
+import { named, note, ok, wrong, type Finding, type Findings } from './check.ts'
+import type { KeyAnswer } from '../../spam/spam-check.ts'
 
 const oldestRuntime = 20
 const endOfLifeRuntime = 20
@@ -14,7 +15,7 @@ const endOfLifeRuntime = 20
 const freeMbMin = 200
 /** A certificate that ends sooner than this is named. */
 const certificateDaysMin = 14
-const dayMs = 86_400_000
+
 /** For connections and the files of the store. */
 const openFilesMin = 1_024
 
@@ -64,7 +65,7 @@ export function judgeConfiguration(
   environment: Environment,
   folder: DataFolder | undefined,
   nowMs: number,
-): readonly Finding[] {
+): Findings {
   return [
     ...judgeSecrets(environment),
     ...judgeCertificate(environment, nowMs),
@@ -78,12 +79,12 @@ export function judgeConfiguration(
 export async function wrongConfiguration(
   environment: Environment,
   nowMs: number,
-): Promise<readonly Finding[]> {
+): Promise<Findings> {
   const folder = await lookAtFolder(environment.dataFolder)
   return judgeConfiguration(environment, folder, nowMs).filter(({ state }) => state === 'wrong')
 }
 
-function judgeSecrets({ riakNodes, sessionSecret }: Environment): readonly Finding[] {
+function judgeSecrets({ riakNodes, sessionSecret }: Environment): Findings {
   if (riakNodes === undefined || sessionSecret !== undefined) return []
   return [
     wrong(
@@ -94,7 +95,7 @@ function judgeSecrets({ riakNodes, sessionSecret }: Environment): readonly Findi
 }
 
 /** Riak ends the connection of a certificate that is no longer valid, and does not say why. */
-function judgeCertificate({ riakLogin }: Environment, nowMs: number): readonly Finding[] {
+function judgeCertificate({ riakLogin }: Environment, nowMs: number): Findings {
   const endsAtMs = endOf(riakLogin?.certificate?.cert)
   if (endsAtMs === undefined || endsAtMs - nowMs > certificateDaysMin * dayMs) return []
   const day = new Date(endsAtMs).toISOString().slice(0, 10)
@@ -114,10 +115,7 @@ function endOf(certificate: string | undefined): number | undefined {
   }
 }
 
-function judgeFolder(
-  { dataFolder }: Environment,
-  folder: DataFolder | undefined,
-): readonly Finding[] {
+function judgeFolder({ dataFolder }: Environment, folder: DataFolder | undefined): Findings {
   // It is created at the first start, with the right mode.
   if (folder === undefined) return []
   const findings: Finding[] = []
@@ -140,7 +138,7 @@ function judgeFolder(
   return findings.length === 0 ? [ok(`data folder ${dataFolder}`)] : findings
 }
 
-function judgeAddress({ url, host, trustProxy }: Environment): readonly Finding[] {
+function judgeAddress({ url, host, trustProxy }: Environment): Findings {
   const findings: Finding[] = []
   const isLocal = isLoopback(host)
   if (url === undefined) {
@@ -170,7 +168,7 @@ function judgeAddress({ url, host, trustProxy }: Environment): readonly Finding[
   return findings
 }
 
-function judgeComments({ akismetKey, akismetMode }: Environment): readonly Finding[] {
+function judgeComments({ akismetKey, akismetMode }: Environment): Findings {
   if (akismetKey === undefined) return [judgeKey({ kind: 'unset' })]
   if (akismetMode === 'act') return []
   return [
@@ -179,4 +177,28 @@ function judgeComments({ akismetKey, akismetMode }: Environment): readonly Findi
       'AKISMET_MODE=act (or unset), once you agree with its verdicts',
     ),
   ]
+}
+
+export function judgeKey(answer: KeyAnswer): Finding {
+  switch (answer.kind) {
+    case 'valid':
+      return ok('Akismet takes the key in AKISMET_KEY')
+    case 'invalid':
+      return wrong(
+        'Akismet does not accept the key in AKISMET_KEY: every comment is held until somebody approves it',
+        'compare AKISMET_KEY with akismet.com/account, and RINGPOST_URL with the site it was made for',
+      )
+    case 'refused':
+      return wrong(
+        `${answer.reason}: every comment is held until somebody approves it`,
+        'see akismet.com/account',
+      )
+    case 'unset':
+      return note('AKISMET_KEY is not set: every comment is held until somebody approves it')
+    case 'unknown':
+      return note(
+        `whether Akismet accepts the key is not known: ${answer.reason}`,
+        'comments are held until it answers; see whether this machine may connect to rest.akismet.com (or AKISMET_URL)',
+      )
+  }
 }

@@ -16,8 +16,18 @@ import { StoreError } from '../../kernel/errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { eachBounded } from '../../kernel/async.ts'
-import { probeBucket, probeKey, withProbe, type Check } from './check.ts'
-import { list, note, ok, wrong, type Finding } from './finding.ts'
+import {
+  withProbe,
+  list,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Subject,
+  type Findings,
+  probeAt,
+  probeContent,
+} from './check.ts'
 
 export type DottedFacts =
   | { readonly type: string; readonly siblings: number }
@@ -26,33 +36,16 @@ export type DottedFacts =
 
 const typesAtOnce = 4
 
-export const dottedVersionsCheck: Check = {
-  name: 'dotted-versions',
-  isQuick: false,
-  run: async ({ riak, random, admin }) => {
-    const types = bucketTypes.flatMap(({ type, props }) =>
-      props.dvv_enabled === true ? [type] : [],
-    )
-    const facts = await eachBounded(types, typesAtOnce, (type) => tryType(riak, type, random))
-    return judgeDotted(
-      facts.flatMap((each) => each ?? []),
-      admin,
-    )
-  },
+export async function checkDotted({ riak, random, admin }: Subject): Promise<Findings> {
+  const types = bucketTypes.flatMap(({ type, props }) => (props.dvv_enabled === true ? [type] : []))
+  const facts = await eachBounded(types, typesAtOnce, (type) => tryType(riak, type, random))
+  return judgeDotted(facts.flat(), admin)
 }
 
-/** @returns undefined if the type does not exist. */
-async function tryType(
-  riak: RiakKv,
-  type: string,
-  random: Random,
-): Promise<DottedFacts | undefined> {
-  const key = probeKey('dvv', random)
-  const at = { type, bucket: probeBucket, key }
-  const content = (text: string): { readonly value: Uint8Array; readonly contentType: string } => ({
-    value: new TextEncoder().encode(text),
-    contentType: 'text/plain',
-  })
+/** @returns nothing if the type does not exist. */
+async function tryType(riak: RiakKv, type: string, random: Random): Promise<DottedFacts[]> {
+  const at = probeAt(type, 'dvv', random)
+  const content = (text: string) => ({ ...probeContent, value: Buffer.from(text) })
   try {
     return await withProbe(riak, at, async () => {
       // `all`, so that the coordinator of the next put has it.
@@ -61,18 +54,18 @@ async function tryType(
       const context = first === undefined ? {} : { context: first.context }
       await riak.put(at, content('x2'), { w: 'all', ...context })
       const found = await riak.get(at, { r: 'quorum' })
-      return { type, siblings: found?.siblings.length ?? 0 }
+      return [{ type, siblings: found?.siblings.length ?? 0 }]
     })
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    return error.code === 'BLOG_NO_BUCKET_TYPE' ? undefined : { type, reason: error.message }
+    return error.code === 'BLOG_NO_BUCKET_TYPE' ? [] : [{ type, reason: error.message }]
   }
 }
 
 /** With dvv two siblings remain, without it three. */
 const siblingsWith = 2
 
-export function judgeDotted(facts: readonly DottedFacts[], admin: string): readonly Finding[] {
+export function judgeDotted(facts: readonly DottedFacts[], admin: string): Findings {
   const off = facts.flatMap((each) =>
     'siblings' in each && each.siblings > siblingsWith ? [each.type] : [],
   )

@@ -2,33 +2,39 @@
 
 import { throwLater, waitAtMost } from '../../kernel/async.ts'
 import { StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import type { Clock, Random } from '../../kernel/ports.ts'
-import type { RiakLogin, RiakKv } from '../../riak/riak-kv.ts'
 import { settingFor } from '../../riak/to-store-error.ts'
-import type { Blog } from '../../store/blog/blog.ts'
 import type { Environment } from '../machine/environment.ts'
 import type { Machine } from '../machine/machine.ts'
-import { accountsCheck, administratorsCheck } from './accounts.ts'
+import {
+  checkAdministrators,
+  checkAccounts,
+  checkWaiting,
+  checkExports,
+  checkSites,
+} from './blog.ts'
 import { askNodes, type NodeFacts } from './ask-nodes.ts'
-import { bucketTypesCheck } from './bucket-types.ts'
-import { centresCheck } from './centres.ts'
-import type { Check, Subject } from './check.ts'
-import { clocksCheck } from './clocks.ts'
-import { clusterCheck } from './cluster.ts'
-import { dottedVersionsCheck } from './dotted-versions.ts'
-import { exportsCheck } from './exports.ts'
-import { inOneLine, named, note, wrong, type Finding, type NamedFinding } from './finding.ts'
-import { incompleteNodesCheck } from './incomplete-nodes.ts'
-import { jobsCheck } from './jobs.ts'
-import { listingsCheck } from './listings.ts'
-import { nodesCheck } from './nodes.ts'
-import { secondaryIndexesCheck } from './secondary-indexes.ts'
-import { settledCheck } from './settled.ts'
-import { sitesCheck } from './sites.ts'
-import { storedObjectsCheck } from './stored-objects.ts'
-import { majorMinor, versionsCheck } from './versions.ts'
-import { syncedWritesCheck } from './synced-writes.ts'
-import { waitingCommentsCheck } from './waiting-comments.ts'
+import { checkBucketTypes, checkSynced } from './bucket-types.ts'
+import { checkSettled, checkDisks, judgeCentres } from './ring.ts'
+import {
+  type Check,
+  type Subject,
+  inOneLine,
+  named,
+  note,
+  wrong,
+  type Finding,
+  type NamedFinding,
+  type StoreToExamine,
+  type Findings,
+} from './check.ts'
+import { checkClocks } from './clocks.ts'
+import { checkCluster } from './cluster.ts'
+import { checkDotted } from './dotted-versions.ts'
+import { checkJobs } from './jobs.ts'
+import { checkListings } from './listings.ts'
+import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'
+import { checkIndexes } from './secondary-indexes.ts'
+import { checkStored } from './stored-objects.ts'
 
 /** The longest time for a check of the store. */
 export const checkMs = 10_000
@@ -36,37 +42,33 @@ export const checkMs = 10_000
 export const checkAloneMs = 500
 
 /** These run first, because the load of the others would change the measured times. */
-const first: readonly Check[] = [nodesCheck, clusterCheck, versionsCheck, clocksCheck]
-const then: readonly Check[] = [
-  bucketTypesCheck,
-  syncedWritesCheck,
-  dottedVersionsCheck,
-  secondaryIndexesCheck,
-  jobsCheck,
-  settledCheck,
-  incompleteNodesCheck,
-  centresCheck,
-  administratorsCheck,
-  accountsCheck,
-  waitingCommentsCheck,
-  storedObjectsCheck,
-  listingsCheck,
-  exportsCheck,
-  sitesCheck,
+const first: readonly Check[] = [
+  { name: 'nodes', isQuick: true, run: (subject) => judgeNodes(subject.nodes, subject) },
+  { name: 'cluster', isQuick: true, run: checkCluster },
+  {
+    name: 'versions',
+    isQuick: true,
+    run: (of) => (of.isEmbedded ? [] : judgeVersions(of.answering)),
+  },
+  { name: 'clocks', isQuick: true, run: checkClocks },
 ]
-
-export interface StoreToExamine {
-  readonly site: string
-  readonly clock: Clock
-  readonly random: Random
-  /** `host:port` each. */
-  readonly addresses: readonly string[]
-  readonly riak: RiakKv
-  readonly blog: Blog
-  readonly isEmbedded: boolean
-  readonly login?: RiakLogin | undefined
-  readonly riakAdmin: string | undefined
-}
+const then: readonly Check[] = [
+  { name: 'bucket-types', isQuick: true, run: checkBucketTypes },
+  { name: 'synced-writes', isQuick: true, run: checkSynced },
+  { name: 'dotted-versions', isQuick: false, run: checkDotted },
+  { name: 'secondary-indexes', isQuick: true, run: checkIndexes },
+  { name: 'jobs', isQuick: true, run: checkJobs },
+  { name: 'settled', isQuick: false, run: checkSettled },
+  { name: 'disks', isQuick: true, run: checkDisks },
+  { name: 'centres', isQuick: true, run: ({ blog }) => judgeCentres(blog.ring.state()) },
+  { name: 'accounts', isQuick: true, run: checkAdministrators },
+  { name: 'accounts', isQuick: false, run: checkAccounts },
+  { name: 'comments', isQuick: false, run: checkWaiting },
+  { name: 'siblings', isQuick: false, run: checkStored },
+  { name: 'listings', isQuick: false, run: checkListings },
+  { name: 'export', isQuick: false, run: checkExports },
+  { name: 'sites', isQuick: false, run: checkSites },
+]
 
 /** `quick`: checks that are quick enough for every start. `whole`: looks at every object, however long it takes. */
 export type Depth = 'quick' | 'usual' | 'whole'
@@ -93,40 +95,40 @@ export async function examineStore(
   report: (finding: NamedFinding) => void,
   signal?: AbortSignal,
 ): Promise<readonly NodeFacts[]> {
-  const asked = await askNodes(store.addresses, store)
-  const close = (): void => {
-    for (const { riak } of asked.answering) void riak.stop()
-  }
+  const nodes = await askNodes(store.addresses, store)
+  const answering = nodes.filter((node) => node.kind === 'answers')
+  const disconnect = () => Promise.all(answering.map(({ riak }) => riak.stop()))
+  const close = (): void => void disconnect()
   signal?.addEventListener('abort', close)
   try {
-    if (signal?.aborted === true) return asked.nodes
+    if (signal?.aborted === true) return nodes
     const subject = {
       ...store,
-      nodes: asked.nodes,
-      answering: asked.answering,
+      nodes,
+      answering,
       isThorough: depth !== 'quick',
       isWhole: depth === 'whole',
-      admin: adminOf(store.riakAdmin, asked.nodes),
+      admin: adminOf(store.riakAdmin, nodes),
     }
     const wanted = (check: Check): boolean => check.isQuick || subject.isThorough
     await runChecks(first.filter(wanted), subject, report)
-    if (asked.answering.length === 0) return asked.nodes
+    if (answering.length === 0) return nodes
     // In a server the ring is watched already. Without it, "not found" is not reliable.
     if (subject.isThorough) await store.blog.ring.start()
     await runChecks(then.filter(wanted), subject, report)
-    return asked.nodes
+    return nodes
   } finally {
     signal?.removeEventListener('abort', close)
-    await asked.close()
+    await disconnect()
   }
 }
 
 /** `riak admin` since 3.0, `riak-admin` before. */
 export function adminOf(riakAdmin: string | undefined, nodes: readonly NodeFacts[]): string {
-  if (riakAdmin !== undefined) return riakAdmin
-  const answering = nodes.find((node) => node.kind === 'answers')
-  const [major = 3] = majorMinor(answering?.version ?? '') ?? []
-  return major < 3 ? 'riak-admin' : 'riak admin'
+  return (
+    riakAdmin ??
+    (isRiak2(nodes.find((node) => node.kind === 'answers')) ? 'riak-admin' : 'riak admin')
+  )
 }
 
 /**
@@ -149,8 +151,8 @@ export async function runChecks(
   for (const findings of running) for (const finding of await findings) report(finding)
 }
 
-async function inTime(check: Check, subject: Subject): Promise<readonly Finding[]> {
-  const work = check.run(subject).catch((error: unknown) => failed(check, error))
+async function inTime(check: Check, subject: Subject): Promise<Findings> {
+  const work = Promise.resolve(check.run(subject)).catch((error: unknown) => failed(check, error))
   if (subject.isWhole) return work
   // Unexpected errors are thrown by `failed`, also after the timeout.
   const waited = await waitAtMost(subject.clock, checkMs, work, throwLater)
@@ -164,7 +166,7 @@ function late({ name }: Check): Finding {
 }
 
 /** @throws `error` unless it is a StoreError. */
-function failed({ name }: Check, error: unknown): readonly Finding[] {
+function failed({ name }: Check, error: unknown): Findings {
   if (!(error instanceof StoreError)) throw error
   // The check of the bucket types reports this, with what to do.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []

@@ -18,8 +18,19 @@ import { eachBounded } from '../../kernel/async.ts'
 import { JobRefusedError, StoreError, type JobRefusal } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { probeBucket, probeKey, withProbe, type Check, type Subject } from './check.ts'
-import { inOneLine, list, note, ok, wrong, type Finding } from './finding.ts'
+import {
+  withProbe,
+  type Subject,
+  inOneLine,
+  list,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Findings,
+  probeAt,
+} from './check.ts'
+import type { Location } from '../../kernel/location.ts'
 
 /** The result of a job. `differs`: its rows are not those that this program expects. */
 export type JobAnswer =
@@ -39,40 +50,29 @@ export interface JobFacts {
 interface Target {
   readonly node: string
   readonly via: RiakKv
-  readonly key: string
+  readonly at: Location
 }
 
-export const jobsCheck: Check = {
-  name: 'jobs',
-  isQuick: true,
-  run: async (subject) => {
-    try {
-      return judgeJobs(await (subject.isThorough ? askMembers(subject) : askAddresses(subject)))
-    } catch (error) {
-      // The check of the bucket types reports this.
-      if (error instanceof StoreError && error.code === 'BLOG_NO_BUCKET_TYPE') return []
-      throw error
-    }
-  },
+export async function checkJobs(subject: Subject): Promise<Findings> {
+  return judgeJobs(await (subject.isThorough ? askMembers(subject) : askAddresses(subject)))
 }
 
 const { type } = postBucket
-const of = { type, bucket: probeBucket }
 
-function askAddresses({ answering, random }: Subject): Promise<readonly JobFacts[]> {
-  return Promise.all(
-    answering.map(({ node, riak }) => {
-      const target = { node, via: riak, key: probeKey('job', random) }
-      return askNode(target, (rows) => parsePostRows(rows).unknown.length === 0)
-    }),
-  )
+function targetsOfAddresses({ answering, random }: Subject): readonly Target[] {
+  return answering.map(({ node, riak }) => ({ node, via: riak, at: probeAt(type, 'job', random) }))
+}
+
+function askAddresses(subject: Subject): Promise<readonly JobFacts[]> {
+  const isRight = (rows: readonly unknown[]): boolean => parsePostRows(rows).unknown.length === 0
+  return Promise.all(targetsOfAddresses(subject).map((target) => askNode(target, isRight)))
 }
 
 async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
   const targets = await targetsOfAllMembers(subject)
   const bytes = samplePost(subject.clock.nowMs())
   return eachBounded(targets, limits.storeConcurrency, (target) => {
-    const at = { ...of, key: target.key }
+    const { at } = target
     const values = [{ value: bytes, isTombstone: false }]
     const wanted = sorted(ringpostModule.map.map_posts({ ...at, values }))
     return withProbe(target.via, at, async () => {
@@ -83,26 +83,26 @@ async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
 }
 
 /** For every member that is up: a key whose first replica it has, and its own connection if it is in RIAK_NODES. */
-async function targetsOfAllMembers({ answering, random }: Subject): Promise<readonly Target[]> {
+async function targetsOfAllMembers(subject: Subject): Promise<readonly Target[]> {
+  const { answering, random } = subject
   const targets = new Map<string, Target>()
   const [any] = answering
   if (any === undefined) return []
   for (let tried = 0; tried < limits.checkKeysTried; tried++) {
-    const key = probeKey('job', random)
-    const [first] = await any.riak.preflist({ ...of, key }).catch(() => [])
+    const at = probeAt(type, 'job', random)
+    const [first] = await any.riak.preflist(at).catch(() => [])
     if (first === undefined || targets.has(first.node)) continue
     const known = answering.find(({ node }) => node === first.node)
     // If the owner is away, another node would run the job.
-    if (known === undefined && !(await isUp(any.riak, key))) continue
-    targets.set(first.node, { node: first.node, via: (known ?? any).riak, key })
+    if (known === undefined && !(await isUp(any.riak, at))) continue
+    targets.set(first.node, { node: first.node, via: (known ?? any).riak, at })
   }
-  if (targets.size > 0) return [...targets.values()]
-  return answering.map(({ node, riak }) => ({ node, via: riak, key: probeKey('job', random) }))
+  return targets.size > 0 ? [...targets.values()] : targetsOfAddresses(subject)
 }
 
 /** Whether all owners of a key are up. */
-function isUp(riak: RiakKv, key: string): Promise<boolean> {
-  return riak.get({ ...of, key }, { pr: 'all' }).then(
+function isUp(riak: RiakKv, at: Location): Promise<boolean> {
+  return riak.get(at, { pr: 'all' }).then(
     () => true,
     () => false,
   )
@@ -118,7 +118,7 @@ async function askNode(
 }
 
 async function ask(
-  { via, key }: Target,
+  { via, at: { key, ...of } }: Target,
   language: JobLanguage,
   isRight: (rows: readonly unknown[]) => boolean,
 ): Promise<JobAnswer> {
@@ -175,7 +175,7 @@ function sorted(rows: readonly unknown[]): string {
 const install =
   'cluster/install-module.sh puts it on every node, without a restart (RIAK_ADMIN: how riak admin is called)'
 
-export function judgeJobs(facts: readonly JobFacts[]): readonly Finding[] {
+export function judgeJobs(facts: readonly JobFacts[]): Findings {
   if (facts.length === 0) return []
   const names = (kind: (each: JobFacts) => boolean): readonly string[] =>
     facts.filter(kind).map(({ node }) => node)

@@ -8,8 +8,8 @@ import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, IndexDifference, PostEntry } from '../../store/blog/blog.ts'
 import { eachBounded, waitAtMost } from '../../kernel/async.ts'
-import type { Check, Subject } from './check.ts'
-import { ago, named, note, ok, wrong, type Finding } from './finding.ts'
+import { type Subject, ago, named, note, ok, wrong, type Findings } from './check.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
 
 export interface ListingFacts {
   /** Number of posts, and how many of the newest were compared. */
@@ -28,32 +28,24 @@ export interface VerificationFacts {
   readonly posts: number
 }
 
-const compared = 20
+const comparedMax = 20
 
-export const listingsCheck: Check = {
-  name: 'listings',
-  isQuick: false,
-  run: async (subject) => {
-    // At the same time: one after the other would take too long.
-    const [newest, differences, verifiedAtMs] = await Promise.all([
-      compareNewest(subject.blog),
-      verify(subject),
-      subject.blog.keeper.verifiedAtMs(),
-    ])
-    const { posts } = newest
-    const verification = judgeVerification({ nowMs: subject.clock.nowMs(), verifiedAtMs, posts })
-    return [...judgeListings({ ...newest, differences }), ...named('verification', verification)]
-  },
-}
-
-async function compareNewest(
-  blog: Blog,
-): Promise<Pick<ListingFacts, 'posts' | 'compared' | 'differing'>> {
-  const page = await blog.listings.page({ kind: 'all' }, { limit: compared, page: 1 })
-  const differing = await eachBounded(page.entries, limits.storeConcurrency, async (entry) =>
+export async function checkListings(subject: Subject): Promise<Findings> {
+  const { blog, clock } = subject
+  // At the same time: one after the other would take too long.
+  const [page, differences, verifiedAtMs] = await Promise.all([
+    blog.listings.page({ kind: 'all' }, { limit: comparedMax, page: 1 }),
+    verify(subject),
+    blog.keeper.verifiedAtMs(),
+  ])
+  const { entries, total: posts } = page
+  const ids = await eachBounded(entries, limits.storeConcurrency, async (entry) =>
     (await isAsListed(blog, entry)) ? [] : [entry.id],
   )
-  return { posts: page.total, compared: page.entries.length, differing: differing.flat() }
+  return [
+    ...judgeListings({ posts, compared: entries.length, differing: ids.flat(), differences }),
+    ...named('verification', judgeVerification({ nowMs: clock.nowMs(), verifiedAtMs, posts })),
+  ]
 }
 
 async function isAsListed(blog: Blog, entry: PostEntry): Promise<boolean> {
@@ -75,7 +67,7 @@ async function verify(subject: Subject): Promise<readonly IndexDifference[] | un
   return undefined
 }
 
-export function judgeListings(facts: ListingFacts): readonly Finding[] {
+export function judgeListings(facts: ListingFacts): Findings {
   const { posts, compared: looked, differing, differences } = facts
   const about = `listings: ${counted(posts, 'post')}`
   const rebuild =
@@ -99,9 +91,7 @@ export function judgeListings(facts: ListingFacts): readonly Finding[] {
   return [ok(`${what} (all of them: ringpost index verify, or --all)`)]
 }
 
-const dayMs = 86_400_000
-
-export function judgeVerification(facts: VerificationFacts): readonly Finding[] {
+export function judgeVerification(facts: VerificationFacts): Findings {
   const { nowMs, verifiedAtMs, posts } = facts
   if (verifiedAtMs === undefined) {
     const what = 'no server has verified the listings yet: the first one does in its first night'

@@ -1,21 +1,15 @@
-/** Whether each node of RIAK_NODES answers, and what to do about one that does not. */
+/** Whether each node of RIAK_NODES answers and runs a known version of Riak, and what to do about one that does not. */
 
 import { inMs } from '../../kernel/counted.ts'
 import type { StoreError } from '../../kernel/errors.ts'
-import type { NodeFacts } from './ask-nodes.ts'
-import type { Check } from './check.ts'
-import { ok, wrong, type Finding } from './finding.ts'
-
-export const nodesCheck: Check = {
-  name: 'nodes',
-  isQuick: true,
-  run: ({ nodes, isEmbedded, admin }) => Promise.resolve(judgeNodes(nodes, { isEmbedded, admin })),
-}
+import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'
+import { ok, wrong, type Finding, list, note, type Subject, type Findings } from './check.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 export function judgeNodes(
   nodes: readonly NodeFacts[],
-  of: { readonly isEmbedded: boolean; readonly admin: string },
-): readonly Finding[] {
+  of: Pick<Subject, 'isEmbedded' | 'admin'>,
+): Findings {
   return nodes.map((node) => {
     if (node.kind === 'answers') {
       const { address, node: name, version, roundTripMs } = node
@@ -29,7 +23,7 @@ export function judgeNodes(
 function judgeSilent(
   address: string,
   error: StoreError,
-  { isEmbedded, admin }: { readonly isEmbedded: boolean; readonly admin: string },
+  { isEmbedded, admin }: Pick<Subject, 'isEmbedded' | 'admin'>,
 ): Finding {
   if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
     const what = `node ${address}: Riak’s security is on, and it does not let Ringpost in`
@@ -96,4 +90,52 @@ function adviceFor(reason: string, address: string): string {
     'it hangs, or something between drops what is sent: on that machine, riak ping; from here, the ' +
     `port of ${address} (firewall?)`
   )
+}
+
+/** @returns `[2, 2]` for `2.2.3`; undefined if it is not a version. */
+function majorMinor(version: string): readonly [number, number] | undefined {
+  const found = /^\D{0,8}(\d{1,4})\.(\d{1,4})/.exec(version)
+  return found === null ? undefined : [Number(found[1]), Number(found[2])]
+}
+
+export function judgeVersions(nodes: readonly Pick<AnsweringNode, 'node' | 'version'>[]): Findings {
+  const findings: Finding[] = []
+  const byVersion = [...groupBy(nodes, ({ version }) => version)].map(
+    ([version, facts]) => [version, facts.map(({ node }) => node)] as const,
+  )
+  for (const [version, names] of byVersion) {
+    const known = majorMinor(version)
+    if (known === undefined) {
+      findings.push(note(`${list(names)}: an unknown version of Riak ("${version}")`))
+    } else if (known[0] < 2 || (known[0] === 2 && known[1] < 1)) {
+      findings.push(
+        wrong(
+          `${list(names)}: Riak ${version} lacks what Ringpost needs (preference lists, pages of indexes)`,
+          'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
+        ),
+      )
+    } else if (known[0] > 3) {
+      findings.push(note(`${list(names)}: Riak ${version} is newer than was tried`))
+    }
+  }
+  if (byVersion.length > 1) {
+    const mixed = byVersion.map(([version, names]) => `${version} on ${list(names)}`)
+    findings.push(
+      note(
+        `the nodes run different versions: ${mixed.join('; ')}`,
+        'this is normal during an upgrade: finish it, one node at a time',
+      ),
+    )
+  }
+  const [only] = byVersion
+  if (findings.length === 0 && only !== undefined) {
+    findings.push(ok(`Riak ${only[0]} on ${nodes.length === 1 ? 'the node' : 'all nodes'}`))
+  }
+  return findings
+}
+
+/** Riak 2.x has another tool, and cannot tell whether it syncs. A node that names no version counts as a later one. */
+export function isRiak2(node: Pick<AnsweringNode, 'version'> | undefined): boolean {
+  const [major = 3] = majorMinor(node?.version ?? '') ?? []
+  return major < 3
 }

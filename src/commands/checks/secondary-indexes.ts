@@ -3,14 +3,22 @@
  * such a put, and no query.
  */
 
-import { ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { JobRefusedError, StoreError } from '../../kernel/errors.ts'
+import { StoreError } from '../../kernel/errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { settingFor } from '../../riak/to-store-error.ts'
 import { eachBounded } from '../../kernel/async.ts'
-import { probeBucket, probeKey, withProbe, type Check } from './check.ts'
-import { list, ok, wrong, type Finding } from './finding.ts'
+import {
+  withProbe,
+  list,
+  ok,
+  wrong,
+  type Subject,
+  type Findings,
+  askByJob,
+  probeAt,
+  probeContent,
+} from './check.ts'
 
 export interface IndexFacts {
   readonly asked: number
@@ -36,26 +44,20 @@ const queried = [
 ] as const
 const typesAtOnce = 5
 
-export const secondaryIndexesCheck: Check = {
-  name: 'secondary-indexes',
-  isQuick: true,
-  run: async ({ riak, site, random, isThorough }) => {
-    const answers = await eachBounded(queried, typesAtOnce, (type) => query(riak, type, site))
-    const off = answers.find((answer) => typeof answer === 'object')
-    if (off !== undefined) {
-      return judgeIndexes({ asked: answers.length, refused: [], isFound: undefined, ...off })
-    }
-    const refused = answers.flatMap((answer, at) =>
-      answer === 'refused' ? [queried[at] ?? ''] : [],
-    )
-    const mayPut = refused.length === 0 && answers[0] === 'answered'
-    return judgeIndexes({
-      asked: answers.filter((answer) => answer !== 'no type').length,
-      refused,
-      isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
-      unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
-    })
-  },
+export async function checkIndexes({ riak, site, random, isThorough }: Subject): Promise<Findings> {
+  const answers = await eachBounded(queried, typesAtOnce, (type) => query(riak, type, site))
+  const off = answers.find((answer) => typeof answer === 'object')
+  if (off !== undefined) {
+    return judgeIndexes({ asked: answers.length, refused: [], isFound: undefined, ...off })
+  }
+  const refused = queried.filter((_, at) => answers[at] === 'refused')
+  const mayPut = refused.length === 0 && answers[0] === 'answered'
+  return judgeIndexes({
+    asked: answers.filter((answer) => answer !== 'no type').length,
+    refused,
+    isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
+    unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
+  })
 }
 
 async function query(
@@ -76,46 +78,27 @@ async function query(
   }
 }
 
-/** Protocol Buffers do not show it, so a job asks the ring. */
 async function findUnqueried(riak: RiakKv, random: Random): Promise<readonly string[] | undefined> {
-  const inputs = [{ type: 'posts', bucket: probeBucket, key: probeKey('unqueried', random) }]
-  const map = {
-    language: 'erlang',
-    module: ringpostModuleName,
-    function: 'map_unqueried',
-  } as const
-  try {
-    const rows = await riak.mapReduce({ inputs, query: [{ map }] })
-    return rows.flatMap((row) => {
-      const [kind, member] = Array.isArray(row) ? (row as unknown[]) : []
-      return kind === 'unqueried' ? [String(member)] : []
-    })
-  } catch (error) {
-    // The check of the jobs says which node lacks the module, or does not run jobs.
-    if (error instanceof JobRefusedError) return undefined
-    throw error
-  }
+  return (await askByJob(riak, 'unqueried', [probeAt('posts', 'unqueried', random)]))?.map(
+    ([member = '']) => member,
+  )
 }
 
 function isEntryFound(riak: RiakKv, random: Random): Promise<boolean> {
-  const at = { type: 'posts', bucket: probeBucket, key: probeKey('index', random) }
+  const at = probeAt('posts', 'index', random)
   const value = String(random.uint32())
   return withProbe(riak, at, async () => {
     const indexes = [{ field: 'changed_int', value }]
-    const content = { value: new Uint8Array([49]), contentType: 'text/plain', indexes }
+
     // `all`, because a query reads only one replica of each key.
-    await riak.put(at, content, { w: 'all' })
-    const page = await riak.queryIndex({
-      type: at.type,
-      bucket: at.bucket,
-      field: 'changed_int',
-      equals: value,
-    })
-    return page.entries.some((entry) => entry.key === at.key)
+    await riak.put(at, { ...probeContent, indexes }, { w: 'all' })
+    const { key, ...bucket } = at
+    const page = await riak.queryIndex({ ...bucket, field: 'changed_int', equals: value })
+    return page.entries.some((entry) => entry.key === key)
   })
 }
 
-export function judgeIndexes(facts: IndexFacts): readonly Finding[] {
+export function judgeIndexes(facts: IndexFacts): Findings {
   const { asked, refused, isFound, setting, unqueried = [] } = facts
   if (asked === 0) return []
   if (setting !== undefined) {

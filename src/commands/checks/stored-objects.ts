@@ -2,21 +2,26 @@
 
 import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Check } from './check.ts'
-import { inOneLine, list, named, note, ok, wrong, type Finding } from './finding.ts'
+import {
+  inOneLine,
+  list,
+  named,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Subject,
+  type Findings,
+} from './check.ts'
 import { unchanging, walkStore, type TypeFacts } from './walk.ts'
 
 /** An object with so many siblings is reported as wrong: Riak refuses it at 100. */
 const siblingsNearMax = 80
 
-export const storedObjectsCheck: Check = {
-  name: 'siblings',
-  isQuick: false,
-  run: async (subject) => {
-    // Where clusters replicate, Riak keeps every deletion (`delete_mode`, docs/data-centres.md).
-    const areDeletionsKept = subject.blog.ring.state().centre !== undefined
-    return judgeStored(await walkStore(subject), subject.site, areDeletionsKept)
-  },
+export async function checkStored(subject: Subject): Promise<Findings> {
+  // Where clusters replicate, Riak keeps every deletion (`delete_mode`, docs/data-centres.md).
+  const areDeletionsKept = subject.blog.ring.state().centre !== undefined
+  return judgeStored(await walkStore(subject), subject.site, areDeletionsKept)
 }
 
 /** Types whose siblings `index rebuild` merges. */
@@ -26,7 +31,7 @@ export function judgeStored(
   facts: readonly TypeFacts[],
   site: string,
   areDeletionsKept = false,
-): readonly Finding[] {
+): Findings {
   const tombstones = areDeletionsKept ? [] : judgeTombstones(facts, site)
   return [
     ...judgeSiblings(facts, site),
@@ -36,7 +41,7 @@ export function judgeStored(
   ]
 }
 
-function judgeSiblings(facts: readonly TypeFacts[], site: string): readonly Finding[] {
+function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
   const withSiblings = facts
     .flatMap(({ type, siblings }) => siblings.map((each) => ({ type, ...each })))
     .filter((each) => each.count > limits.siblingsNote)
@@ -82,7 +87,7 @@ function judgeObject(
   return siblings >= limits.siblingsMany ? wrong(what + near, advice) : note(what, advice)
 }
 
-function judgeValues(facts: readonly TypeFacts[], site: string): readonly Finding[] {
+function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
   const all = facts.flatMap(({ type, unreadable }) => unreadable.map((each) => ({ type, ...each })))
   if (all.length === 0) return []
   const named = all.slice(0, limits.checkNamedMax).map(({ type, key, reason }) => {
@@ -98,7 +103,7 @@ function judgeValues(facts: readonly TypeFacts[], site: string): readonly Findin
   return rest > 0 ? [...named, note(`${rest} more cannot be read`)] : named
 }
 
-function judgeTombstones(facts: readonly TypeFacts[], site: string): readonly Finding[] {
+function judgeTombstones(facts: readonly TypeFacts[], site: string): Findings {
   const places = facts.flatMap(({ type, tombstones }) =>
     tombstones.map((key) => `${type}/${site}/${key}`),
   )
@@ -111,7 +116,7 @@ function judgeTombstones(facts: readonly TypeFacts[], site: string): readonly Fi
   ]
 }
 
-function judgeQuarantine(facts: readonly TypeFacts[]): readonly Finding[] {
+function judgeQuarantine(facts: readonly TypeFacts[]): Findings {
   const kept = facts.find(({ type }) => type === 'quarantine')
   if (kept === undefined || kept.keys === 0) return []
   const more = kept.isWhole ? '' : 'more than '
@@ -123,7 +128,7 @@ function judgeQuarantine(facts: readonly TypeFacts[]): readonly Finding[] {
   ]
 }
 
-function judgeFailures(facts: readonly TypeFacts[]): readonly Finding[] {
+function judgeFailures(facts: readonly TypeFacts[]): Findings {
   const failed = facts.flatMap((each) => (each.failure === undefined ? [] : [each]))
   const [first] = failed
   if (first?.failure === undefined) return []

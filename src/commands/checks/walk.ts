@@ -27,6 +27,8 @@ import type { Random } from '../../kernel/ports.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv, Sibling } from '../../riak/riak-kv.ts'
 import type { Subject } from './check.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import type { Location } from '../../kernel/location.ts'
 
 /** Objects that are read at the same time. */
 const checkReadsAtOnce = 32
@@ -43,19 +45,17 @@ export interface TypeFacts {
   readonly keys: number
   readonly isWhole: boolean
   /** Number of objects that were read. */
-  readonly looked: number
+  looked: number
   /** Objects with siblings, those with the most first. */
-  readonly siblings: readonly { readonly key: string; readonly count: number }[]
-  readonly tombstones: readonly string[]
-  readonly unreadable: readonly { readonly key: string; readonly reason: string }[]
+  readonly siblings: { readonly key: string; readonly count: number }[]
+  readonly tombstones: string[]
+  readonly unreadable: { readonly key: string; readonly reason: string }[]
   /** Why the type could not be read. */
-  readonly failure?: string
+  failure?: string
 }
 
-interface Candidate {
-  readonly type: string
-  readonly key: string
-}
+/** An object to look at, and where its results go. */
+type Candidate = readonly [key: string, facts: TypeFacts]
 
 /** Types whose objects never change: siblings of them are equal. */
 export const unchanging: ReadonlySet<string> = new Set(['revisions', 'media', 'quarantine'])
@@ -95,98 +95,97 @@ export async function walkStore(
   const { riak, site, clock, random, isWhole } = subject
   const beganMs = clock.monotonicMs()
   const isAfter = (ms: number): boolean => !isWhole && clock.monotonicMs() - beganMs >= ms
-  const isOver = (): boolean => isAfter(limits.checkWalkMs)
   // Listing all keys of a large blog would take all the time.
-  const isListed = (): boolean => isAfter(limits.checkWalkMs / 2)
-  const lists = await eachBounded(walked, typesAtOnce, (type) =>
-    listKeys(riak, { type, site, isWhole, isOver: isListed }),
-  )
-  const results = new Map(lists.map((each) => [each.type, emptyResult(each)]))
-  const inTime =
-    (look: (candidate: Candidate, result: TypeResult) => Promise<void>) =>
-    async (candidate: Candidate): Promise<void> => {
-      const result = results.get(candidate.type)
-      if (result === undefined || isOver()) return
+  const isListed = (count: number): boolean =>
+    (!isWhole && count >= checkKeysMax) || isAfter(limits.checkWalkMs / 2)
+  const lists = await eachBounded(walked, typesAtOnce, async (type) => {
+    const { keys, ...end } = await listKeys(riak, { type, bucket: site }, isListed)
+    const facts: TypeFacts = {
+      type,
+      keys: keys.length,
+      ...end,
+      looked: 0,
+      siblings: [],
+      tombstones: [],
+      unreadable: [],
+    }
+    const chosen = isWhole || !unchanging.has(type) ? keys : sample(keys, random)
+    return { facts, candidates: chosen.map((key): Candidate => [key, facts]) }
+  })
+
+  const readAll = (
+    candidates: readonly Candidate[],
+    head: boolean,
+    judge: (candidate: Candidate, siblings: readonly Sibling[]) => void,
+  ) =>
+    eachBounded(candidates, checkReadsAtOnce, async ([key, facts]) => {
+      if (isAfter(limits.checkWalkMs)) return
       try {
-        await look(candidate, result)
+        const object = await riak.get(
+          { type: facts.type, bucket: site, key },
+          { r: 'quorum', head },
+        )
+        judge([key, facts], object?.siblings ?? [])
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
-        result.failure ??= error.message
+        facts.failure ??= error.message
       }
-    }
-  const chosen = lists.map(({ type, keys }) => choose(type, keys, isWhole, random))
-  const lookAt = inTime((candidate, result) => look(riak, site, candidate, result))
-  const [still = [], moving = []] = [true, false].map((isStill) =>
-    interleaved(chosen.filter(([first]) => unchanging.has(first?.type ?? '') === isStill)),
-  )
-  await eachBounded(moving, checkReadsAtOnce, lookAt)
-  await eachBounded(still, checkReadsAtOnce, lookAt)
-  const valuesMax = isWhole ? Infinity : checkValuesMax
-  const values = interleaved(
-    [...results.values()].map(({ type, readable }) =>
-      readable.slice(0, valuesMax).map((key) => ({ type, key })),
-    ),
-  )
-  const readAt = inTime((candidate, result) => readValue(riak, site, candidate, result))
-  await eachBounded(values, checkReadsAtOnce, readAt)
-  return [...results.values()].map(factsOf)
-}
+    })
 
-function factsOf(result: TypeResult): TypeFacts {
-  return { ...result, siblings: result.siblings.sort((a, b) => b.count - a.count) }
-}
-
-interface Listed {
-  readonly type: string
-  readonly keys: readonly string[]
-  readonly isWhole: boolean
-  readonly failure?: string
+  const readable: Candidate[] = []
+  for (const isStill of [false, true]) {
+    const some = lists.filter(({ facts }) => unchanging.has(facts.type) === isStill)
+    await readAll(
+      interleaved(some.map(({ candidates }) => candidates)),
+      true,
+      ([key, facts], siblings) => {
+        const count = siblings.length
+        facts.looked++
+        if (count > 1) facts.siblings.push({ key, count })
+        if (siblings.some(({ isTombstone }) => isTombstone)) facts.tombstones.push(key)
+        // An object with many siblings is reported without reading its value.
+        if (facts.type in parsers && count > 0 && count <= limits.siblingsNote)
+          readable.push([key, facts])
+      },
+    )
+  }
+  const byType = [...groupBy(readable, ([, facts]) => facts).values()]
+  const values = interleaved(isWhole ? byType : byType.map((each) => each.slice(0, checkValuesMax)))
+  await readAll(values, false, ([key, facts], siblings) => {
+    const reason = unreadableReason(facts.type, key, siblings)
+    if (reason !== undefined) facts.unreadable.push({ key, reason })
+  })
+  for (const { facts } of lists) facts.siblings.sort((a, b) => b.count - a.count)
+  return lists.map(({ facts }) => facts)
 }
 
 async function listKeys(
   riak: RiakKv,
-  how: { type: string; site: string; isWhole: boolean; isOver: () => boolean },
-): Promise<Listed> {
-  const { type } = how
+  bucket: Omit<Location, 'key'>,
+  isEnough: (count: number) => boolean,
+) {
   const keys: string[] = []
   try {
-    for await (const page of pageKeys(riak, { type, bucket: how.site })) {
-      keys.push(...page)
-      const isEnough = !how.isWhole && keys.length >= checkKeysMax
-      if (isEnough || how.isOver()) return { type, keys, isWhole: false }
+    for await (const page of pageKeys(riak, bucket)) {
+      if (isEnough(keys.push(...page))) return { keys, isWhole: false }
     }
-    return { type, keys, isWhole: true }
+    return { keys, isWhole: true }
   } catch (error) {
-    if (!(error instanceof StoreError)) throw error
+    // `runChecks` reports a backend without indexes.
+    if (!(error instanceof StoreError) || error.code === 'BLOG_NO_INDEXES') throw error
     // The check of the bucket types reports this.
-    if (error.code === 'BLOG_NO_BUCKET_TYPE') return { type, keys, isWhole: true }
-    // `runChecks` reports this.
-    if (error.code === 'BLOG_NO_INDEXES') throw error
-    return { type, keys, isWhole: false, failure: error.message }
+    if (error.code === 'BLOG_NO_BUCKET_TYPE') return { keys, isWhole: true }
+    return { keys, isWhole: false, failure: error.message }
   }
 }
 
-function choose(
-  type: string,
-  keys: readonly string[],
-  isWhole: boolean,
-  random: Random,
-): readonly Candidate[] {
-  const candidates = (some: readonly string[]): readonly Candidate[] =>
-    some.map((key) => ({ type, key }))
-  const isAll = isWhole || !unchanging.has(type) || keys.length <= checkObjectsMax
-  if (isAll) return candidates(keys)
+function sample(keys: readonly string[], random: Random): readonly string[] {
+  if (keys.length <= checkObjectsMax) return keys
   const half = checkObjectsMax / 2
   const newest = keys.slice(-half).reverse()
-  const older = [...keys.slice(0, -half)]
-  // A partial shuffle.
-  for (let at = 0; at < half; at++) {
-    const other = at + (random.uint32() % (older.length - at))
-    const swapped = older[at] ?? ''
-    older[at] = older[other] ?? ''
-    older[other] = swapped
-  }
-  return candidates(interleaved([newest, older.slice(0, half)]))
+  const older = keys.slice(0, -half)
+  const drawn = newest.flatMap(() => older.splice(random.uint32() % older.length, 1))
+  return interleaved([newest, drawn])
 }
 
 /** The first of each list, the second of each, …: so that all types get their share if time runs out. */
@@ -197,48 +196,6 @@ function interleaved<T>(lists: readonly (readonly T[])[]): T[] {
     for (const each of lists) if (at < each.length) all.push(each[at] as T)
   }
   return all
-}
-
-interface TypeResult extends Pick<TypeFacts, 'type' | 'keys' | 'isWhole'> {
-  looked: number
-  /** Keys whose values may be read: not media, and not objects with very many siblings. */
-  readonly readable: string[]
-  readonly siblings: { readonly key: string; readonly count: number }[]
-  readonly tombstones: string[]
-  readonly unreadable: { readonly key: string; readonly reason: string }[]
-  failure?: string
-}
-
-function emptyResult(listed: Listed): TypeResult {
-  const empty = { looked: 0, readable: [], siblings: [], tombstones: [], unreadable: [] }
-  return { ...listed, keys: listed.keys.length, ...empty }
-}
-
-async function look(
-  riak: RiakKv,
-  bucket: string,
-  { type, key }: Candidate,
-  result: TypeResult,
-): Promise<void> {
-  const head = await riak.get({ type, bucket, key }, { r: 'quorum', head: true })
-  result.looked++
-  if (head === undefined) return
-  const { siblings } = head
-  if (siblings.length > 1) result.siblings.push({ key, count: siblings.length })
-  if (siblings.some(({ isTombstone }) => isTombstone)) result.tombstones.push(key)
-  // An object with many siblings is reported without reading its value.
-  if (type in parsers && siblings.length <= limits.siblingsNote) result.readable.push(key)
-}
-
-async function readValue(
-  riak: RiakKv,
-  bucket: string,
-  { type, key }: Candidate,
-  result: TypeResult,
-): Promise<void> {
-  const found = await riak.get({ type, bucket, key }, { r: 'quorum' })
-  const reason = unreadableReason(type, key, found?.siblings ?? [])
-  if (reason !== undefined) result.unreadable.push({ key, reason })
 }
 
 function unreadableReason(

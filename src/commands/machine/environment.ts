@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { z } from 'zod'
-import { StoreError } from '../../kernel/errors.ts'
+import { StoreError, systemCode } from '../../kernel/errors.ts'
 import type { LogLevel } from '../../kernel/ports.ts'
 import { siteNamePattern, unnamedSite } from '../../kernel/site-names.ts'
-import { decodedUri, decodeUri, isMailAddress, parseUrl } from '../../kernel/text.ts'
+import { decodedUri, decodeUri, isMailAddress, parseUrl, trimmedParts } from '../../kernel/text.ts'
 import { parseAddresses, showAddress } from '../../riak/addresses.ts'
 import type { MailAccount } from '../../mail/mailer.ts'
 import type { RiakLogin } from '../../riak/riak-kv.ts'
@@ -56,44 +56,39 @@ const ownNames = /^(?:RINGPOST|RIAK|AKISMET)_/
 /** In a mail, brackets stand around an address. */
 const isSender = (text: string): boolean => isMailAddress(text) && !/[<>]/.test(text)
 
-const origin: z.ZodType<string, string> = z.string().transform((text, context) => {
-  const url = parseUrl(text)
-  const isOrigin =
-    url !== undefined &&
-    /^https?:$/.test(url.protocol) &&
-    url.pathname === '/' &&
-    `${url.search}${url.hash}${url.username}` === ''
-  if (isOrigin) return url.origin
-  const message = 'an address such as https://blog.example, without a path'
-  context.issues.push({ code: 'custom', message, input: text })
-  return z.NEVER
-})
-
-const nodes: z.ZodType<readonly string[], string> = z.string().transform((text, context) => {
-  try {
-    const texts = text.split(/[\s,]+/).filter((each) => each !== '')
-    return parseAddresses(texts).map(showAddress)
-  } catch (error) {
-    if (!(error instanceof StoreError)) throw error
-    const message = `addresses such as riak1:8087,riak2:8087 (${error.message})`
+/** @param parse - returns undefined for a text that is not as `expected`. */
+function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.ZodType<T, string> {
+  return z.string().transform((text, context) => {
+    let message = expected
+    try {
+      const value = parse(text)
+      if (value !== undefined) return value
+    } catch (error) {
+      if (error instanceof StoreError) message += ` (${error.message})`
+      else if (systemCode(error) === undefined) throw error
+    }
     context.issues.push({ code: 'custom', message, input: text })
     return z.NEVER
-  }
+  })
+}
+
+const origin = parsed('an address such as https://blog.example, without a path', (text) => {
+  const url = parseUrl(text)
+  if (url === undefined || !/^https?:$/.test(url.protocol) || url.pathname !== '/') return undefined
+  return `${url.search}${url.hash}${url.username}` === '' ? url.origin : undefined
 })
 
-/** The text of a file in PEM format, whose name the variable holds. */
-const pemFile: z.ZodType<string, string> = z.string().transform((path, context) => {
-  let text = ''
-  try {
-    text = readFileSync(path, 'utf8')
-  } catch {
-    // As a file without a certificate.
-  }
-  if (text.includes('-----BEGIN ')) return text
-  const message = 'the path of a readable file in PEM format'
-  context.issues.push({ code: 'custom', message, input: path })
-  return z.NEVER
+const nodes = parsed('addresses such as riak1:8087,riak2:8087', (text) =>
+  parseAddresses(trimmedParts(text, /[\s,]/)).map(showAddress),
+)
+
+/** The text of the file that the variable names. */
+const pemFile = parsed('the path of a readable file in PEM format', (path) => {
+  const text = readFileSync(path, 'utf8')
+  return text.includes('-----BEGIN ') ? text : undefined
 })
+
+const siteName = z.string().regex(siteNamePattern, 'up to 63 letters, digits, dots, _ and -')
 
 function isMailServer(url: URL | undefined): boolean {
   return (
@@ -119,14 +114,8 @@ const variables = {
   RIAK_TLS_CERT: pemFile.optional(),
   RIAK_TLS_KEY: pemFile.optional(),
   ...nodeVariables,
-  RINGPOST_SITE: z
-    .string()
-    .regex(siteNamePattern, 'up to 63 letters, digits, dots, _ and -')
-    .default(unnamedSite),
-  RINGPOST_CENTRE: z
-    .string()
-    .regex(siteNamePattern, 'up to 63 letters, digits, dots, _ and -')
-    .optional(),
+  RINGPOST_SITE: siteName.default(unnamedSite),
+  RINGPOST_CENTRE: siteName.optional(),
   RINGPOST_URL: origin.optional(),
   TRUST_PROXY: wholeNumber(0, 32, 'a number of proxies from 0 to 32').default(0),
   AKISMET_KEY: z.string().optional(),
@@ -239,7 +228,7 @@ function mailAccount({ SMTP_URL: url, MAIL_FROM }: Variables): MailAccount | und
 }
 
 /** The address with which links begin. @param boundPort - the port in use, if PORT is 0. */
-export function publicUrl(environment: Environment, boundPort: number): string {
+export function publicUrl(environment: Environment, boundPort: number = environment.port): string {
   if (environment.url !== undefined) return environment.url
   const { host } = environment
   // These mean "all addresses", and cannot be part of a link.

@@ -5,7 +5,6 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Random } from '../../kernel/ports.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { ownCommand, shellWord, shortPath } from '../../terminal/terminal.ts'
 import type { Environment } from './environment.ts'
 import { folderTrouble } from '../../terminal/folder-trouble.ts'
 import { systemCode } from '../../kernel/errors.ts'
@@ -53,14 +52,4 @@ async function ownSecret(dataFolder: string, made: string): Promise<string> {
   // A crash left the file incomplete: nothing was signed with it.
   await writeFile(file, `${made}\n`, { mode: 0o600 })
   return made
-}
-
-/**
- * The command for a shell that starts a blog on these Riak nodes (`host:port`), beside another blog: with a port of its
- * own, and a folder below that of the nodes.
- */
-export function blogCommand(nodes: readonly string[], dataFolder: string): string {
-  const place = `PORT=3001 RINGPOST_DATA=${shellWord(shortPath(join(dataFolder, 'blog')))}`
-  const secret = 'SESSION_SECRET=$(openssl rand -hex 32)'
-  return `${place} RIAK_NODES=${nodes.join(',')} ${secret} ${ownCommand('serve')}`
 }

@@ -14,6 +14,7 @@ import {
 import type { Socket } from 'node:net'
 import { getRequestListener } from '@hono/node-server'
 
+import { listenAt } from '../../runtime/listen-at.ts'
 import { limits } from '../../kernel/limits.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { systemCode } from '../../kernel/errors.ts'
@@ -170,10 +171,12 @@ export async function startPageServer(
   // defence: time-for-answers
   server.timeout = bounds.httpSilenceMs
   server.maxRequestsPerSocket = httpRequestsPerConnectionMax
-  await listen(server, at)
-  const address = server.address()
+  const { port } = await listenAt(server, at, 1_024).catch((error: unknown) => {
+    const { cause } = error as Error
+    throw new CommandError(whyNotListening(cause, at.host, at.port), 1, { cause })
+  })
   return {
-    port: address !== null && typeof address === 'object' ? address.port : at.port,
+    port,
     asked: () => asked,
     show,
     close: () => {
@@ -184,20 +187,6 @@ export async function startPageServer(
       for (const outgoing of answers.values()) outgoing.shouldKeepAlive = false
       return closed
     },
-  }
-}
-
-async function listen(server: Server, { host, port }: { host: string; port: number }) {
-  try {
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject)
-      server.listen({ host, port, backlog: 1_024 }, () => {
-        server.off('error', reject)
-        resolve()
-      })
-    })
-  } catch (error) {
-    throw new CommandError(whyNotListening(error, host, port), 1, { cause: error })
   }
 }
 

@@ -11,18 +11,12 @@
  */
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
+import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { connectRiak, type ConnectOptions, type Home } from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog, type BlogOptions } from '../../store/open-blog.ts'
-import {
-  readNodeFile,
-  startNode,
-  whenFolderIsFree,
-  type NodeFile,
-  type RunningNode,
-} from '../../embedded/index.ts'
+import { readNodeFile, startNode, whenFolderIsFree, type NodeFile } from '../../embedded/index.ts'
 import { blogTenant } from './tenant.ts'
 import { publicUrl, type Environment } from '../machine/environment.ts'
 import type { Machine } from '../machine/machine.ts'
@@ -43,7 +37,12 @@ export interface StoreRequest {
   readonly mayStartDown?: boolean
 }
 
-export interface OpenRiak {
+/** What a command gets for which the blog was opened. */
+export interface BlogCommand extends StoreRequest {
+  readonly blog: Blog
+}
+
+interface OpenRiak {
   readonly riak: RiakKv
   /** `host:port` of each node that it talks to. */
   readonly addresses: readonly string[]
@@ -119,7 +118,7 @@ export async function openBlogOn(
     passwords,
     judgePassword,
     site: environment.site,
-    url: publicUrl(environment, environment.port),
+    url: publicUrl(environment),
     // The embedded node replicates with nobody.
     centre: isSingleNode ? undefined : environment.centre,
     isSingleNode,
@@ -129,38 +128,17 @@ export async function openBlogOn(
   return blog
 }
 
-export async function openRiak(request: StoreRequest): Promise<OpenRiak> {
-  const { environment, machine } = request
-  if (environment.riakNodes !== undefined) {
-    const mayStartDown = request.mayStartDown ?? false
-    const home = homeOf(environment.site)
-    const { riakNodes, riakLogin: login } = environment
-    const riak = await connect(machine, riakNodes, { mayStartDown, home, login })
-    return {
-      riak,
-      addresses: environment.riakNodes,
-      where: `the Riak nodes ${environment.riakNodes.join(', ')}`,
-      isShared: true,
-      close: () => riak.stop(),
-    }
-  }
-  const found = await findOrStart(request)
-  const address = `${found.pb.host}:${found.pb.port}`
-  try {
-    const riak = found.riak ?? (await connect(machine, [address], { isInProcess: true }))
-    const close = async (): Promise<void> => {
-      await riak.stop()
-      await found.node?.stop()
-    }
-    const where = `the data folder ${environment.dataFolder}`
-    return { riak, addresses: [address], where, isShared: found.node === undefined, close }
-  } catch (error) {
-    await found.node?.stop()
-    throw error
-  }
+async function openRiak(request: StoreRequest): Promise<OpenRiak> {
+  const { environment, machine, mayStartDown = false } = request
+  const { riakNodes: addresses, riakLogin: login, site } = environment
+  if (addresses === undefined)
+    return whenFolderIsFree(request, () => openFolder(request), serverPatienceMs)
+  const riak = await connect(machine, addresses, { mayStartDown, home: homeOf(site), login })
+  const where = `the Riak nodes ${addresses.join(', ')}`
+  return { riak, addresses, where, isShared: true, close: () => riak.stop() }
 }
 
-function connect(
+export function connect(
   { clock, random, log }: Machine,
   nodes: readonly string[],
   more: Pick<ConnectOptions, 'mayStartDown' | 'home' | 'login' | 'isInProcess'> = {},
@@ -173,38 +151,44 @@ export function homeOf(site: string): Home {
   return { bucket: site, types: bucketTypes.map(({ type }) => type) }
 }
 
-interface OwnNode {
-  readonly pb: { readonly host: string; readonly port: number }
-  /** If this command started a node. */
-  readonly node?: RunningNode
-  /** If it uses the node of a server. */
-  readonly riak?: RiakKv
-}
+export const addressOf = ({ pb }: Pick<NodeFile, 'pb'>): string => `${pb.host}:${pb.port}`
 
-function findOrStart(request: StoreRequest): Promise<OwnNode> {
-  const { machine, program, sync, terminal } = request
+async function openFolder(request: StoreRequest): Promise<OpenRiak> {
+  const { machine, program, sync = true, terminal } = request
   const { dataFolder } = request.environment
-  const attempt = async (): Promise<OwnNode> => {
-    const there = await readNodeFile(dataFolder)
-    // A file with this process's own number was left by an earlier container.
-    if (there?.lifetime === 'server' && there.pid !== process.pid) {
-      const riak = await connectTo(there, machine)
-      if (riak !== undefined) return { pb: there.pb, riak }
-    }
-    const node = await startNode({
-      machine,
-      tenant: blogTenant,
-      dataFolder,
-      pbPort: 0,
-      sync: sync ?? true,
-      javascript: false,
-      lifetime: 'command',
-      program,
-    })
-    if (node.isNew) terminal.tell(newBlog(dataFolder))
-    return { pb: node.pb, node }
+  const where = `the data folder ${dataFolder}`
+  const there = await readNodeFile(dataFolder)
+  // A file with this process's own number was left by an earlier container.
+  if (there?.lifetime === 'server' && there.pid !== process.pid) {
+    const riak = await connectTo(there, machine)
+    const addresses = [addressOf(there)]
+    if (riak) return { riak, addresses, where, isShared: true, close: () => riak.stop() }
   }
-  return whenFolderIsFree(request, attempt, serverPatienceMs)
+  const node = await startNode({
+    machine,
+    tenant: blogTenant,
+    dataFolder,
+    pbPort: 0,
+    sync,
+    javascript: false,
+    lifetime: 'command',
+    program,
+  })
+  if (node.isNew) terminal.tell(newBlog(dataFolder))
+  const addresses = [addressOf(node)]
+  const riak = await connect(machine, addresses, { isInProcess: true }).catch(
+    async (error: unknown) => {
+      await node.stop()
+      throw error
+    },
+  )
+  return {
+    riak,
+    addresses,
+    where,
+    isShared: false,
+    close: () => riak.stop().then(() => node.stop()),
+  }
 }
 
 /** Printed for a new data folder, in case the user expected an existing one. */
@@ -217,13 +201,8 @@ function newBlog(dataFolder: string): string {
 
 /** @returns undefined if the node does not run any more, and something else listens there. */
 export async function connectTo(file: NodeFile, machine: Machine): Promise<RiakKv | undefined> {
-  let riak: RiakKv
-  try {
-    riak = await connect(machine, [`${file.pb.host}:${file.pb.port}`])
-  } catch (error) {
-    if (error instanceof StoreError) return undefined
-    throw error
-  }
+  const riak = await connect(machine, [addressOf(file)]).catch(ignoreStoreError)
+  if (riak === undefined) return undefined
   const info = await riak.serverInfo().catch(() => undefined)
   if (info?.node === file.name) return riak
   await riak.stop()

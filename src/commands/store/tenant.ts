@@ -3,9 +3,9 @@
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { MapInput, Tenant } from '../../embedded/index.ts'
-import { shellWord } from '../../terminal/terminal.ts'
+import { shellWord, shortPath, ownCommand } from '../../terminal/terminal.ts'
 import { markNewStore } from '../machine/first-account.ts'
-import { blogCommand } from '../machine/session-secret.ts'
+import { join } from 'node:path'
 
 export const blogTenant: Tenant = {
   bucketTypes: new Map(
@@ -28,4 +28,14 @@ export const blogTenant: Tenant = {
     nodes === undefined
       ? `RINGPOST_DATA=${shellWord(dataFolder)} ringpost serve`
       : blogCommand(nodes, dataFolder),
+}
+
+/**
+ * The command for a shell that starts a blog on these Riak nodes (`host:port`), beside another blog: with a port of its
+ * own, and a folder below that of the nodes.
+ */
+function blogCommand(nodes: readonly string[], dataFolder: string): string {
+  const place = `PORT=3001 RINGPOST_DATA=${shellWord(shortPath(join(dataFolder, 'blog')))}`
+  const secret = 'SESSION_SECRET=$(openssl rand -hex 32)'
+  return `${place} RIAK_NODES=${nodes.join(',')} ${secret} ${ownCommand('serve')}`
 }

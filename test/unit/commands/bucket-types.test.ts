@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import { bucketTypeFaults } from '../../../src/commands/checks/bucket-type-faults.ts'
+import { bucketTypeFaults } from '../../../src/commands/checks/bucket-types.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../../src/riak/riak-kv.ts'
 

@@ -1,7 +1,7 @@
 /**
  * Lets the sites of a server read each other's posts.
  *
- *     a site that carries a post ─▶ its home: a blog that is only read ─▶ Riak
+ *     a site that crossposts ─▶ its home: a blog that is only read ─▶ Riak
  *
  * A site that somebody visits has a `Blog` of its own besides: what it writes is told here, so that the other sites show it
  * at once. What other servers write is seen within seconds, as everywhere.
@@ -67,7 +67,6 @@ export function openLibrary(options: LibraryOptions): Library {
   return {
     sites,
     open: blogOf,
-
     ask,
 
     async sitesOf(account) {

@@ -57,20 +57,14 @@ export class Rounds {
   }
 
   async #visitAll(sites: readonly OtherSite[]): Promise<void> {
+    const { visit, log } = this.#options
     for (const site of sites) {
       if (this.#stopping.signal.aborted) return
       this.#last = site.name
-      await this.#visit(site)
-    }
-  }
-
-  async #visit(site: OtherSite): Promise<void> {
-    const { visit, log } = this.#options
-    try {
-      await visit(site, this.#stopping.signal)
-    } catch (error) {
-      const event = 'a sleeping site was not looked after, and is in the next round'
-      logStoreError(log, 'warn', event, error, { site: site.name })
+      await visit(site, this.#stopping.signal).catch((error: unknown) => {
+        const event = 'a sleeping site was not looked after, and is in the next round'
+        logStoreError(log, 'warn', event, error, { site: site.name })
+      })
     }
   }
 }

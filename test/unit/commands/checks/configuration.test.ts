@@ -2,8 +2,11 @@ import { X509Certificate } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { judgeKey } from '../../../../src/commands/checks/akismet.ts'
-import { judgeConfiguration, judgeRuntime } from '../../../../src/commands/checks/configuration.ts'
+import {
+  judgeKey,
+  judgeConfiguration,
+  judgeRuntime,
+} from '../../../../src/commands/checks/configuration.ts'
 import { readEnvironment } from '../../../../src/commands/machine/environment.ts'
 import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
 import { freshFolder } from '../../../support/program.ts'

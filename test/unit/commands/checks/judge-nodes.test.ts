@@ -10,8 +10,7 @@ import {
   type ClusterFacts,
   type KeyLook,
 } from '../../../../src/commands/checks/cluster.ts'
-import { judgeNodes } from '../../../../src/commands/checks/nodes.ts'
-import { judgeVersions } from '../../../../src/commands/checks/versions.ts'
+import { judgeNodes, judgeVersions } from '../../../../src/commands/checks/nodes.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 
 const of = { isEmbedded: false, admin: 'riak admin' }

@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import {
-  administratorsCheck,
+  checkAdministrators,
   judgeAdministrators,
-} from '../../../../src/commands/checks/accounts.ts'
-import type { Subject } from '../../../../src/commands/checks/check.ts'
-import {
   judgeWaiting,
-  waitingCommentsCheck,
-} from '../../../../src/commands/checks/waiting-comments.ts'
+  checkWaiting,
+} from '../../../../src/commands/checks/blog.ts'
+import type { Subject } from '../../../../src/commands/checks/check.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 
 const none = { count: 0, isMore: false }
@@ -40,11 +38,11 @@ describe('who may sign in', () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const subject = { blog, isEmbedded: false } as unknown as Subject
-    expect(await administratorsCheck.run(subject)).toMatchObject([{ state: 'note' }])
+    expect(await checkAdministrators(subject)).toMatchObject([{ state: 'note' }])
     const health = (): Promise<{ answers: boolean; isSettled: boolean }> =>
       Promise.resolve({ answers: true, isSettled: false })
     const unsettled = { ...subject, blog: { ...blog, health } }
-    expect(await administratorsCheck.run(unsettled)).toEqual([])
+    expect(await checkAdministrators(unsettled)).toEqual([])
     await blog.stop()
   })
 })
@@ -55,7 +53,7 @@ describe('what waits', () => {
     const { post } = await blog.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
     await blog.comments.add(post.id, { author: 'a', body: 'b' }, { verdict: 'pending' })
     const subject = { blog } as unknown as Subject
-    expect(await waitingCommentsCheck.run(subject)).toEqual([
+    expect(await checkWaiting(subject)).toEqual([
       { state: 'ok', what: '1 comment waits for a moderator' },
     ])
     await blog.stop()

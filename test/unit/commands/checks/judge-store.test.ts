@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { accountsCheck, judgeAccounts } from '../../../../src/commands/checks/accounts.ts'
-import { judgeExports } from '../../../../src/commands/checks/exports.ts'
-import { judgeBucketTypes } from '../../../../src/commands/checks/bucket-types.ts'
-import { judgeCentres } from '../../../../src/commands/checks/centres.ts'
+import { checkAccounts, judgeAccounts, judgeExports } from '../../../../src/commands/checks/blog.ts'
+import { judgeBucketTypes, judgeSynced } from '../../../../src/commands/checks/bucket-types.ts'
+import {
+  judgeCentres,
+  judgeIncompleteNodes,
+  judgeSettled,
+} from '../../../../src/commands/checks/ring.ts'
 import type { Subject } from '../../../../src/commands/checks/check.ts'
 import { judgeDotted } from '../../../../src/commands/checks/dotted-versions.ts'
 import { judgeJobs, type JobAnswer, type JobFacts } from '../../../../src/commands/checks/jobs.ts'
 import { judgeListings, judgeVerification } from '../../../../src/commands/checks/listings.ts'
 import { judgeIndexes } from '../../../../src/commands/checks/secondary-indexes.ts'
-import { judgeIncompleteNodes } from '../../../../src/commands/checks/incomplete-nodes.ts'
-import { judgeSettled } from '../../../../src/commands/checks/settled.ts'
-import { judgeSynced } from '../../../../src/commands/checks/synced-writes.ts'
 import { judgeStored } from '../../../../src/commands/checks/stored-objects.ts'
 import type { TypeFacts } from '../../../../src/commands/checks/walk.ts'
 import { settingFor } from '../../../../src/riak/to-store-error.ts'
@@ -76,17 +76,17 @@ describe('writes that a power cut of all nodes would take', () => {
   const of = (copies: string) => ['posts', 'comments'].map((type) => ({ type, copies }))
 
   test('none where all copies are synced', () => {
-    expect(judgeSynced(of('all'), { major: 3 })).toMatchObject([{ state: 'ok' }])
+    expect(judgeSynced(of('all'))).toMatchObject([{ state: 'ok' }])
   })
 
   test.each(['backend', 'one'])('sync_on_write is %s: named, with what sets it', (copies) => {
-    const [finding] = judgeSynced([...of('all').slice(1), ...of(copies).slice(0, 1)], { major: 3 })
+    const [finding] = judgeSynced([...of('all').slice(1), ...of(copies).slice(0, 1)])
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringMatching(/^posts: /) })
     expect(finding?.advice).toContain('cluster/bucket-types.sh --apply')
   })
 
   test('Riak 2.x, which has no sync_on_write and cannot tell, is told what it has', () => {
-    const [finding] = judgeSynced(undefined, { major: 2 })
+    const [finding] = judgeSynced('riak 2')
     expect(finding).toMatchObject({ state: 'note' })
     expect(finding?.advice).toContain('leveldb.sync_on_write = on')
   })
@@ -113,7 +113,7 @@ describe('accounts', () => {
       return Promise.resolve(undefined)
     }
     const subject = { blog: { authors: { read } } } as unknown as Subject
-    expect(await accountsCheck.run(subject)).toMatchObject([{ state: 'ok' }])
+    expect(await checkAccounts(subject)).toMatchObject([{ state: 'ok' }])
     expect(asked).toEqual(
       expect.arrayContaining(['author', 'check', 'import', 'server', 'akismet']),
     )

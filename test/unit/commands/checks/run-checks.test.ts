@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest'
 
-import type { Check, Subject } from '../../../../src/commands/checks/check.ts'
 import {
+  type Check,
+  type Subject,
   inOneLine,
   list,
   ok,
   showFinding,
   wrong,
   type Finding,
-} from '../../../../src/commands/checks/finding.ts'
+} from '../../../../src/commands/checks/check.ts'
 import { runChecks, checkAloneMs, checkMs } from '../../../../src/commands/checks/examine-store.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { judgeSites } from '../../../../src/commands/checks/sites.ts'
+import { judgeSites } from '../../../../src/commands/checks/blog.ts'
 
 const siteAt = (name: string, host: string) => ({ name, url: `https://${host}` })
 
