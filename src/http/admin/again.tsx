@@ -1,18 +1,16 @@
 /** Pages for a form that was not taken: they hold all that was typed, and one button sends it again. */
 
-import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
 import { linefeeds } from '../../../buckets/post-fields.ts'
 import { NotSaved } from '../pages/error-pages.tsx'
 import type { WebError } from '../request/problem.ts'
-import type { Web } from '../common/web.ts'
-import type { Env } from '../request/env.ts'
 import { reasonWords, useAdminWords } from '../words/speech.ts'
 import { fill, fillWith } from '../words/words.ts'
-import { barePage, speechOf } from './common/admin-page.tsx'
-import { loginPath } from './common/next-path.ts'
+import { barePage, type Guest } from './common/admin-page.tsx'
+import { loginPath, accountPath } from './common/addresses.ts'
 import { Submit } from './common/field.tsx'
+import { linkTo } from './common/parts.tsx'
 
 /** Passwords are never written into a page: they must be typed again. */
 // defence: passwords-in-forms
@@ -30,8 +28,7 @@ function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
   const fields = [...form].filter(([name, value]) => name !== 'current' || value !== '')
   const words = useAdminWords().again
   if (fields.some(([name]) => secretField.test(name))) {
-    const account = (said: string): Child => <a href="/admin/account">{said}</a>
-    return <p>{fillWith(words.passwords, { account })}</p>
+    return <p>{fillWith(words.passwords, { account: linkTo(accountPath) })}</p>
   }
   return (
     <form method="post" action={path}>
@@ -43,24 +40,17 @@ function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
   )
 }
 
-const away = { status: 503, headers: { 'retry-after': '5' } }
-
 /** The session ended while the form was filled in. */
-export async function signedOutAgain(
-  web: Web,
-  c: Context<Env>,
-  form: URLSearchParams,
-): Promise<Response> {
-  const speech = await speechOf(web, c)
+export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+  const { c, speech } = guest
   const words = speech.admin.again
   const signIn = (said: string): Child => (
     <a href={loginPath('/admin')} target="_blank" rel="noopener">
       {said}
     </a>
   )
-  return barePage(web, c, {
+  return barePage(guest, {
     title: words.signedOut,
-    speech,
     status: 401,
     children: (
       <>
@@ -72,18 +62,13 @@ export async function signedOutAgain(
 }
 
 /** 503: the store does not answer. */
-export async function awayAgain(
-  web: Web,
-  c: Context<Env>,
-  form: URLSearchParams,
-): Promise<Response> {
-  const speech = await speechOf(web, c)
+export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+  const { web, c, speech } = guest
   const words = speech.admin.again
   const { refusal } = await web.blog.health()
-  return barePage(web, c, {
+  return barePage(guest, {
     title: words.away,
-    speech,
-    ...away,
+    status: 503,
     children: (
       <>
         <p role="alert">{words.awayWhat}</p>
@@ -95,41 +80,26 @@ export async function awayAgain(
 }
 
 /** Files have to be chosen again: a page cannot hold them. */
-export async function filesAgain(
-  web: Web,
-  c: Context<Env>,
-  isSignedOut: boolean,
-): Promise<Response> {
+export function filesAgain(guest: Guest, isSignedOut: boolean): Promise<Response> {
+  const { c, speech } = guest
   const { path } = c.req
-  const speech = await speechOf(web, c)
   const words = speech.admin.again
-  const signIn = (said: string): Child => <a href={loginPath(path)}>{said}</a>
-  const back = (said: string): Child => <a href={path}>{said}</a>
-  return barePage(web, c, {
-    ...(isSignedOut ? { title: words.signedOut, status: 401 } : { title: words.away, ...away }),
-    speech,
+
+  const links = { signIn: linkTo(loginPath(path)), back: linkTo(path) }
+  return barePage(guest, {
+    ...(isSignedOut ? { title: words.signedOut, status: 401 } : { title: words.away, status: 503 }),
     children: (
-      <p role="alert">
-        {isSignedOut
-          ? fillWith(words.filesSignedOut, { signIn })
-          : fillWith(words.filesAway, { back })}
-      </p>
+      <p role="alert">{fillWith(isSignedOut ? words.filesSignedOut : words.filesAway, links)}</p>
     ),
   })
 }
 
 /** 403: signed in, but the page is for another role. @param typed - shown again, to be copied. */
-export async function forbidden(
-  web: Web,
-  c: Context<Env>,
-  error: WebError,
-  typed: string,
-): Promise<Response> {
-  const speech = await speechOf(web, c)
+export function forbidden(guest: Guest, error: WebError, typed: string): Promise<Response> {
+  const { speech } = guest
   const words = speech.admin.again
-  return barePage(web, c, {
+  return barePage(guest, {
     title: words.forbidden,
-    speech,
     status: 403,
     children: (
       <>

@@ -8,11 +8,9 @@ import type { BoundedCount, CommentStatus, Shelf } from '../../store/blog/blog.t
 import { useAdminWords } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/addresses.ts'
-import { adminPage } from './common/admin-page.tsx'
-import type { AdminRoute, AdminVisit } from './common/admin-route.ts'
-import { type Figure, Figures } from './common/parts.tsx'
+import { adminPage, type AdminVisit, openConflicts, waitingComments } from './common/admin-page.tsx'
+import { type Figure, Figures, atLeast } from './common/parts.tsx'
 import { reaches } from './common/signed-in.ts'
-import { atLeast, openConflicts, waitingComments } from './common/waiting.ts'
 import { draftName } from './editor/unfinished.tsx'
 import { viewsSection } from './views/views.tsx'
 
@@ -148,7 +146,7 @@ function Doors({ speech, menu }: AdminVisit): Child {
   )
 }
 
-async function overview(visit: AdminVisit): Promise<Response> {
+export async function overview(visit: AdminVisit): Promise<Response> {
   const { signedIn, speech } = visit
   const words = speech.admin.overview
   const [{ needs, figures }, views] = await Promise.all([readDashboard(visit), viewsSection(visit)])
@@ -170,11 +168,4 @@ async function overview(visit: AdminVisit): Promise<Response> {
       </>
     ),
   })
-}
-
-export const overviewRoute: AdminRoute = {
-  path: '/admin',
-  role: 'author',
-  menu: 'overview',
-  get: overview,
 }

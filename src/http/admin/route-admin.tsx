@@ -27,17 +27,16 @@ import { readFields } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
 import { reasonWords, type AdminSpeech } from '../words/speech.ts'
 import { awayAgain, filesAgain, forbidden, signedOutAgain, wordsTyped } from './again.tsx'
-import { speechOf } from './common/admin-page.tsx'
-import { isAskedByScript, type AdminRoute, type AdminVisit } from './common/admin-route.ts'
+import { speechOf, isAskedByScript, type AdminVisit, type Guest } from './common/admin-page.tsx'
 import { createLoginLimit } from './common/login-limit.ts'
-import { loginPath } from './common/next-path.ts'
-import { sessionToken } from './common/session-cookie.ts'
-import { demandRole, reaches } from './common/signed-in.ts'
-import { routeLogin } from './login/login.tsx'
-import { routeSetup } from './login/setup.tsx'
-import { routeForgotten } from './people/forgotten.tsx'
-import { routeJoin } from './people/join.tsx'
-import { adminRoutes } from './routes.ts'
+import { loginPath } from './common/addresses.ts'
+import { sessionToken, demandRole, reaches } from './common/signed-in.ts'
+import { showLogin, signIn, signOut, forgottenPath } from './login/login.tsx'
+import { showSetup, takeSetup } from './login/setup.tsx'
+import { forgottenPage, resetRequests } from './people/forgotten.tsx'
+import { showJoin, join } from './people/join.tsx'
+import { type AdminRoute, adminRoutes } from './routes.ts'
+import { joinPath, resetPath } from './people/invitation.ts'
 
 export function routeAdmin(app: Hono<Env>, web: Web): void {
   app.use('/admin/*', async (c, next) => {
@@ -53,31 +52,40 @@ export function routeAdmin(app: Hono<Env>, web: Web): void {
     c.res.headers.set('cache-control', 'private, no-store')
   })
   const logins = createLoginLimit(web)
-  routeLogin(app, web, logins)
-  routeSetup(app, web)
-  routeJoin(app, web)
-  routeForgotten(app, web)
-  for (const route of routesOf(web)) {
-    const { get, post, upload } = route
-    if (get) app.get(route.path, (c) => show({ web, c, logins }, route, get))
-    if (post) app.post(route.path, (c) => take({ web, c, logins }, route, post))
-    if (upload) app.post(route.path, (c) => receive({ web, c, logins }, route, upload))
+  const route = (method: 'get' | 'post', path: string, handle: (guest: Guest) => Reply): void => {
+    app[method](path, async (c) => handle({ web, c, logins, speech: await speechOf(web, c) }))
+  }
+  route('get', '/admin/login', showLogin)
+  route('post', '/admin/login', signIn)
+  route('post', '/admin/logout', signOut)
+  route('get', '/admin/setup', showSetup)
+  route('post', '/admin/setup', takeSetup)
+  for (const path of [joinPath, resetPath] as const) {
+    route('get', path, (guest) => showJoin(guest, path))
+    route('post', path, (guest) => join(guest, path))
+  }
+  route('get', forgottenPath, forgottenPage)
+  route('post', forgottenPath, resetRequests(web))
+  for (const page of routesOf(web)) {
+    const { path, get, post, upload } = page
+    if (get) route('get', path, (guest) => show(guest, async () => get(await visitOf(guest, page))))
+    if (post) route('post', path, (guest) => take(guest, page, post))
+    if (upload) route('post', path, (guest) => receive(guest, page, upload))
   }
 }
 
 const routesOf = ({ isFurtherSite }: Web): readonly AdminRoute[] =>
   adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isFurtherSite))
 
-type Request = Pick<AdminVisit, 'web' | 'c' | 'logins'>
-
-async function visitOf({ web, c, logins }: Request, route: AdminRoute): Promise<AdminVisit> {
+async function visitOf(guest: Guest, route: AdminRoute): Promise<AdminVisit> {
+  const { web, c } = guest
   const signedIn = await demandRole(web, c, route.role)
   const menu = routesOf(web).flatMap(({ path, menu: name, role, under, isOffered }) =>
     name !== undefined && reaches(signedIn.role, role) && isOffered?.(web) !== false
       ? [{ path, name, under }]
       : [],
   )
-  return { web, c, logins, signedIn, menu, speech: await speechOf(web, c) }
+  return { ...guest, signedIn, menu }
 }
 
 type Reply = Response | Promise<Response>
@@ -90,16 +98,17 @@ type Reply = Response | Promise<Response>
  * @param typed - words that the page of the error gives back.
  */
 async function answerBrowser(
-  { web, c }: Request,
+  guest: Guest,
   work: () => Promise<Response>,
   instead: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
   typed = '',
 ): Promise<Response> {
+  const { web, c } = guest
   try {
     return await work()
   } catch (error) {
     if (error instanceof WebError && error.code === 'BLOG_ROLE_TOO_LOW') {
-      return forbidden(web, c, error, typed)
+      return forbidden(guest, error, typed)
     }
     if (error instanceof WebError && error.code === 'BLOG_SIGNED_OUT') {
       return instead.signedOut(error)
@@ -115,12 +124,14 @@ async function answerBrowser(
 }
 
 /** Our scripts keep what was typed themselves, and get errors as JSON. */
-async function answerScript({ web, c }: Request, work: () => Promise<Response>): Promise<Response> {
+async function answerScript(
+  { web, c, speech }: Guest,
+  work: () => Promise<Response>,
+): Promise<Response> {
   try {
     return await work()
   } catch (error) {
     logFailure(web, c, error)
-    const speech = await speechOf(web, c)
     return problemResponse(error, problemWords(speech, error))
   }
 }
@@ -144,49 +155,45 @@ function problemWords(speech: AdminSpeech, error: unknown): Parameters<typeof pr
   }
 }
 
-function show(
-  request: Request,
-  route: AdminRoute,
-  get: NonNullable<AdminRoute['get']>,
-): Promise<Response> {
-  return answerBrowser(request, async () => get(await visitOf(request, route)), {
-    signedOut: ({ headers }) => request.c.redirect(headers['location'] ?? loginPath('/admin'), 303),
+function show(guest: Guest, work: () => Promise<Response>): Promise<Response> {
+  return answerBrowser(guest, work, {
+    signedOut: ({ headers }) => guest.c.redirect(headers['location'] ?? loginPath('/admin'), 303),
   })
 }
 
 async function take(
-  request: Request,
+  guest: Guest,
   route: AdminRoute,
   post: NonNullable<AdminRoute['post']>,
 ): Promise<Response> {
-  const { web, c } = request
+  const { c } = guest
   const read = (): Promise<URLSearchParams> =>
     readFields(c.req.raw, route.formBytesMax ?? limits.formBytesMax)
   const carryOut = async (form: URLSearchParams): Promise<Response> =>
-    post({ ...(await visitOf(request, route)), form })
-  if (isAskedByScript(c)) return answerScript(request, async () => carryOut(await read()))
+    post({ ...(await visitOf(guest, route)), form, field: (name) => form.get(name)?.trim() ?? '' })
+  if (isAskedByScript(c)) return answerScript(guest, async () => carryOut(await read()))
   const form = await read()
   const instead = {
-    signedOut: () => signedOutAgain(web, c, form),
-    away: () => awayAgain(web, c, form),
+    signedOut: () => signedOutAgain(guest, form),
+    away: () => awayAgain(guest, form),
   }
-  return answerBrowser(request, () => carryOut(form), instead, wordsTyped(form))
+  return answerBrowser(guest, () => carryOut(form), instead, wordsTyped(form))
 }
 
 /** Refused files cannot be shown again in a form: they must be chosen, or sent by the script, once more. */
 function receive(
-  request: Request,
+  guest: Guest,
   route: AdminRoute,
   upload: NonNullable<AdminRoute['upload']>,
 ): Promise<Response> {
-  const { web, c } = request
+  const { c } = guest
   const work = async (): Promise<Response> => {
     // defence: rights-before-files
-    return upload(await visitOf(request, route))
+    return upload(await visitOf(guest, route))
   }
-  if (isAskedByScript(c)) return answerScript(request, work)
-  return answerBrowser(request, work, {
-    signedOut: () => filesAgain(web, c, true),
-    away: () => filesAgain(web, c, false),
+  if (isAskedByScript(c)) return answerScript(guest, work)
+  return answerBrowser(guest, work, {
+    signedOut: () => filesAgain(guest, true),
+    away: () => filesAgain(guest, false),
   })
 }

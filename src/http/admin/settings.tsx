@@ -8,7 +8,6 @@
 import type { Child } from 'hono/jsx'
 
 import { languageName, languageTag, usualLanguages } from '../../kernel/languages.ts'
-import { limits } from '../../kernel/limits.ts'
 import { usualZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import {
@@ -21,13 +20,21 @@ import { inItsWords } from '../common/frame.ts'
 import { hashTag } from '../request/headers.ts'
 import { useAdminWords } from '../words/speech.ts'
 import { fillWith } from '../words/words.ts'
-import { adminPage } from './common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from './common/admin-route.ts'
-import { Area, describedBy, faultsOf, Field, fieldsIn, Select, Submit } from './common/field.tsx'
-import type { FieldProps } from './common/field.tsx'
-import { Notice } from './common/parts.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'
+import {
+  Area,
+  describedBy,
+  faultsOf,
+  Field,
+  fieldsIn,
+  Select,
+  Submit,
+  type FieldProps,
+  type FieldErrors,
+} from './common/field.tsx'
+import { Notice, linkTo } from './common/parts.tsx'
 
-const path = '/admin/settings'
+export const path = '/admin/settings'
 
 /** The theme has a page of its own (`appearance/appearance.tsx`). */
 type SettingName = Exclude<AnyName, 'look'>
@@ -50,7 +57,7 @@ interface SettingsState {
   readonly values: ReadonlyMap<SettingName, string>
   /** Hashes of the fields as they were first shown. */
   readonly marks: ReadonlyMap<SettingName, string>
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   readonly isSaved?: boolean
 }
 
@@ -137,7 +144,7 @@ function page(visit: AdminVisit, shown: SettingsState): Promise<Response> {
     children: (
       <>
         {shown.isSaved === true ? (
-          <Notice>{fillWith(words.saved, { blog: (said) => <a href="/">{said}</a> })}</Notice>
+          <Notice>{fillWith(words.saved, { blog: linkTo('/') })}</Notice>
         ) : null}
         {hasErrors ? <Notice isBad>{words.refused}</Notice> : null}
         <SettingsForm {...shown} />
@@ -150,7 +157,7 @@ function textsOf(settings: SiteSettings): ReadonlyMap<SettingName, string> {
   return new Map(settingNames.map((name) => [name, showSetting(settings, name)]))
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { blog, frames } = visit.web
   const { speech } = await frames.load()
   const values = textsOf(inItsWords(await blog.settings(), speech))
@@ -158,7 +165,7 @@ async function show(visit: AdminVisit): Promise<Response> {
   return page(visit, { values, marks, isSaved: visit.c.req.query('done') === 'saved' })
 }
 
-async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const typed = settingNames.flatMap((name) => {
     const text = form.getAll(name).at(-1)
@@ -176,13 +183,4 @@ async function save(visit: AdminForm): Promise<Response> {
   } catch (error) {
     return page(visit, { values: new Map(typed), marks, errors: faultsOf(error, visit.speech) })
   }
-}
-
-export const settingsRoute: AdminRoute = {
-  path,
-  role: 'admin',
-  menu: 'settings',
-  get: show,
-  post: save,
-  formBytesMax: limits.settingsFormBytesMax,
 }

@@ -6,8 +6,7 @@ import { documentLanguage } from '../pages/layout.tsx'
 import { likedLanguages } from '../request/headers.ts'
 import { speechTo } from '../words/speech.ts'
 import { editorPath, newPostPath } from './common/addresses.ts'
-import { mayWrite } from './common/post-rights.ts'
-import { readSession, reaches } from './common/signed-in.ts'
+import { mayWrite, readSession, reaches } from './common/signed-in.ts'
 
 interface PageSubject {
   /** The post that the page shows. */

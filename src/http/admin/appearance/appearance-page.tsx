@@ -17,18 +17,15 @@ import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { useAdminWords, useWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { Button, Field } from '../common/field.tsx'
+import { linkTo } from '../common/parts.tsx'
 
 export const appearancePath = '/admin/appearance'
 export const lookPreviewPath = '/admin/appearance/preview'
 export const themePath = '/admin/appearance/theme'
 
-function Choice(props: {
-  readonly name: string
-  readonly value: string
-  readonly label: string
-  readonly hint: string
-  readonly isChosen: boolean
-}): Child {
+function Choice(
+  props: Record<'name' | 'value' | 'label' | 'hint', string> & { isChosen: boolean },
+): Child {
   const { name, value, label, hint, isChosen } = props
   return (
     <label class="choice">
@@ -145,11 +142,7 @@ function Menu({ settings }: { settings: SiteSettings }): Child {
   return (
     <fieldset>
       <legend>{words.menu}</legend>
-      <p class="hint">
-        {fillWith(words.menuHint, {
-          settings: (said) => <a href="/admin/settings">{said}</a>,
-        })}
-      </p>
+      <p class="hint">{fillWith(words.menuHint, { settings: linkTo('/admin/settings') })}</p>
       <ol class="order">
         {navigationOf(settings, useWords()).map(({ url, name, isHidden }, at) => (
           <Order id={`menu-${at}`} place={at + 1} name={name} isShown={!isHidden}>
@@ -169,15 +162,24 @@ export function AppearanceForm(props: {
   const { settings, was, hasPost } = props
   const { look } = settings
   const words = useAdminWords().appearance
+  const fontChoices = [
+    ['', words.fontsOfTheme] as const,
+    ...fontNames.map((name) => [name, words.fontPairs[name]] as const),
+    [deviceFonts, words.fontsOfDevice] as const,
+  ]
+  const fonts = fontChoices.some(([name]) => name === look.fonts) ? look.fonts : ''
   const home = knownOf(homeNames, look.home)
   return (
     <div class="appearance">
       <form method="post" action={appearancePath} id="look">
         {/* The first button of the form, because Enter in a field presses it: it must change nothing. */}
         <p class="buttons">
-          <button type="submit" id="look-preview" formaction={lookPreviewPath} formtarget="look">
-            {words.preview}
-          </button>
+          <Button
+            id="look-preview"
+            formaction={lookPreviewPath}
+            formtarget="look"
+            label={words.preview}
+          />
           <Button class="strong" label={words.save} />
         </p>
         <input type="hidden" name="was" value={was} />
@@ -206,26 +208,9 @@ export function AppearanceForm(props: {
         </fieldset>
         <fieldset>
           <legend>{words.fonts}</legend>
-          <Choice
-            name="fonts"
-            value=""
-            {...words.fontsOfTheme}
-            isChosen={![...fontNames, deviceFonts].some((name) => name === look.fonts)}
-          />
-          {fontNames.map((name) => (
-            <Choice
-              name="fonts"
-              value={name}
-              {...words.fontPairs[name]}
-              isChosen={name === look.fonts}
-            />
+          {fontChoices.map(([value, about]) => (
+            <Choice name="fonts" value={value} {...about} isChosen={value === fonts} />
           ))}
-          <Choice
-            name="fonts"
-            value={deviceFonts}
-            {...words.fontsOfDevice}
-            isChosen={look.fonts === deviceFonts}
-          />
           <label class="choice punctuation">
             <input
               type="checkbox"
@@ -248,11 +233,7 @@ export function AppearanceForm(props: {
         <Blocks settings={settings} />
         <fieldset>
           <legend>{words.pictures}</legend>
-          <p class="hint">
-            {fillWith(words.picturesHint, {
-              media: (said) => <a href="/admin/media">{said}</a>,
-            })}
-          </p>
+          <p class="hint">{fillWith(words.picturesHint, { media: linkTo('/admin/media') })}</p>
           <Field name="logo" {...words.logo} value={look.logo ?? ''} />
           <Field name="icon" {...words.icon} value={look.icon ?? ''} />
           <Field name="card" {...words.card} value={look.card ?? ''} />

@@ -18,7 +18,6 @@ import {
 } from '../../../../buckets/sites/look.ts'
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
-import { limits } from '../../../kernel/limits.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { readLook } from '../../../store/blog/settings-text.ts'
 import { styleOf, type LookStyle } from '../../common/looks.ts'
@@ -27,12 +26,10 @@ import { navigationOf } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { contentHash, contentSecurityPolicy } from '../../request/security.ts'
-import { lookStylePath } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { whyRefused } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
-import { AppearanceForm, appearancePath, lookPreviewPath, themePath } from './appearance-page.tsx'
+import { AppearanceForm, appearancePath } from './appearance-page.tsx'
 
 /** What belongs to this blog, and is not part of a theme that others may use. */
 const ownFields = ['logo', 'icon', 'card', 'menu'] as const
@@ -195,7 +192,7 @@ async function changeLook(
   }
 }
 
-function save(visit: AdminForm): Promise<Response> {
+export function save(visit: AdminForm): Promise<Response> {
   const typed = typedLook(visit.form)
   const was = visit.form.get('was') ?? ''
   if (visit.form.has('up') || visit.form.has('down')) {
@@ -252,7 +249,7 @@ async function preview(
 }
 
 /** The front page in a theme as it comes, with what belongs to this blog. */
-async function showTheme(visit: AdminVisit): Promise<Response> {
+export async function showTheme(visit: AdminVisit): Promise<Response> {
   const {
     accent: _accent,
     fonts: _fonts,
@@ -263,7 +260,7 @@ async function showTheme(visit: AdminVisit): Promise<Response> {
 }
 
 /** The stylesheet of the editor's preview. */
-async function sendStyle({ web }: AdminVisit): Promise<Response> {
+export async function sendStyle({ web }: AdminVisit): Promise<Response> {
   const { settings } = await web.frames.load()
   const style = styleOf({ ...web.assets, fontDisplay: 'block' }, settings.look)
   return new Response(inScheme(style, null), {
@@ -282,29 +279,17 @@ async function sendTheme({ web }: AdminVisit): Promise<Response> {
   })
 }
 
-function takeTheme(visit: AdminVisit): Promise<Response> {
+export function takeTheme(visit: AdminVisit): Promise<Response> {
   return visit.web.uploads.receive(visit.c.req.raw, async ([file]) => {
     const text = Buffer.from(file?.bytes ?? []).toString()
     return changeLook(visit, 'theme', (now) => withTheme(now, text))
   })
 }
 
-export const appearanceRoutes: readonly AdminRoute[] = [
-  {
-    path: appearancePath,
-    role: 'admin',
-    menu: 'appearance',
-    get: (visit) => (visit.c.req.query('file') === 'theme' ? sendTheme(visit) : show(visit)),
-    post: save,
-    formBytesMax: limits.settingsFormBytesMax,
-  },
-  {
-    path: lookPreviewPath,
-    role: 'admin',
-    get: showTheme,
-    post: (visit) => preview(visit, typedLook(visit.form), visit.form),
-    formBytesMax: limits.settingsFormBytesMax,
-  },
-  { path: themePath, role: 'admin', upload: takeTheme },
-  { path: lookStylePath, role: 'author', get: sendStyle },
-]
+export function get(visit: AdminVisit): Promise<Response> {
+  return visit.c.req.query('file') === 'theme' ? sendTheme(visit) : show(visit)
+}
+
+export function showTyped(visit: AdminForm): Promise<Response> {
+  return preview(visit, typedLook(visit.form), visit.form)
+}

@@ -1,18 +1,16 @@
-/** `/admin/apps`: the apps that one has let in, and tokens for those that cannot sign in. With a `client_id`: `consent.tsx`. */
+/** `/admin/apps`: asks whether an app may act for whoever is signed in; lists the apps that were let in, and makes tokens for those that cannot sign in. */
 
 import { limits } from '../../../kernel/limits.ts'
 import { oneLine } from '../../../kernel/text.ts'
 import type { TokenView } from '../../../store/blog/blog.ts'
 import { appPaths } from '../../common/app-addresses.ts'
-import { fillWith } from '../../words/words.ts'
-import { accountPath } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Field, Submit } from '../common/field.tsx'
+import { fillWith, fill } from '../../words/words.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { Field, Submit, Button, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { TokenList, TokenToCopy } from '../people/tokens.tsx'
-import { allGrants } from './authorization.ts'
-import { answerApp, askConsent } from './consent.tsx'
+import { allGrants, codeFor, issuerOf, readRequest } from './authorization.ts'
+import { contentSecurityPolicy } from '../../request/security.ts'
 
 const path = appPaths.consent
 
@@ -47,7 +45,7 @@ async function show(
   })
 }
 
-async function act(visit: AdminForm): Promise<Response> {
+export async function act(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   if (form.has('client_id')) return answerApp(visit)
   if (form.get('do') === 'end') {
@@ -61,14 +59,86 @@ async function act(visit: AdminForm): Promise<Response> {
   return show(visit, granted && { name: client, token: granted.token })
 }
 
-export const appsRoute: AdminRoute = {
-  path,
-  role: 'author',
-  menu: 'apps',
-  under: accountPath,
-  get(visit) {
-    const { searchParams } = new URL(visit.c.req.url)
-    return searchParams.has('client_id') ? askConsent(visit, searchParams) : show(visit)
-  },
-  post: act,
+export function get(visit: AdminVisit): Promise<Response> {
+  const { searchParams } = new URL(visit.c.req.url)
+  return searchParams.has('client_id') ? askConsent(visit, searchParams) : show(visit)
+}
+
+/** Browsers hold `form-action` against every redirect after a form, also those of the app's own server. */
+const policy = contentSecurityPolicy({ scripts: [] }).replace("form-action 'self'; ", '')
+
+const requestFields = [
+  'client_id',
+  'redirect_uri',
+  'state',
+  'code_challenge',
+  'code_challenge_method',
+]
+
+/** Nobody is sent on to an address of a request that is wrong. */
+function refuse(visit: AdminVisit, parameter: string): Promise<Response> {
+  const { menu, apps } = visit.speech.admin
+  const children = <Notice isBad>{fill(apps.wrong, { parameter })}</Notice>
+  return adminPage(visit, { title: menu.apps.label, status: 400, children })
+}
+
+function askConsent(visit: AdminVisit, fields: URLSearchParams): Promise<Response> {
+  const request = readRequest(fields)
+  if (typeof request === 'string') return refuse(visit, request)
+  const words = visit.speech.admin.apps
+  // As `URL` writes them: letters of other scripts cannot pass for those of a known host.
+  const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
+  const name = <strong>{visit.signedIn.name}</strong>
+  return adminPage(visit, {
+    title: fill(words.question, { app: client.host }),
+    headers: { 'content-security-policy': policy },
+    children: (
+      <form method="post" action={appPaths.consent} class="narrow">
+        <Hidden
+          {...Object.fromEntries(
+            requestFields.map((name) => [name, fields.get(name) ?? undefined]),
+          )}
+        />
+        <p>{fillWith(words.asks, { app: <code>{client.href}</code>, name })}</p>
+        {redirect.origin === client.origin ? null : (
+          <Notice isBad>
+            {fillWith(words.elsewhere, { address: <code>{redirect.href}</code> })}
+          </Notice>
+        )}
+        {request.grants.length === 0 ? null : (
+          <fieldset>
+            <legend>{words.may}</legend>
+            {request.grants.map((grant) => (
+              <p>
+                <label>
+                  <input type="checkbox" name="scope[]" value={grant} checked />{' '}
+                  {words.grants[grant]}
+                </label>
+              </p>
+            ))}
+          </fieldset>
+        )}
+        <p>
+          <Button class="strong" name="do" value="allow" label={words.allow} />{' '}
+          <Button name="do" value="deny" label={words.deny} />
+        </p>
+      </form>
+    ),
+  })
+}
+
+async function answerApp(visit: AdminForm): Promise<Response> {
+  const { web, c, form, signedIn } = visit
+  const request = readRequest(form)
+  if (typeof request === 'string') return refuse(visit, request)
+  const answer = new URLSearchParams({
+    ...(form.get('do') === 'allow'
+      ? { code: codeFor(web, request, signedIn.account) }
+      : { error: 'access_denied' }),
+    ...(request.state === null ? {} : { state: request.state }),
+    iss: issuerOf(web),
+  })
+  const back = new URL(request.redirect)
+  back.search = [back.search.slice(1), answer.toString()].filter(Boolean).join('&')
+  return c.redirect(back.href, 303)
 }

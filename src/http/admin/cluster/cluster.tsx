@@ -6,12 +6,12 @@ import { inMs } from '../../../kernel/counted.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { compareText } from '../../../kernel/text.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
-import type { Web, AnswerTimes, ClusterReport, ReportedNode } from '../../common/web.ts'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import type { AnswerTimes, ClusterReport, ReportedNode } from '../../common/web.ts'
+import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { adminPage, type AdminVisit } from '../common/admin-page.tsx'
 import { Figures, InEnglish, Svg } from '../common/parts.tsx'
+import { groupBy } from '../../../kernel/group-by.ts'
 
 interface RingShare {
   readonly node: string
@@ -20,17 +20,16 @@ interface RingShare {
   readonly hue: string
 }
 
+type Owners = ClusterReport['owners']
+
 const hues = 8
 
 /** Sorted by name, so that nodes keep their colours. */
-function sharesOf(owners: readonly (string | undefined)[]): readonly RingShare[] {
-  const counts = new Map<string, number>()
-  for (const owner of owners) {
-    if (owner !== undefined) counts.set(owner, (counts.get(owner) ?? 0) + 1)
-  }
-  return [...counts]
+function sharesOf(owners: Owners): readonly RingShare[] {
+  const known = owners.filter((owner) => owner !== undefined)
+  return [...groupBy(known, (owner) => owner)]
     .sort(([a], [b]) => compareText(a, b))
-    .map(([node, count], index) => ({ node, count, hue: `var(--hue-${index % hues})` }))
+    .map(([node, { length: count }], index) => ({ node, count, hue: `var(--hue-${index % hues})` }))
 }
 
 const centre = 100
@@ -53,11 +52,7 @@ function field(from: number, to: number): string {
   )
 }
 
-function RingPicture(props: {
-  readonly owners: readonly (string | undefined)[]
-  readonly shares: readonly RingShare[]
-}): Child {
-  const { owners, shares } = props
+function RingPicture({ owners, shares }: { owners: Owners; shares: readonly RingShare[] }): Child {
   const hueOf = new Map(shares.map(({ node, hue }) => [node, hue]))
   const each = 1 / owners.length
   const speech = useSpeech()
@@ -86,90 +81,52 @@ function RingPicture(props: {
 
 type Words = AdminWords['cluster']
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { web, speech } = visit
   const { menu, cluster: words } = speech.admin
   const state = web.blog.ring.state()
   const { answers } = await web.blog.health()
   const report = await web.cluster?.()
-  const upkeep = await readUpkeep(web)
+  const [backupMs, verifiedMs] = await Promise.all([
+    web.blog.copies.exportedAtMs().catch(ignoreStoreError),
+    web.blog.keeper.verifiedAtMs().catch(ignoreStoreError),
+  ])
+  const when = (ms: number | undefined): string =>
+    ms === undefined ? words.never : speech.dates.exactDate(new Date(ms).toISOString())
+  // What this server does for the stored data by itself, and the backup that somebody has to make.
+  const upkeep = [
+    { name: words.lastBackup, value: when(backupMs) },
+    { name: words.listsChecked, value: when(verifiedMs) },
+    { name: words.siblingsMerged, value: speech.number(web.blog.siblings().merges) },
+    { name: words.healed, value: speech.number(web.blog.sweeper.healed()) },
+  ]
+  // Commands are for the server's first site unless they name another.
+  const command = (
+    <code>ringpost export FILE.zip{web.isFurtherSite ? ` --site ${web.blog.site}` : ''}</code>
+  )
+  const isFine = answers && state.isSettled && report?.nodes.some(isSilent) !== true
   return adminPage(visit, {
     title: menu.cluster.label,
     children: (
       <>
-        <Standing state={state} answers={answers} report={report} />
+        <div class={isFine ? 'notice' : 'notice bad'} role={isFine ? 'status' : 'alert'}>
+          <p>{answers ? words.answers : words.silent}</p>
+          <p>{absenceWords(speech, state, report)}</p>
+        </div>
         {report === undefined ? <p>{words.noReport}</p> : <Report report={report} />}
-        <Upkeep {...upkeep} />
+        <h2>{words.backup}</h2>
+        <Figures figures={upkeep} />
+        <p class="hint">{fillWith(words.upkeep, { command })}</p>
       </>
     ),
   })
 }
 
-interface UpkeepFigures {
-  /** For commands, which are for the server's first site unless they name another. */
-  readonly option: string
-  readonly backupMs: number | undefined
-  readonly verifiedMs: number | undefined
-  readonly merged: number
-  readonly healed: number
-}
+const isSilent = ({ name }: ReportedNode): boolean => name === undefined
 
-async function readUpkeep({ blog, isFurtherSite }: Web): Promise<UpkeepFigures> {
-  const [backupMs, verifiedMs] = await Promise.all([
-    blog.copies.exportedAtMs().catch(ignoreStoreError),
-    blog.keeper.verifiedAtMs().catch(ignoreStoreError),
-  ])
-  const option = isFurtherSite ? ` --site ${blog.site}` : ''
-  const merged = blog.siblings().merges
-  const healed = blog.sweeper.healed()
-  return { option, backupMs, verifiedMs, merged, healed }
-}
-
-/** What this server does for the stored data by itself, and the backup that somebody has to make. */
-function Upkeep({ option, backupMs, verifiedMs, merged, healed }: UpkeepFigures): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().cluster
-  const when = (ms: number | undefined): string =>
-    ms === undefined ? words.never : speech.dates.exactDate(new Date(ms).toISOString())
-  const figures = [
-    { name: words.lastBackup, value: when(backupMs) },
-    { name: words.listsChecked, value: when(verifiedMs) },
-    { name: words.siblingsMerged, value: speech.number(merged) },
-    { name: words.healed, value: speech.number(healed) },
-  ]
-  return (
-    <>
-      <h2>{words.backup}</h2>
-      <Figures figures={figures} />
-      <p class="hint">
-        {fillWith(words.upkeep, { command: <code>ringpost export FILE.zip{option}</code> })}
-      </p>
-    </>
-  )
-}
-
-/** Whether the store answers, and whether its "not found" can be believed. */
-function Standing(props: {
-  readonly state: RingState
-  readonly answers: boolean
-  readonly report: ClusterReport | undefined
-}): Child {
-  const { state, answers, report } = props
-  const silent = report?.nodes.filter(({ name }) => name === undefined).length ?? 0
-  const words = useAdminWords().cluster
-  const isFine = answers && state.isSettled && silent === 0
-  return (
-    <div class={isFine ? 'notice' : 'notice bad'} role={isFine ? 'status' : 'alert'}>
-      <p>{answers ? words.answers : words.silent}</p>
-      <p>{absenceWords(state, report)}</p>
-    </div>
-  )
-}
-
-/** In components only. */
-function absenceWords(state: RingState, report: ClusterReport | undefined): string {
-  const speech = useSpeech()
-  const words = useAdminWords().cluster
+/** Whether the store's "not found" can be believed. */
+function absenceWords(speech: Speech, state: RingState, report: ClusterReport | undefined): string {
+  const words = speech.admin.cluster
   const { isSettled, troubleAgeMs } = state
   if (isSettled) return report?.isEmbedded === true ? words.settledAlone : words.settled
   const why =
@@ -182,8 +139,7 @@ function absenceWords(state: RingState, report: ClusterReport | undefined): stri
 }
 
 function Report({ report }: { report: ClusterReport }): Child {
-  const { nodes, owners, findings, admin, isEmbedded } = report
-  const shares = sharesOf(owners)
+  const { nodes, findings, admin, isEmbedded } = report
   const words = useAdminWords().cluster
   return (
     <>
@@ -211,11 +167,7 @@ function Report({ report }: { report: ClusterReport }): Child {
       <Nodes nodes={nodes} />
       <p class="hint">{words.times}</p>
       <h2>{words.owners}</h2>
-      <Ownership
-        owners={owners}
-        shares={shares}
-        isAway={nodes.some(({ name }) => name === undefined)}
-      />
+      <Ownership {...report} />
       <p class="hint">
         {isEmbedded ? words.onOneDisk : words.onTheRing}{' '}
         {isEmbedded ? null : fillWith(words.transfers, { command: <code>{admin} transfers</code> })}
@@ -226,18 +178,15 @@ function Report({ report }: { report: ClusterReport }): Child {
 
 function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
   const words = useAdminWords().cluster
-  const { columns } = words
+
   return (
     <section class="wide" tabindex={0} aria-label={words.nodes}>
       <table class="figures">
         <thead>
           <tr>
-            <th scope="col">{columns.node}</th>
-            <th scope="col">{columns.riak}</th>
-            <th scope="col">{columns.ping}</th>
-            <th scope="col">{columns.reads}</th>
-            <th scope="col">{columns.writes}</th>
-            <th scope="col">{columns.lately}</th>
+            {(['node', 'riak', 'ping', 'reads', 'writes', 'lately'] as const).map((column) => (
+              <th scope="col">{words.columns[column]}</th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -281,12 +230,8 @@ function countWords({ name, numbers }: ReportedNode, words: Words): string {
   })
 }
 
-function Ownership(props: {
-  readonly owners: readonly (string | undefined)[]
-  readonly shares: readonly RingShare[]
-  readonly isAway: boolean
-}): Child {
-  const { owners, shares, isAway } = props
+function Ownership({ owners, nodes }: ClusterReport): Child {
+  const shares = sharesOf(owners)
   const speech = useSpeech()
   const words = useAdminWords().cluster
   if (owners.length === 0) return <p>{words.noOwners}</p>
@@ -310,17 +255,9 @@ function Ownership(props: {
           </li>
         ))}
         {unknown === 0 ? null : (
-          <li>{counted(speech, isAway ? words.ofAway : words.unseen, unknown)}</li>
+          <li>{counted(speech, nodes.some(isSilent) ? words.ofAway : words.unseen, unknown)}</li>
         )}
       </ul>
     </div>
   )
-}
-
-export const clusterRoute: AdminRoute = {
-  path: '/admin/cluster',
-  role: 'admin',
-  menu: 'cluster',
-  under: '/admin/settings',
-  get: show,
 }

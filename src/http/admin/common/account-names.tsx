@@ -8,9 +8,8 @@ import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { isReservedName } from '../../../kernel/own-names.ts'
-import type { AuthorProfile } from '../../../store/blog/blog.ts'
 import { type Speech, useAdminWords } from '../../words/speech.ts'
-import { faultsOf, Field, fieldsIn } from './field.tsx'
+import { faultsOf, Field, fieldsIn, type FieldErrors } from './field.tsx'
 
 export interface TypedNames {
   readonly name: string
@@ -24,19 +23,12 @@ function isOnlyShown(name: string): boolean {
 }
 
 /** As the store takes them. */
-export function newAccount({
-  name,
-  account,
-}: TypedNames): { readonly name: string } & Partial<Pick<AuthorProfile, 'displayName'>> {
+export function newAccount({ name, account }: TypedNames): { name: string; displayName?: string } {
   return isOnlyShown(name) ? { name: account, displayName: name } : { name }
 }
 
 /** The store's objections, each at the field where it can be mended. @throws any other error. */
-export function nameFaults(
-  error: unknown,
-  typed: TypedNames,
-  speech: Speech,
-): ReadonlyMap<string, string> {
+export function nameFaults(error: unknown, typed: TypedNames, speech: Speech): FieldErrors {
   const { name, account } = typed
   const faults = [...faultsOf(error, speech)].map(([field, words]): [string, string] => {
     if (field === 'displayName') return ['name', words]
@@ -49,7 +41,7 @@ export function nameFaults(
 /** The field for the second name. @param isKept - it is in the page in any case, for a script to show. */
 export function AccountField(props: {
   readonly typed: TypedNames
-  readonly errors: ReadonlyMap<string, string>
+  readonly errors: FieldErrors
   readonly isKept?: boolean
 }): Child {
   const { typed, errors, isKept = false } = props
@@ -57,6 +49,7 @@ export function AccountField(props: {
   if (!isAsked && !isKept) return null
   const words = useAdminWords().names
   const state: Readonly<Record<string, string>> = isAsked ? {} : { hidden: 'hidden' }
+
   return (
     <div id="own-account" {...state}>
       <Field

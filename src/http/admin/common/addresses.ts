@@ -1,4 +1,6 @@
-/** Addresses of pages about one text, and of the lists that lead there. */
+/** Addresses of `/admin`, and the page to open after signing in: always one of this site. */
+
+import { parseUrl } from '../../../kernel/text.ts'
 
 /** The id of a post, as a parameter of a route. */
 export const postIdPattern = ':id{[0-7][0-9A-HJKMNP-TV-Z]{25}}'
@@ -56,4 +58,29 @@ export function withQuery(
     if (value !== undefined) query.set(name, value)
   }
   return query.size === 0 ? path : `${path}?${query.toString()}`
+}
+
+const charsMax = 1_000
+const overview = '/admin'
+/** Any base will do: an address that resolves to another origin is refused. */
+const base = 'http://this.site'
+
+/** @param text - `?next=` as it came. @returns path and query of this site; for anything else the overview. */
+export function safeNext(text: string | null | undefined): string {
+  if (text == null || text.length > charsMax) return overview
+  // Two slashes begin a host, browsers read a backslash as a slash, and proxies may decode either.
+  if (!/^\/(?![/\\]|%2f|%5c)/i.test(text) || /[\p{Cc}\\]/u.test(text)) return overview
+  const url = parseUrl(text, base)
+  if (url === undefined) return overview
+  const { origin, pathname, search } = url
+  // defence: next-path
+  if (origin !== base || pathname.startsWith('//')) return overview
+  // Never back to signing in or out.
+  return /^\/admin\/(?:login|logout|setup|join)\b/.test(pathname) ? overview : pathname + search
+}
+
+/** The login page that comes back here. */
+export function loginPath(next: string): string {
+  const safe = safeNext(next)
+  return safe === overview ? '/admin/login' : `/admin/login?next=${encodeURIComponent(safe)}`
 }

@@ -1,21 +1,59 @@
-/** The layout of `/admin`. Its pages are never cached. */
+/** What a page of `/admin` is given, and its layout with the menu. These pages are never cached. */
 
 import type { Context } from 'hono'
+
+import type { BoundedCount } from '../../../store/blog/blog.ts'
+import type { Web } from '../../common/web.ts'
+import type { Env } from '../../request/env.ts'
+import { type AdminSpeech, speechTo } from '../../words/speech.ts'
+import { type AdminWords, fill } from '../../words/words.ts'
+import type { LoginLimit } from './login-limit.ts'
+import { type SignedIn, reaches } from './signed-in.ts'
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
-
 import { escapeHtml } from '../../markdown/html-cuts.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { likedLanguages } from '../../request/headers.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
-import type { Web } from '../../common/web.ts'
-import type { Env } from '../../request/env.ts'
-import { speechTo, type AdminSpeech } from '../../words/speech.ts'
-import { fill, type AdminWords } from '../../words/words.ts'
-import type { AdminVisit } from './admin-route.ts'
 import { accountPath, openConflictsPath } from './addresses.ts'
-import { Tabs } from './parts.tsx'
-import { openConflicts, waitingComments } from './waiting.ts'
+import { Tabs, atLeast } from './parts.tsx'
+import { waitAtMost } from '../../../kernel/async.ts'
+
+/** A request by anybody. */
+export interface Guest {
+  readonly web: Web
+  readonly c: Context<Env>
+  /** The phrases in the language that the browser asks for. */
+  readonly speech: AdminSpeech
+  /** Limits how often a password may be tried. */
+  readonly logins: LoginLimit
+}
+
+/** A request by somebody whose role allows the page. */
+export interface AdminVisit extends Guest {
+  readonly signedIn: SignedIn
+  /** What the menu shows this person. */
+  readonly menu: readonly MenuEntry[]
+}
+
+/** A form that was sent from a page of this site. */
+export interface AdminForm extends AdminVisit {
+  /** All of its fields; a name may come more than once. */
+  readonly form: URLSearchParams
+  /** The first field of a name, without blanks around it; empty if there is none. */
+  readonly field: (name: string) => string
+}
+
+/** Whether one of our scripts sent the request: it wants JSON. */
+export function isAskedByScript(c: Context<Env>): boolean {
+  return c.req.header('accept') === 'application/json'
+}
+
+export interface MenuEntry {
+  readonly path: string
+  readonly name: keyof AdminWords['menu']
+  readonly under?: string | undefined
+}
 
 export interface AdminPage {
   readonly title: string
@@ -29,11 +67,6 @@ export interface AdminPage {
   readonly scriptWords?: readonly (keyof AdminWords)[]
   /** The editor: as wide as the window, with a heading for screen readers only. */
   readonly isDesk?: boolean
-}
-
-export interface BarePage extends AdminPage {
-  /** In whose words it is; absent: it is English for everybody, as the description of the API. */
-  readonly speech?: AdminSpeech
 }
 
 /**
@@ -61,17 +94,14 @@ export function ownLanguage({
 
 /** A page for somebody who is signed in, with the menu. */
 export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Response> {
-  const { web, signedIn, menu, c, speech } = visit
+  const { signedIn, menu, c, speech } = visit
   const [waiting, conflicts] = await Promise.all([waitingComments(visit), openConflicts(visit)])
   const { admin } = speech
   const words = admin.frame
   const here = menu.find(({ path }) => path === c.req.path)
   const above = here?.under ?? c.req.path
   const top = (
-    <header class="top">
-      <p class="site">
-        <a href="/">{web.frames.known().settings.title}</a>
-      </p>
+    <>
       <nav aria-label={words.menu}>
         <ul>
           {menu
@@ -108,26 +138,22 @@ export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Res
         </a>
         <button type="submit">{words.signOut}</button>
       </form>
-    </header>
+    </>
   )
   // Pages that share an entry of the menu.
   const tabs = menu.filter(({ path, under }) => path === above || under === above)
-  const both = (
-    <>
-      {top}
-      {tabs.length < 2 ? null : (
-        <Tabs
-          label={words.settings}
-          tabs={tabs.map(({ path, name }) => ({
-            path,
-            words: admin.menu[name].label,
-            isHere: path === here?.path,
-          }))}
-        />
-      )}
-    </>
-  )
-  return respond(web, c, { ...page, speech }, both)
+  const below =
+    tabs.length < 2 ? null : (
+      <Tabs
+        label={words.settings}
+        tabs={tabs.map(({ path, name }) => ({
+          path,
+          words: admin.menu[name].label,
+          isHere: path === here?.path,
+        }))}
+      />
+    )
+  return barePage(visit, page, top, below)
 }
 
 /** `aria-current` of an entry of the menu: `page` for this page, `true` for the one above it. */
@@ -137,21 +163,14 @@ function currentness(entry: string, here: string, above: string): 'page' | 'true
   return entry !== '/admin' && here.startsWith(`${entry}/`) ? 'true' : undefined
 }
 
-/** A page without the menu, for somebody who is not signed in. */
-export function barePage(web: Web, c: Context<Env>, page: BarePage): Promise<Response> {
-  const top = (
-    <header class="top">
-      <p class="site">
-        <a href="/">{web.frames.known().settings.title}</a>
-      </p>
-    </header>
-  )
-  return respond(web, c, page, top)
-}
-
-async function respond(web: Web, c: Context<Env>, page: BarePage, top: Child): Promise<Response> {
-  const speech = page.speech ?? (await speechTo([], web.frames.known().settings.timeZone))
-  const body = documentOf(web, page, top, speech)
+/** A page without the menu, unless `adminPage` passes that and its tabs. */
+export function barePage(
+  { web, c, speech }: Omit<Guest, 'logins'>,
+  page: AdminPage,
+  menu?: Child,
+  tabs?: Child,
+): Promise<Response> {
+  const body = documentOf(web, page, speech, [menu, tabs])
   const headers = {
     'content-type': 'text/html; charset=utf-8',
     'cache-control': 'private, no-store',
@@ -160,6 +179,7 @@ async function respond(web: Web, c: Context<Env>, page: BarePage, top: Child): P
       hasOwnScript: page.script !== undefined,
     }),
     'x-robots-tag': 'noindex',
+    ...(page.status === 503 ? { 'retry-after': '5' } : {}),
   }
   const { status = 200, headers: own = {} } = page
   return web.pages.once(c, { status, headers: { ...headers, ...own }, body, dependsOn: [] })
@@ -175,7 +195,7 @@ function wordsOfScript(
   return JSON.stringify({ ...(isEnglish ? {} : words.scripts), ...own })
 }
 
-function documentOf(web: Web, page: AdminPage, top: Child, speech: AdminSpeech): string {
+function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]: Child[]): string {
   const { title, children, script, isDesk = false } = page
   const { adminStylesheet, icon } = web.assets
   const site = web.frames.known().settings.title
@@ -194,7 +214,13 @@ function documentOf(web: Web, page: AdminPage, top: Child, speech: AdminSpeech):
         <a class="skip" href="#main">
           {speech.admin.frame.skip}
         </a>
-        {top}
+        <header class="top">
+          <p class="site">
+            <a href="/">{site}</a>
+          </p>
+          {menu}
+        </header>
+        {tabs}
         <main id="main" tabindex={-1}>
           <h1 class={isDesk ? 'unseen' : undefined}>{title}</h1>
           {children}
@@ -203,4 +229,28 @@ function documentOf(web: Web, page: AdminPage, top: Child, speech: AdminSpeech):
     </html>
   )
   return `<!DOCTYPE html>${renderToText(document, speech)}`
+}
+
+/** After this a page of /admin is shown without the numbers in its menu. */
+const menuCountMsMax = 1_000
+
+/** @returns e.g. `3` or `50+`; undefined for none, for people who may not moderate, and where it cannot be read. */
+export async function waitingComments({ web, menu }: AdminVisit): Promise<string | undefined> {
+  if (!menu.some(({ path }) => path === '/admin/comments')) return undefined
+  return soon(web, web.blog.comments.queueCount('pending'))
+}
+
+/** Texts with a conflict that this person may settle. @returns as `waitingComments`. */
+export async function openConflicts({ web, signedIn }: AdminVisit): Promise<string | undefined> {
+  const own = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
+  return soon(web, web.blog.desk.count('conflict', own))
+}
+
+/** No page waits long for a number in its menu: while a Riak node is silent, some lists cannot be counted. */
+async function soon(
+  { clock }: AdminVisit['web'],
+  counting: Promise<BoundedCount>,
+): Promise<string | undefined> {
+  const found = await waitAtMost(clock, menuCountMsMax, counting, () => undefined)
+  return found.kind === 'done' && found.value.count > 0 ? atLeast(found.value) : undefined
 }

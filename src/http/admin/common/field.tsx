@@ -149,6 +149,35 @@ export function Button({
   )
 }
 
+/** A form that is one button. @param fields - hidden ones, which say what the button is about. */
+export function ButtonForm({
+  action,
+  fields,
+  ...button
+}: Parameters<typeof Button>[0] & { action: string; fields: HiddenFields }): Child {
+  return (
+    <form method="post" action={action}>
+      <Hidden {...fields} />
+      <Button {...button} />
+    </form>
+  )
+}
+
+type HiddenFields = Readonly<Record<string, string | undefined>>
+
+/** A hidden input for each attribute that is defined. */
+export function Hidden(fields: HiddenFields): Child {
+  const inputs = Object.entries(fields).map(([name, value]) =>
+    value === undefined ? null : <input type="hidden" name={name} value={value} />,
+  )
+  return <>{inputs}</>
+}
+
+/** The password that somebody has now. */
+export function OwnPassword(props: FieldProps): Child {
+  return <Field type="password" autocomplete="current-password" isRequired {...props} />
+}
+
 /** The button that sends a form. @param does - what is asked for, where there are several buttons. */
 export function Submit({ label, does }: { label: string; does?: string }): Child {
   return (
@@ -159,11 +188,7 @@ export function Submit({ label, does }: { label: string; does?: string }): Child
 }
 
 /** A new password, twice. @param label - of the first; the second asks to repeat it. */
-export function NewPassword(props: {
-  readonly label: string
-  readonly errors: ReadonlyMap<string, string>
-}): Child {
-  const { label, errors } = props
+export function NewPassword({ label, errors }: { label: string; errors: FieldErrors }): Child {
   const fieldOf = fieldsIn<'password' | 'again'>({}, errors)
   const speech = useSpeech()
   const words = useAdminWords().fields
@@ -191,7 +216,7 @@ export function NewPassword(props: {
 /** Name, content and error of each field; the first with an error has the focus. @param texts - typed, or stored. */
 export function fieldsIn<K extends string>(
   texts: Readonly<Partial<Record<K, string>>>,
-  errors: ReadonlyMap<string, string> = new Map(),
+  errors: FieldErrors = new Map(),
 ): (
   name: K,
 ) => { readonly name: K; readonly value: string } & Pick<FieldProps, 'error' | 'isFirst'> {
@@ -204,9 +229,12 @@ export function fieldsIn<K extends string>(
   })
 }
 
+/** Sentences by the name of their field. */
+export type FieldErrors = ReadonlyMap<string, string>
+
 /** What a page says of a form that was refused. */
 export interface Objections {
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   readonly notice?: string | undefined
   readonly status?: number
 }

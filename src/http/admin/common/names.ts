@@ -2,8 +2,8 @@
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isReservedName, ownNames } from '../../../kernel/own-names.ts'
-import type { Web } from '../../common/web.ts'
-import { english, type AdminWords } from '../../words/words.ts'
+import type { AdminWords } from '../../words/words.ts'
+import type { Guest } from './admin-page.tsx'
 
 const own: Readonly<Record<string, keyof AdminWords['people']>> = {
   [ownNames.merge]: 'server',
@@ -18,9 +18,8 @@ export type Names = (by: string) => string
 
 /** Reads the display names for some of them. An account that cannot be read is shown by its account name. */
 export async function namesOf(
-  { blog }: Web,
+  { web: { blog }, speech }: Pick<Guest, 'web' | 'speech'>,
   saves: readonly { readonly by: string; readonly with?: readonly string[] }[],
-  { people }: Pick<AdminWords, 'people'> = english.admin,
 ): Promise<Names> {
   const accounts = new Set(
     saves
@@ -36,6 +35,6 @@ export async function namesOf(
   const known = new Map(read)
   return (by) => {
     const name = own[by]
-    return name === undefined ? (known.get(by) ?? by) : people[name]
+    return name === undefined ? (known.get(by) ?? by) : speech.admin.people[name]
   }
 }

@@ -2,9 +2,8 @@
 
 import type { PostView } from '../../../store/blog/blog.ts'
 import { existing, WebError } from '../../request/problem.ts'
-import type { AdminForm, AdminVisit } from './admin-route.ts'
-import { demandPost } from './post-rights.ts'
-import { seenOf } from './last-seen.ts'
+import type { AdminForm, AdminVisit } from './admin-page.tsx'
+import { demandPost, cookieValue, setCookie } from './signed-in.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
@@ -37,4 +36,48 @@ export function demandWriter({ form, signedIn }: AdminForm): void {
   const writer = form.get('writer') ?? ''
   if (writer === '' || writer === signedIn.name) return
   throw new WebError('BLOG_OTHER_WRITER', reason('otherWriter', { name: signedIn.name, writer }))
+}
+
+/*
+ * A cookie with the revisions that a browser saved last: so whoever saved a text sees it, even where the store answers
+ * from a replica that does not have it yet.
+ *
+ *     ringpost_seen=<post id>.<revision>[.<revision>]~<another post>…     newest first, five posts
+ *
+ * It gives no rights: these are checked for the post as usual.
+ */
+
+const seenCookie = 'ringpost_seen'
+const postsMax = 5
+/** Every node that is up has the save long before. */
+const seenSeconds = 3_600
+
+/** Anything else in the cookie is ignored. */
+const entryForm = /^[0-9A-Z]{26}(?:\.[0-9a-f]{64}){1,2}$/
+
+function entriesOf(headers: Headers): readonly (readonly string[])[] {
+  return (cookieValue(headers, seenCookie) ?? '')
+    .split('~')
+    .slice(0, postsMax)
+    .flatMap((entry) => (entryForm.test(entry) ? [entry.split('.')] : []))
+}
+
+/** The revisions of a post that this browser saved last. */
+export function seenOf(headers: Headers, postId: string): readonly string[] {
+  return (
+    entriesOf(headers)
+      .find(([id]) => id === postId)
+      ?.slice(1) ?? []
+  )
+}
+
+/** Call it after a save: it adds the cookie to the answer. */
+export function noteSeen({ c, web }: AdminVisit, post: Pick<PostView, 'id' | 'revision'>): void {
+  const others = entriesOf(c.req.raw.headers).filter(([id]) => id !== post.id)
+  // Several heads are merged soon: two of them are enough.
+  const revisions = post.revision.split('.').slice(0, 2)
+  const entries = [[post.id, ...revisions], ...others].slice(0, postsMax)
+  const value = entries.map((entry) => entry.join('.')).join('~')
+  const { isHttps } = web.links
+  setCookie(c, seenCookie, value, { path: '/admin', seconds: seenSeconds, isHttps })
 }

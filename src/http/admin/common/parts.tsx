@@ -4,6 +4,8 @@ import type { Child } from 'hono/jsx'
 
 import { isoSeconds, useDates } from '../../common/dates.ts'
 import { useSpeech, useAdminWords } from '../../words/speech.ts'
+import type { BoundedCount } from '../../../store/blog/blog.ts'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
 
 /** A line above a page or a form, green for what has succeeded. */
 export function Notice(props: {
@@ -39,20 +41,19 @@ export function InEnglish({ children }: { children: Child }): Child {
   )
 }
 
-/** A secret or a link to be copied; the script `copy` adds a button. @param children - what it is, and what to do with it. */
-export function ToCopy(props: {
-  readonly id: string
-  readonly value: string
-  readonly children: Child
-}): Child {
-  const { id, value, children } = props
+/** A notice with a secret or a link to be copied; the script `copy` adds a button. @param label - what it is, and what to do with it. */
+export function ToCopy(
+  props: Record<'id' | 'value' | 'label', string> & { children?: Child },
+): Child {
+  const { id, value, label, children } = props
   return (
-    <>
+    <div class="notice" role="status">
       <p>
-        <label for={id}>{children}</label>
+        <label for={id}>{label}</label>
       </p>
       <input type="text" id={id} class="copied" value={value} readonly={true} autocomplete="off" />
-    </>
+      {children}
+    </div>
   )
 }
 
@@ -132,4 +133,62 @@ export function Pages({ first, next }: { first?: Way | None; next: Way | None })
       ) : null}
     </nav>
   )
+}
+
+/** Counts several lists. Those that cannot be counted now are left out. */
+export async function countAll<T>(
+  lists: readonly T[],
+  count: (list: T) => Promise<BoundedCount>,
+): Promise<ReadonlyMap<T, BoundedCount>> {
+  const counts = new Map<T, BoundedCount>()
+  await Promise.all(
+    lists.map(async (list) => {
+      const found = await count(list).catch(ignoreStoreError)
+      if (found !== undefined) counts.set(list, found)
+    }),
+  )
+  return counts
+}
+
+/**
+ * The lists to choose from: those that hold something, and the one that is shown.
+ *
+ * @param found.isSettled - false: the store cannot prove that a list is empty, and all of them are there.
+ */
+export function listsWithin<T>(
+  lists: readonly T[],
+  shown: T,
+  found: { readonly counts: ReadonlyMap<T, BoundedCount>; readonly isSettled: boolean },
+): readonly T[] {
+  const { counts, isSettled } = found
+  return lists.filter((list) => list === shown || !isSettled || counts.get(list)?.count !== 0)
+}
+
+/** Up to so many entries are seen at a glance: a list of them needs no search. */
+export const glance = 8
+
+/** `12`, or `50+` where there are more. */
+export function atLeast({ count, isMore }: BoundedCount): string {
+  return isMore ? `${count}+` : String(count)
+}
+
+/** A notice that is one paragraph. @param children - undefined: nothing is shown. */
+export function NoticeLine({
+  children,
+  isBad = false,
+}: {
+  children?: Child
+  isBad?: boolean
+}): Child {
+  if (children === undefined) return null
+  return (
+    <p class={isBad ? 'notice bad' : 'notice'} role={isBad ? 'alert' : 'status'}>
+      {children}
+    </p>
+  )
+}
+
+/** For a gap of a phrase whose words are a link. */
+export function linkTo(path: string): (words: string) => Child {
+  return (words) => <a href={path}>{words}</a>
 }

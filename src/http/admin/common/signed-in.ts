@@ -1,14 +1,14 @@
-/** Who is signed in, and with which role. */
+/** Who is signed in: the cookie of a session, which holds only its token; the role; the posts that it may change. */
 
 import type { Context } from 'hono'
 
-import type { AuthorView, Role } from '../../../store/blog/blog.ts'
+import type { AuthorView, Role, PostView } from '../../../store/blog/blog.ts'
 import { reason } from '../../../kernel/faults.ts'
 import { WebError } from '../../request/problem.ts'
 import type { Web } from '../../common/web.ts'
 import type { Env } from '../../request/env.ts'
-import { loginPath } from './next-path.ts'
-import { sessionToken } from './session-cookie.ts'
+import { loginPath } from './addresses.ts'
+import { limits } from '../../../kernel/limits.ts'
 
 export interface SignedIn {
   readonly name: string
@@ -60,4 +60,69 @@ export async function demandRole(
     throw new WebError('BLOG_ROLE_TOO_LOW', reason('role', { needed: role, role: signedIn.role }))
   }
   return signedIn
+}
+
+/** The page cache knows by `ringpost_` in a cookie's name that a visitor needs pages of their own. */
+const plainName = 'ringpost_session'
+/** With this prefix browsers accept it only from this host by https, not from another one of the same domain. */
+const hostName = `__Host-${plainName}`
+
+/** @returns the value of the first cookie of that name. */
+export function cookieValue(headers: Headers, name: string): string | undefined {
+  for (const part of (headers.get('cookie') ?? '').split(';')) {
+    const at = part.indexOf('=')
+    if (at !== -1 && part.slice(0, at).trim() === name) return part.slice(at + 1).trim()
+  }
+  return undefined
+}
+
+/** @returns the token of the session, under either name; undefined: none was sent. */
+export function sessionToken(headers: Headers): string | undefined {
+  return cookieValue(headers, hostName) ?? cookieValue(headers, plainName)
+}
+
+/** Sets a cookie that no script reads and no other site's form carries. @param options.seconds - 0 deletes it. */
+export function setCookie(
+  c: Context<Env>,
+  name: string,
+  value: string,
+  options: { readonly path: string; readonly seconds: number; readonly isHttps: boolean },
+): void {
+  const { path, seconds, isHttps } = options
+  // defence: session-cookie-by-https
+  const secure = isHttps ? '; Secure' : ''
+  // defence: session-cookie
+  const rules = `Path=${path}; Max-Age=${seconds}; HttpOnly; SameSite=Lax${secure}`
+  c.header('set-cookie', `${name}=${value}; ${rules}`, { append: true })
+}
+
+/** @param token - of a new session; empty: the cookie is deleted. */
+export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolean): void {
+  const seconds = token === '' ? 0 : Math.floor(limits.sessionMs / 1_000)
+  setCookie(c, isHttps ? hostName : plainName, token, { path: '/', seconds, isHttps })
+  // A cookie under the plain name goes, once the new one has the other.
+  if (isHttps && cookieValue(c.req.raw.headers, plainName) !== undefined) {
+    setCookie(c, plainName, '', { path: '/', seconds: 0, isHttps })
+  }
+}
+
+type Owned = Pick<PostView, 'author' | 'startedBy'>
+
+/**
+ * Editors may change every post; authors those that they began, or whose byline is the name of their account. Names of
+ * accounts are unique; display names are not.
+ */
+export function mayWrite(
+  { role, name }: Pick<SignedIn, 'role' | 'name'>,
+  { author, startedBy }: Owned,
+): boolean {
+  return reaches(role, 'editor') || startedBy === name || author.toLowerCase() === name
+}
+
+/** @throws WebError BLOG_ROLE_TOO_LOW */
+export function demandPost(signedIn: SignedIn, post: Owned): void {
+  if (mayWrite(signedIn, post)) return
+  const { author } = post
+  const why = author === '' ? reason('unsignedText') : reason('othersText', { author })
+  throw new WebError('BLOG_ROLE_TOO_LOW', why)
 }

@@ -1,4 +1,4 @@
-/** Shows the differences of two texts, with `<del>` and `<ins>`. */
+/** Shows what differs between two texts, or between the other fields of two versions of a post, with `<del>` and `<ins>`. */
 
 import type { Child } from 'hono/jsx'
 
@@ -6,6 +6,13 @@ import { differences, type Piece, type Stretch } from '../../../../buckets/text/
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
+import { isFlag, postFieldNames } from '../../../../buckets/post-fields.ts'
+import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
+import { relationLine } from '../../../../buckets/relations.ts'
+import { namesOfTags } from '../../../../buckets/tags.ts'
+import { useDates } from '../../common/dates.ts'
+import { fieldTitle, type ChangedName } from './words.ts'
+import { NoticeLine } from '../common/parts.tsx'
 
 /** Lines shown before and after a change. */
 const contextLines = 3
@@ -45,7 +52,7 @@ export function Pieces(props: {
 }
 
 /** The differences of two short texts. */
-export function Changed({ before, after }: { before: string; after: string }): Child {
+function Changed({ before, after }: { before: string; after: string }): Child {
   return <Pieces pieces={differences(before, after).flatMap(({ pieces }) => pieces)} />
 }
 
@@ -88,7 +95,7 @@ function Alike({ head, skipped, tail }: Part): Child {
   )
 }
 
-export interface TextDifferencesProps {
+interface TextDifferencesProps {
   readonly before: string
   readonly after: string
   /** `one`: both texts in one; `two`: side by side. */
@@ -161,17 +168,75 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
 /** Notice above a post while replicas disagree, or a part of the store is away. */
 export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
   const { spreading, pending } = useAdminWords().differences
-  if (post.isSpreading === true) {
-    return (
-      <p class="notice ask" role="status">
-        {spreading}
-      </p>
-    )
-  }
-  if (!post.isPending) return null
   return (
-    <p class="notice ask" role="status">
-      {pending}
-    </p>
+    <NoticeLine>
+      {post.isSpreading === true ? spreading : post.isPending ? pending : undefined}
+    </NoticeLine>
+  )
+}
+
+/** Lists are compared by their elements, and the text by itself. */
+const short = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
+const sets: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
+  ['tags', namesOfTags],
+  ['aliases', ({ aliases }) => aliases],
+  ['relations', ({ relations = [] }) => relations.map(relationLine)],
+  [
+    'data',
+    ({ data = {} }) =>
+      Object.entries(data).flatMap(([name, value]) =>
+        [value].flat().map((each) => `${name}: ${String(each)}`),
+      ),
+  ],
+]
+
+function fieldText(fields: PostFields, name: PostFieldName): string {
+  if (name === 'status') return useAdminWords().differences.status[fields.status]
+  if (name === 'commentsClosed') {
+    return useAdminWords().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']
+  }
+  if (isFlag(name)) return useAdminWords().editor[fields[name] === true ? 'yes' : 'no']
+  if (name === 'publishedAt') {
+    return fields.publishedAt === null ? '' : useDates().exactDate(fields.publishedAt)
+  }
+  // A field that the post lacks is empty.
+  return [fields[name]].join()
+}
+
+function Field(props: { name: ChangedName; children: Child }): Child {
+  return (
+    <div>
+      <dt>{fieldTitle(props.name, useAdminWords())}</dt>
+      <dd>{props.children}</dd>
+    </div>
+  )
+}
+
+export function FieldDifferences({ before, after }: Record<'before' | 'after', PostFields>): Child {
+  const changed = short.filter((name) => before[name] !== after[name])
+  const changedSets = sets
+    .map(([name, read]) => ({ name, old: read(before), now: read(after) }))
+    .filter(({ old, now }) => old.join('\n') !== now.join('\n'))
+  if (changed.length + changedSets.length === 0) return null
+  return (
+    <dl class="fields">
+      {changed.map((name) => (
+        <Field name={name}>
+          <Changed before={fieldText(before, name)} after={fieldText(after, name)} />
+        </Field>
+      ))}
+      {changedSets.map(({ name, old, now }) => (
+        <Field name={name}>
+          {[...new Set([...old, ...now])].sort().map((each) => {
+            if (!now.includes(each)) return <del class="tag">{each}</del>
+            return old.includes(each) ? (
+              <span class="tag">{each}</span>
+            ) : (
+              <ins class="tag">{each}</ins>
+            )
+          })}
+        </Field>
+      ))}
+    </dl>
   )
 }

@@ -12,8 +12,7 @@ import { documentLanguage } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { editorPath, lookStylePath, ownPreviewPath } from '../common/addresses.ts'
-import { ownLanguage } from '../common/admin-page.tsx'
-import type { AdminVisit } from '../common/admin-route.ts'
+import { ownLanguage, type AdminVisit } from '../common/admin-page.tsx'
 import {
   Area,
   describedBy,
@@ -23,6 +22,7 @@ import {
   Labelled,
   Options,
   Select,
+  type FieldErrors,
 } from '../common/field.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import { reaches } from '../common/signed-in.ts'
@@ -46,7 +46,7 @@ function dataNames(kinds: readonly Kind[]): readonly string[] {
 interface KindFieldsProps {
   readonly kind: Kind
   readonly typed: Typed
-  readonly errors: ReadonlyMap<string, string>
+  readonly errors: FieldErrors
 }
 
 function KindFields({ kind, typed, errors }: KindFieldsProps): Child {
@@ -142,7 +142,7 @@ export interface EditorState {
   readonly held?: string
   /** As `readMark` gives it. */
   readonly mark?: string
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   /** Notices above the form: about the last save, and about unsaved texts. */
   readonly said?: Child
   /** Who else has the post open. */
@@ -152,7 +152,7 @@ export interface EditorState {
 
 interface FormProps {
   readonly typed: Typed
-  readonly errors: ReadonlyMap<string, string>
+  readonly errors: FieldErrors
   readonly settings: SiteSettings
   /** `lang` of what is typed. */
   readonly lang: string | undefined

@@ -20,30 +20,25 @@ import {
   StoreError,
 } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
-import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ulid.ts'
 import type { DraftVersion, PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
 import { checkKind } from '../../common/check-kind.ts'
 import { existing, WebError, logFailure } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
 import {
+  adminPage,
   isAskedByScript,
   type AdminForm,
-  type AdminRoute,
   type AdminVisit,
-} from '../common/admin-route.ts'
+} from '../common/admin-page.tsx'
 import { faultsOf } from '../common/field.tsx'
-import { noteSeen } from '../common/last-seen.ts'
-import { demandPost } from '../common/post-rights.ts'
-import { reaches } from '../common/signed-in.ts'
+import { noteSeen, demandWriter, postIdOf, readOwnPost, readOwnOrNew } from '../common/own-post.ts'
+import { demandPost, reaches } from '../common/signed-in.ts'
 import {
   crosspostPath,
   editorPath,
   importPath,
-  newPostPath,
-  postIdPattern,
   postsPath,
   conflictsPath,
 } from '../common/addresses.ts'
@@ -58,14 +53,13 @@ import {
   typedOf,
 } from './post-form.ts'
 import { Pending } from '../differences/differences.tsx'
-import { demandWriter, postIdOf, readOwnPost, readOwnOrNew } from '../common/own-post.ts'
 import { Others, readOthers } from './others.tsx'
 import { saveAnswer } from './save-answer.tsx'
 import { openSave, outcomeOf, SaveNotice, sealSave, type SaveOutcome } from './save-notice.tsx'
 import { keepTyped, readVersions } from './typed-kept.ts'
 import { readUnfinished, UnfinishedTexts } from './unfinished.tsx'
 import { newestText, readOlder, readUnsaved, Unsaved, type UnsavedProps } from './unsaved.tsx'
-import { Notice } from '../common/parts.tsx'
+import { Notice, linkTo } from '../common/parts.tsx'
 
 function page(visit: AdminVisit, shown: EditorState, status = 200): Promise<Response> {
   const { post } = shown
@@ -101,7 +95,7 @@ function FirstWords({ site, mayImport }: { site: string; mayImport: boolean }): 
     <Notice>
       {fillWith(mayImport ? firstWordsImport : firstWords, {
         site: <strong>{site}</strong>,
-        import: (said) => <a href={importPath}>{said}</a>,
+        import: linkTo(importPath),
       })}
     </Notice>
   )
@@ -162,7 +156,7 @@ async function copied({ web, c, signedIn }: AdminVisit): Promise<PostInput> {
   return { ...post, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { web, c, signedIn } = visit
   const post = await readOwnOrNew(visit, c.req.query('new') !== undefined)
   // The text of a post from another site is written there.
@@ -266,7 +260,7 @@ async function settleDrafts({ web, form, signedIn, c }: AdminForm, id: string): 
   }
 }
 
-async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminForm): Promise<Response> {
   const { web, c, form } = visit
   const id = postIdOf(visit)
   try {
@@ -334,19 +328,8 @@ async function choose(visit: AdminForm): Promise<Response> {
   return isAskedByScript(c) ? c.json({ next }) : c.redirect(next, 303)
 }
 
-function begin({ web, c }: AdminVisit): Promise<Response> {
+export function begin({ web, c }: AdminVisit): Promise<Response> {
   const { first, like = '' } = c.req.query()
   const asked = (first === undefined ? 'new' : 'new=first') + (isId(like) ? `&like=${like}` : '')
   return Promise.resolve(c.redirect(`${editorPath(web.blog.posts.freshId())}?${asked}`, 303))
 }
-
-export const editorRoutes: readonly AdminRoute[] = [
-  { path: newPostPath, role: 'author', get: begin },
-  {
-    path: `${postsPath}/${postIdPattern}`,
-    role: 'author',
-    get: show,
-    post: save,
-    formBytesMax: limits.postFormBytesMax,
-  },
-]

@@ -6,24 +6,19 @@
 
 import type { Child } from 'hono/jsx'
 
-import { limits } from '../../../kernel/limits.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
 import { pageSlug } from '../../common/frame.ts'
 import type { Web } from '../../common/web.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
-import { editorPath, postIdPattern, postsPath } from '../common/addresses.ts'
-import {
-  isAskedByScript,
-  type AdminForm,
-  type AdminRoute,
-  type AdminVisit,
-} from '../common/admin-route.ts'
+import { editorPath } from '../common/addresses.ts'
+import { isAskedByScript, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { demandOwnPost } from '../common/own-post.ts'
 import { reaches } from '../common/signed-in.ts'
 import { keepTyped } from './typed-kept.ts'
 import { readUnsaved } from './unsaved.tsx'
+import { Button } from '../common/field.tsx'
 
 /** undefined: this person may not change the menu, or the text is no page. */
 export function isInMenu(
@@ -40,8 +35,7 @@ export function isInMenu(
 
 export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }): Child {
   return (
-    <button
-      type="submit"
+    <Button
       id="in-menu"
       class="switch"
       role="switch"
@@ -49,9 +43,8 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
       formaction={`${editorPath(postId)}/menu`}
       name="menu"
       value={isOn ? 'hidden' : 'shown'}
-    >
-      {useAdminWords().editor.showInMenu}
-    </button>
+      label={useAdminWords().editor.showInMenu}
+    />
   )
 }
 
@@ -61,7 +54,7 @@ async function leadsTo({ blog }: Web, post: PostView, url: string): Promise<bool
   return slug !== undefined && (await blog.posts.holder({ slug })) === post.id
 }
 
-async function change(visit: AdminForm): Promise<Response> {
+export async function change(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
   const { menu } = await web.blog.settings()
@@ -81,11 +74,4 @@ async function change(visit: AdminForm): Promise<Response> {
   // Without scripts the whole form was sent: what was typed must not be lost.
   await keepTyped(visit, post, await readUnsaved(visit, post))
   return c.redirect(editorPath(post.id), 303)
-}
-
-export const inMenuRoute: AdminRoute = {
-  path: `${postsPath}/${postIdPattern}/menu`,
-  role: 'admin',
-  post: change,
-  formBytesMax: limits.postFormBytesMax,
 }

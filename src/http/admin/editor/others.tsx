@@ -13,8 +13,7 @@ import type { Web } from '../../common/web.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import type { Forms } from '../../words/words.ts'
-import { editorPath, postIdPattern } from '../common/addresses.ts'
-import type { AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { postIdOf, readOwnPost } from '../common/own-post.ts'
 import { namesOf } from '../common/names.ts'
 
@@ -43,10 +42,8 @@ function presenceIn(web: Web, postId: string): Map<string, number> {
 }
 
 /** Those with unsaved changes are left out where they cannot be read. */
-export async function readOthers(
-  { web, signedIn, speech }: AdminVisit,
-  id: string,
-): Promise<Writers> {
+export async function readOthers(visit: AdminVisit, id: string): Promise<Writers> {
+  const { web, signedIn } = visit
   const drafts = (await web.blog.drafts.others(id, signedIn.name).catch(ignoreStoreError)) ?? []
   const sinceMs = web.clock.nowMs() - writingNowMs
   const now = new Set(
@@ -56,7 +53,7 @@ export async function readOthers(
   now.delete(signedIn.name)
   const before = drafts.map(({ author }) => author).filter((author) => !now.has(author))
   const saves = [...now, ...before].map((by) => ({ by }))
-  const whose = await namesOf(web, saves, speech.admin)
+  const whose = await namesOf(visit, saves)
   return { now: [...now].map(whose), before: before.map(whose) }
 }
 
@@ -76,20 +73,16 @@ export function Others({ writers: { now, before } }: { writers: Writers }): Chil
   )
 }
 
-export const othersRoute: AdminRoute = {
-  path: `${editorPath(postIdPattern)}/others`,
-  role: 'author',
-  async get(visit) {
-    const { web, c, signedIn } = visit
-    await readOwnPost(visit)
-    const id = postIdOf(visit)
-    presenceIn(web, id).set(signedIn.name, web.clock.nowMs())
-    const others = renderToText(
-      <>
-        <Others writers={await readOthers(visit, id)} />
-      </>,
-      visit.speech,
-    )
-    return c.json({ parts: { others } })
-  },
+export async function show(visit: AdminVisit): Promise<Response> {
+  const { web, c, signedIn } = visit
+  await readOwnPost(visit)
+  const id = postIdOf(visit)
+  presenceIn(web, id).set(signedIn.name, web.clock.nowMs())
+  const others = renderToText(
+    <>
+      <Others writers={await readOthers(visit, id)} />
+    </>,
+    visit.speech,
+  )
+  return c.json({ parts: { others } })
 }

@@ -7,15 +7,15 @@ import { nameInAddress } from '../../../../buckets/media/addresses.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { fileShape, takeFile } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
-import type { AdminForm, AdminRoute } from '../common/admin-route.ts'
+import type { AdminForm } from '../common/admin-page.tsx'
 
-async function convert({ c, form }: AdminForm): Promise<Response> {
+export async function convert({ c, form }: AdminForm): Promise<Response> {
   // Loaded by the first who pastes, so that the program starts sooner.
   const { pastedToMarkdown } = await import('../../../import/html/pasted.ts')
   return c.json({ markdown: pastedToMarkdown(form.get('html') ?? '') })
 }
 
-function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Response> {
+export function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Response> {
   const address = form.get('address') ?? ''
   return web.uploads.hold(limits.mediaBytesMax, async () => {
     const bytes = await web.downloads?.get(address, limits.mediaBytesMax)
@@ -27,13 +27,3 @@ function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Response> {
     return c.json(fileShape(file))
   })
 }
-
-export const pastedRoutes: readonly AdminRoute[] = [
-  {
-    path: '/admin/pasted',
-    role: 'author',
-    post: convert,
-    formBytesMax: limits.postFormBytesMax,
-  },
-  { path: '/admin/pasted/picture', role: 'author', post: copyPicture },
-]

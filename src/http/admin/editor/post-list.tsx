@@ -13,16 +13,24 @@ import { postPath } from '../../common/links.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { editorPath, newPostPath, ownPreviewPath, postsPath } from '../common/addresses.ts'
-import { adminPage, ownLanguage } from '../common/admin-page.tsx'
-import type { AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { adminPage, ownLanguage, type AdminVisit } from '../common/admin-page.tsx'
 import { Field, Select } from '../common/field.tsx'
-import { Pages, Tabs, Notice, SavedAt } from '../common/parts.tsx'
+import {
+  Pages,
+  Tabs,
+  Notice,
+  SavedAt,
+  atLeast,
+  countAll,
+  glance,
+  listsWithin,
+  linkTo,
+} from '../common/parts.tsx'
 import { type Names, namesOf } from '../common/names.ts'
 import { reaches } from '../common/signed-in.ts'
-import { atLeast, countAll, glance, listsWithin } from '../common/waiting.ts'
 import { findPosts, ownerOf } from './find-posts.ts'
 import { KnownTags } from './editor-page.tsx'
-import { changeMany, Done, ManyBar, RenameTag } from './many-posts.tsx'
+import { Done, ManyBar, RenameTag } from './many-posts.tsx'
 import { isNarrowed, listPath, type ListView, readListView, shelves } from './post-list-view.ts'
 import { eachTick } from './post-form.ts'
 import { shelfOf } from './shelves.ts'
@@ -94,7 +102,7 @@ function Thrown({ visit }: PostListProps): Child {
   return (
     <p class="notice" role="status">
       {fillWith(visit.speech.admin.posts.discarded, {
-        back: (said) => <a href={`${editorPath(thrown)}?draft=older`}>{said}</a>,
+        back: linkTo(`${editorPath(thrown)}?draft=older`),
       })}
     </p>
   )
@@ -327,7 +335,7 @@ function PostList(props: PostListProps): Child {
   )
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { web, c, signedIn, speech } = visit
   const view = readListView((name) => c.req.query(name))
   const cursor = c.req.query('unsaved')
@@ -338,6 +346,7 @@ async function show(visit: AdminVisit): Promise<Response> {
     web.blog.health(),
     web.frames.months().catch(ignoreStoreError),
   ])
+  const saves = page.posts.map((post) => ({ by: post.savedBy }))
   return adminPage(visit, {
     title: speech.admin.posts.title,
     script: web.assets.listingScript.path,
@@ -350,20 +359,8 @@ async function show(visit: AdminVisit): Promise<Response> {
         months={months}
         unsaved={unsaved}
         isSettled={health.isSettled}
-        whose={await namesOf(
-          web,
-          page.posts.map((post) => ({ by: post.savedBy })),
-          speech.admin,
-        )}
+        whose={await namesOf(visit, saves)}
       />
     ),
   })
-}
-
-export const postListRoute: AdminRoute = {
-  path: postsPath,
-  role: 'author',
-  menu: 'posts',
-  get: show,
-  post: changeMany,
 }

@@ -8,14 +8,11 @@
 import type { Child } from 'hono/jsx'
 
 import { normaliseFields } from '../../../../buckets/post-fields.ts'
-import { limits } from '../../../kernel/limits.ts'
 import { withPunctuation } from '../../markdown/punctuation.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { PostText } from '../../pages/post.tsx'
 import { previewPage } from '../../pages/preview.tsx'
-import { ownPreviewPath, postIdPattern } from '../common/addresses.ts'
-import { isAskedByScript } from '../common/admin-route.ts'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { isAskedByScript, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { demandOwnPost, postIdOf } from '../common/own-post.ts'
 import { inputOf, momentTyped, readTyped } from './post-form.ts'
 
@@ -31,7 +28,7 @@ function noticeOf({ web, speech }: AdminVisit, what: 'previewSaved' | 'previewTy
   )
 }
 
-async function showSaved(visit: AdminVisit): Promise<Response> {
+export async function showSaved(visit: AdminVisit): Promise<Response> {
   const { web, c } = visit
   const post = await demandOwnPost(visit)
   const notice = noticeOf(visit, 'previewSaved')
@@ -39,7 +36,7 @@ async function showSaved(visit: AdminVisit): Promise<Response> {
 }
 
 /** Reads nothing, so that it works while the store is away. */
-async function showTyped(visit: AdminForm): Promise<Response> {
+export async function showTyped(visit: AdminForm): Promise<Response> {
   const { web, c, form } = visit
   const typed = readTyped(form)
   const { settings, speech } = web.frames.known()
@@ -56,12 +53,4 @@ async function showTyped(visit: AdminForm): Promise<Response> {
   }
   const notice = noticeOf(visit, 'previewTyped')
   return web.pages.once(c, await previewPage(web, post, rendered, notice))
-}
-
-export const previewRoute: AdminRoute = {
-  path: ownPreviewPath(postIdPattern),
-  role: 'author',
-  get: showSaved,
-  post: showTyped,
-  formBytesMax: limits.postFormBytesMax,
 }

@@ -2,8 +2,7 @@
 
 import type { Saved } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
-import { speechOf } from '../common/admin-page.tsx'
-import type { AdminVisit } from '../common/admin-route.ts'
+import { speechOf, type AdminVisit } from '../common/admin-page.tsx'
 import { typedOf, type Deed, type Typed } from './post-form.ts'
 import { outcomeOf, SaveNotice } from './save-notice.tsx'
 import { shelfOf } from './shelves.ts'

@@ -9,13 +9,13 @@ import { postPath } from '../../common/links.ts'
 import { useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { conflictsPath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
 import { fieldsListed } from '../differences/words.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { Deed, Typed } from './post-form.ts'
 import { shelfOf } from './shelves.ts'
-import { SavedAt } from '../common/parts.tsx'
+import { SavedAt, linkTo } from '../common/parts.tsx'
 
 export interface SaveOutcome {
   readonly deed: Deed
@@ -39,11 +39,12 @@ const cameInMax = 5
 type Save = Pick<CameIn, 'by' | 'savedAt' | 'fields'>
 
 export async function namedSaves(
-  { web, signedIn, speech }: AdminVisit,
+  visit: AdminVisit,
   saves: readonly Save[],
 ): Promise<readonly Came[]> {
+  const { signedIn, speech } = visit
   const some = saves.slice(0, cameInMax)
-  const whose = await namesOf(web, some, speech.admin)
+  const whose = await namesOf(visit, some)
   return some.map(({ by, savedAt, fields }) => ({
     // Whoever writes on a phone, too.
     who: by === signedIn.name ? speech.admin.saves.you : whose(by),
@@ -120,7 +121,7 @@ function Merged({ outcome, post }: SaidProps): Child {
     <p>
       {fillWith(outcome.merge === 'clean' ? words.merged : words.conflict, {
         savers: <Savers cameIn={outcome.cameIn} />,
-        both: (said) => <a href={conflictsPath(post.id)}>{said}</a>,
+        both: linkTo(conflictsPath(post.id)),
       })}
     </p>
   )

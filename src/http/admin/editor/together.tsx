@@ -6,21 +6,18 @@
  * from stopping or takes one of a browser's six connections.
  */
 
-import { limits } from '../../../kernel/limits.ts'
 import { sharedTextModules } from '../../files/shared-text-scripts.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { existing } from '../../request/problem.ts'
-import { editorPath, postIdPattern } from '../common/addresses.ts'
-import { speechOf } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute } from '../common/admin-route.ts'
+import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
 import { demandWriter, postIdOf } from '../common/own-post.ts'
-import { demandPost } from '../common/post-rights.ts'
+import { demandPost } from '../common/signed-in.ts'
 import { readTyped, typedOf } from './post-form.ts'
 import { readReport } from './window-report.ts'
 import { Acts, barProps, LastAct, Standing } from './writing-bar.tsx'
 
-async function meet(visit: AdminForm): Promise<Response> {
+export async function meet(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   demandWriter(visit)
   const report = readReport(form, signedIn.name)
@@ -30,7 +27,7 @@ async function meet(visit: AdminForm): Promise<Response> {
   // The window remembers names.
   const named = (form.get('named') ?? '').split(' ')
   const unnamed = others.flatMap(({ account: by }) => (named.includes(by) ? [] : [{ by }]))
-  const whose = await namesOf(web, unnamed, visit.speech.admin)
+  const whose = await namesOf(visit, unnamed)
   const answer = {
     revision: post.revision,
     others,
@@ -50,11 +47,4 @@ async function meet(visit: AdminForm): Promise<Response> {
   }
   const basis = { was: saved.revision, saved: typedOf(saved, zone), isIncluded, parts }
   return c.json({ ...answer, shared: { ...shared, basis } })
-}
-
-export const togetherRoute: AdminRoute = {
-  path: `${editorPath(postIdPattern)}/together`,
-  role: 'author',
-  post: meet,
-  formBytesMax: limits.postFormBytesMax,
 }

@@ -2,7 +2,7 @@
 
 import { linefeeds } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
-import type { AdminForm } from '../common/admin-route.ts'
+import type { AdminForm } from '../common/admin-page.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import {
   emptyTyped,
@@ -13,8 +13,8 @@ import {
   readMark,
   readTyped,
   typedOf,
+  type Typed,
 } from './post-form.ts'
-import type { Typed } from './post-form.ts'
 import { isHash } from '../../../kernel/ulid.ts'
 
 /**

@@ -6,12 +6,9 @@
 import { fieldsOf, normaliseFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import { mergeSides, type Side } from '../../../../buckets/posts/three-fields.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
-import { limits } from '../../../kernel/limits.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
-import { editorPath, postIdPattern } from '../common/addresses.ts'
-import { speechOf } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute } from '../common/admin-route.ts'
+import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { demandWriter, postIdOf, readOwnOrNew } from '../common/own-post.ts'
 import { inputOf, namesIn, readBasis, readTyped, type Typed, typedOf } from './post-form.ts'
 import type { SaveAnswer } from './save-answer.tsx'
@@ -116,7 +113,7 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
   }
 }
 
-async function keep(visit: AdminForm): Promise<Response> {
+export async function keep(visit: AdminForm): Promise<Response> {
   const { c, form } = visit
   demandWriter(visit)
   const post = await readOwnOrNew(visit, readBasis(form).length === 0)
@@ -138,11 +135,4 @@ async function keep(visit: AdminForm): Promise<Response> {
     hasOlder: older.length > 0,
   }
   return c.json({ parts: { unsaved: renderToText(<Unsaved {...props} />, visit.speech) } })
-}
-
-export const typingRoute: AdminRoute = {
-  path: `${editorPath(postIdPattern)}/typing`,
-  role: 'author',
-  post: keep,
-  formBytesMax: limits.postFormBytesMax,
 }

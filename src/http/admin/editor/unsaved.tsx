@@ -10,11 +10,10 @@ import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { historyPath } from '../common/addresses.ts'
-import { TextDifferences } from '../differences/differences.tsx'
-import { FieldDifferences } from '../differences/field-differences.tsx'
-import { SavedAt } from '../common/parts.tsx'
+import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
+import { SavedAt, linkTo } from '../common/parts.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import { typedOf } from './post-form.ts'
 import { isAsStored } from './typed-kept.ts'
@@ -108,9 +107,11 @@ function Chosen({ version, post }: { version: DraftVersion; post: PostView | und
       <p>{fillWith(isOut ? words.lastTypedPublished : words.lastTyped, { last, time })}</p>
       <WhatIsDifferent version={version} post={post} />
       <p class="acts">
-        <button type="submit" name="take" value="saved">
-          {isOut ? words.backToPublished : words.backToSaved}
-        </button>
+        <Button
+          name="take"
+          value="saved"
+          label={isOut ? words.backToPublished : words.backToSaved}
+        />
       </p>
     </>
   )
@@ -154,7 +155,7 @@ export function Unsaved({ postId, versions, post, chosen, hasOlder }: UnsavedPro
       {isMore ? (
         <p>
           {fillWith(useAdminWords().unsaved.earlier, {
-            history: (said) => <a href={`${historyPath(postId)}#typed`}>{said}</a>,
+            history: linkTo(`${historyPath(postId)}#typed`),
           })}
         </p>
       ) : null}

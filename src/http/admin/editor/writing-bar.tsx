@@ -10,7 +10,7 @@ import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { aroundPath, erasePath, historyPath, newPostPath, postsPath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { reaches } from '../common/signed-in.ts'
 import type { Deed } from './post-form.ts'
@@ -163,15 +163,13 @@ export function WritingBar(props: BarProps & { readonly previewPath: string }): 
         <span id="kept" role="status"></span>
       </p>
       <div class="acts">
-        <button
-          type="submit"
+        <Button
           id="preview"
           formaction={props.previewPath}
           formtarget="_blank"
           aria-label={words.previewTab}
-        >
-          {words.preview}
-        </button>
+          label={words.preview}
+        />
         <div id="acts">
           <Acts {...props} />
         </div>

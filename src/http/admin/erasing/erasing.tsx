@@ -28,9 +28,8 @@ import {
 } from '../../words/speech.ts'
 import { english, fill, fillWith } from '../../words/words.ts'
 import { erasingPath } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Button, Field, Submit } from '../common/field.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
@@ -88,32 +87,6 @@ function countsOf(counts: ErasureCounts, speech: Speech): string {
   return parts.length === 0 ? words.nothingMore : parts.join(speech.comma)
 }
 
-function ErasingPage(props: {
-  readonly records: readonly ErasureRecord[]
-  readonly running: readonly RunningErasure[]
-  readonly isSettled: boolean
-  readonly said: FormOutcome
-}): Child {
-  const { records, running, isSettled, said } = props
-  const { found } = said
-  return (
-    <>
-      <Notice>{said.notice}</Notice>
-      <Notice isBad>{said.refusal}</Notice>
-      {running.map((erasure) => (
-        <Running erasure={erasure} />
-      ))}
-      {isSettled ? null : <p class="hint">{useAdminWords().erasing.unsettled}</p>}
-      {found === undefined ? (
-        <Find typed={said.typed ?? ''} />
-      ) : (
-        <Confirm found={found} isUnconfirmed={said.isUnconfirmed === true} />
-      )}
-      <Records records={records} />
-    </>
-  )
-}
-
 function Running({ erasure }: { erasure: RunningErasure }): Child {
   const { counts, commentsErased, hasFailed } = erasure
   const speech = useSpeech()
@@ -141,12 +114,20 @@ function Find({ typed }: { typed: string }): Child {
   )
 }
 
-function Confirm(props: { found: ErasurePreview; isUnconfirmed: boolean }): Child {
-  const { found, isUnconfirmed } = props
+function Confirm({
+  found,
+  isUnconfirmed,
+}: {
+  found: ErasurePreview
+  isUnconfirmed: boolean
+}): Child {
   const { kind, title, counts, accounts, postsLeft, isRepeated } = found
   const speech = useSpeech()
   const words = useAdminWords().erasing
   const { word } = words
+  const target = (
+    <Hidden kind={kind} id={found.id} posts={found.withPosts === true ? 'yes' : undefined} />
+  )
   return (
     <>
       <h2>{isRepeated ? words.erasedBefore[kind] : title}</h2>
@@ -159,7 +140,7 @@ function Confirm(props: { found: ErasurePreview; isUnconfirmed: boolean }): Chil
       {postsLeft === 0 ? null : (
         // A form of its own: Enter in the field below must not press this button.
         <form method="post" action={erasingPath}>
-          <Target found={found} />
+          {target}
           <p>
             {counted(speech, words.postsStay, postsLeft)}{' '}
             <Button name="do" value="with-posts" label={words.withPosts} />
@@ -167,7 +148,7 @@ function Confirm(props: { found: ErasurePreview; isUnconfirmed: boolean }): Chil
         </form>
       )}
       <form method="post" action={erasingPath} class="narrow">
-        <Target found={found} />
+        {target}
         <Field
           name="sure"
           label={fill(words.type, { word })}
@@ -180,17 +161,6 @@ function Confirm(props: { found: ErasurePreview; isUnconfirmed: boolean }): Chil
           <a href={erasingPath}>{words.cancel}</a>
         </div>
       </form>
-    </>
-  )
-}
-
-function Target({ found }: { found: ErasurePreview }): Child {
-  const { kind, id, withPosts = false } = found
-  return (
-    <>
-      <input type="hidden" name="kind" value={kind} />
-      <input type="hidden" name="id" value={id} />
-      {withPosts ? <input type="hidden" name="posts" value="yes" /> : null}
     </>
   )
 }
@@ -220,19 +190,32 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
   )
 }
 
-async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { web, c, speech } = visit
   const words = speech.admin.erasing
   const [records, { isSettled }] = await Promise.all([web.blog.erasures.list(), web.blog.health()])
   const done =
     c.req.method === 'GET' ? records.find(({ id }) => id === c.req.query('done')) : undefined
-  const notice =
-    done === undefined ? {} : { notice: fill(words.done, { what: countsOf(done.counts, speech) }) }
-  const isRefused = said.refusal !== undefined || said.isUnconfirmed === true
+  const notice = done && fill(words.done, { what: countsOf(done.counts, speech) })
+  const { found } = outcome
+  const isRefused = outcome.refusal !== undefined || outcome.isUnconfirmed === true
   const refusedAs = c.req.method === 'GET' ? 404 : 422
   const running = web.blog.erasures.running()
   const children = (
-    <ErasingPage {...{ records, running, isSettled }} said={{ ...notice, ...said }} />
+    <>
+      <Notice>{outcome.notice ?? notice}</Notice>
+      <Notice isBad>{outcome.refusal}</Notice>
+      {running.map((erasure) => (
+        <Running erasure={erasure} />
+      ))}
+      {isSettled ? null : <p class="hint">{words.unsettled}</p>}
+      {found === undefined ? (
+        <Find typed={outcome.typed ?? ''} />
+      ) : (
+        <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
+      )}
+      <Records records={records} />
+    </>
   )
   const title = speech.admin.menu.erasing.label
   const answer = await adminPage(visit, { title, status: isRefused ? refusedAs : 200, children })
@@ -246,7 +229,7 @@ const isKind = (text: string): text is ErasureTarget['kind'] =>
   ['post', 'comment', 'person'].includes(text)
 
 /** The editor and the moderators' queue lead here with an id. */
-function open(visit: AdminVisit): Promise<Response> {
+export function open(visit: AdminVisit): Promise<Response> {
   for (const kind of ['post', 'comment'] as const) {
     const id = visit.c.req.query(kind)
     if (id !== undefined) return find(visit, { kind, id }, '')
@@ -254,10 +237,10 @@ function open(visit: AdminVisit): Promise<Response> {
   return show(visit)
 }
 
-async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, form, signedIn, speech } = visit
+export async function act(visit: AdminForm): Promise<Response> {
+  const { web, c, field, signedIn, speech } = visit
   const words = speech.admin.erasing
-  const field = (name: string): string => (form.get(name) ?? '').trim()
+
   const what = field('do')
   if (what === 'again') {
     const written = await web.blog.erasures.again()
@@ -294,13 +277,4 @@ async function find(
 
 function refuseOwn(visit: AdminVisit): Promise<Response> {
   return show(visit, { refusal: visit.speech.admin.erasing.own })
-}
-
-export const erasingRoute: AdminRoute = {
-  path: erasingPath,
-  role: 'admin',
-  menu: 'erasing',
-  under: '/admin/settings',
-  get: open,
-  post: act,
 }

@@ -15,17 +15,16 @@ import { describeError, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith, type Forms } from '../../words/words.ts'
 import { exportPath, importPath, postsPath } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
 import {
+  adminPage,
   type AdminForm,
-  type AdminRoute,
   type AdminVisit,
   isAskedByScript,
-} from '../common/admin-route.ts'
-import { Field, Select } from '../common/field.tsx'
-import { InEnglish, Notice } from '../common/parts.tsx'
+} from '../common/admin-page.tsx'
+import { Field, Select, Button } from '../common/field.tsx'
+import { InEnglish, Notice, linkTo } from '../common/parts.tsx'
 import { openSentFile } from './sent-file.ts'
-import { Confirm, EarlierImports, nextStepPath, noteCount, Undone } from './undoing.tsx'
+import { Confirm, EarlierImports, noteCount, Undone } from './undoing.tsx'
 
 /** Programs, and where each gives out its file. */
 const sources = {
@@ -135,9 +134,7 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
         <button class="strong" type="submit">
           {words.import}
         </button>{' '}
-        <button type="submit" formaction={`${importPath}?dry-run`}>
-          {words.dryRun}
-        </button>
+        <Button formaction={`${importPath}?dry-run`} label={words.dryRun} />
       </p>
       <div class="sending" role="status"></div>
     </form>
@@ -218,9 +215,7 @@ function UnderWay({ last }: { last: ImportState }): Child {
         aria-label={fill(words.barOf, { file })}
         {...(isCounted ? { value: progress.done, max: progress.total } : {})}
       ></progress>
-      <p class="hint">
-        {fillWith(words.goesOn, { again: (said) => <a href={importPath}>{said}</a> })}
-      </p>
+      <p class="hint">{fillWith(words.goesOn, { again: linkTo(importPath) })}</p>
     </>
   )
 }
@@ -290,7 +285,7 @@ function Counts(props: {
   return parts.join(speech.comma) + speech.stop
 }
 
-async function show(
+export async function show(
   visit: AdminVisit,
   refused?: { words: string; status: number },
 ): Promise<Response> {
@@ -314,7 +309,7 @@ async function show(
 }
 
 /** A later import of the same file changes only what differs: sent twice, nothing is there twice. */
-async function take(visit: AdminVisit): Promise<Response> {
+export async function take(visit: AdminVisit): Promise<Response> {
   const { web, c } = visit
   try {
     if (web.imports === undefined) throw new WebError('BLOG_NOT_FOUND')
@@ -336,7 +331,7 @@ async function take(visit: AdminVisit): Promise<Response> {
   }
 }
 
-async function goOn(visit: AdminForm): Promise<Response> {
+export async function goOn(visit: AdminForm): Promise<Response> {
   const { web, c, form } = visit
   const logged = (await web.blog.importLog.list()).find(({ id }) => id === form.get('undo'))
   try {
@@ -349,7 +344,7 @@ async function goOn(visit: AdminForm): Promise<Response> {
   return c.redirect(importPath, 303)
 }
 
-async function give(visit: AdminVisit): Promise<Response> {
+export async function give(visit: AdminVisit): Promise<Response> {
   const { web, c } = visit
   const packed = await web.imports?.pack?.(c.req.raw.signal).catch((error: unknown) => {
     if (error instanceof OperationError) return error
@@ -367,17 +362,4 @@ async function give(visit: AdminVisit): Promise<Response> {
       'cache-control': 'private, no-store',
     },
   })
-}
-
-export const exportRoute: AdminRoute = { path: exportPath, role: 'admin', post: give }
-
-export const nextStepRoute: AdminRoute = { path: nextStepPath, role: 'admin', post: goOn }
-
-export const importRoute: AdminRoute = {
-  path: importPath,
-  role: 'admin',
-  menu: 'import',
-  under: '/admin/settings',
-  get: (visit) => show(visit),
-  upload: take,
 }

@@ -11,6 +11,8 @@ import {
 import { limits } from '../../../kernel/limits.ts'
 import { useOf, type FieldUse } from '../../../store/blog/kind-data.ts'
 import type { AdminWords } from '../../words/words.ts'
+import { parsedJson } from '../../../kernel/json.ts'
+import { upperFirst } from '../../../kernel/text.ts'
 
 /** What people choose from. A choice of words is made in its JSON Schema, by the API. */
 export const uses = ['line', 'lines', 'number', 'tick', 'date', 'time', 'address'] as const
@@ -47,7 +49,8 @@ export function kindTyped(
   now: KindSchema,
   words: Pick<AdminWords['starters'], 'perLine'>,
 ): KindSchema {
-  const shown = kindShown(form) ?? now
+  // `was` holds the kind as the form was shown with it.
+  const shown = kindSchema.safeParse(parsedJson(form.get('was') ?? '')).data ?? now
   const typed = allTyped(form, shown, words)
   const chosen = <T>(ofNow: T, ofShown: T, ofTyped: T): T =>
     isDeepStrictEqual(ofShown, ofTyped) ? ofNow : ofTyped
@@ -63,15 +66,6 @@ export function kindTyped(
     title: chosen(now.title, shown.title, typed.title),
     properties: Object.fromEntries(properties),
     'x-template': chosen(templateIn(now), templateIn(shown), templateIn(typed)),
-  }
-}
-
-/** The kind as the form was shown with it, from the field `was`. */
-function kindShown(form: URLSearchParams): KindSchema | undefined {
-  try {
-    return kindSchema.safeParse(JSON.parse(form.get('was') ?? '')).data
-  } catch {
-    return undefined
   }
 }
 
@@ -109,9 +103,7 @@ function allTyped(
 function freeName(title: string, taken: Readonly<Record<string, KindField>>): string {
   const words = title.normalize('NFKD').match(/[a-z0-9]+/gi) ?? []
   const joined = words
-    .map((word, index) =>
-      index === 0 ? word.toLowerCase() : word.charAt(0).toUpperCase() + word.slice(1).toLowerCase(),
-    )
+    .map((word, index) => (index === 0 ? word.toLowerCase() : upperFirst(word.toLowerCase())))
     .join('')
   const name = /^[a-z]/.test(joined) ? joined.slice(0, 50) : `field${joined}`.slice(0, 50)
   let free = name

@@ -6,19 +6,18 @@ import type { Kind, KindChange } from '../../../../buckets/sites/kinds.ts'
 import { slugify } from '../../../../buckets/slug-text.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Button, Area, Field, Options, whyRefused } from '../common/field.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { Button, Area, Field, Options, whyRefused, ButtonForm, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { kindTyped, rowsOf, uses, type Row } from './kind-form.ts'
 import { startersIn } from './starters.ts'
 
-const path = '/admin/kinds'
+export const path = '/admin/kinds'
 /** Empty rows below the fields that there are. */
 const rowsToAdd = 3
 
 /** @param was - the kind as it was shown before `typed`, as JSON. */
-async function show(
+export async function show(
   visit: AdminVisit,
   refusal?: string,
   typed?: Kind,
@@ -67,15 +66,14 @@ function AllKinds({ kinds }: { kinds: readonly Kind[] }): Child {
                     .join(', ')}
                 </small>
               </p>
-              <form method="post" action={path}>
-                <input type="hidden" name="kind" value={name} />
-                <Button
-                  name="do"
-                  value="remove"
-                  aria-label={fill(words.removeWhich, { kind: title })}
-                  label={words.remove}
-                />
-              </form>
+              <ButtonForm
+                action={path}
+                fields={{ kind: name }}
+                name="do"
+                value="remove"
+                aria-label={fill(words.removeWhich, { kind: title })}
+                label={words.remove}
+              />
             </li>
           ))}
         </ul>
@@ -102,19 +100,19 @@ function AllKinds({ kinds }: { kinds: readonly Kind[] }): Child {
   )
 }
 
-interface KindFormProps {
-  readonly kind: Kind
-  readonly was: string | undefined
-}
-
-function KindForm({ kind, was = JSON.stringify(kind.schema) }: KindFormProps): Child {
+function KindForm({
+  kind,
+  was = JSON.stringify(kind.schema),
+}: {
+  kind: Kind
+  was: string | undefined
+}): Child {
   const words = useAdminWords().kinds
   const empty: Row = { name: '', title: '', use: 'line' }
   const rows = [...rowsOf(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
   return (
     <form method="post" action={path} class="narrow">
-      <input type="hidden" name="kind" value={kind.name} />
-      <input type="hidden" name="was" value={was} />
+      <Hidden kind={kind.name} was={was} />
       <Field name="title" label={words.name} value={kind.schema.title} isRequired />
       <fieldset class="kind-fields">
         <legend>{words.fields}</legend>
@@ -191,7 +189,7 @@ function nameFromTitle(title: string): string {
   return letters.replace(/^[^a-z]+/, '').slice(0, 40)
 }
 
-function freeName(kinds: readonly Kind[]): string {
+function numberedName(kinds: readonly Kind[]): string {
   let number = 1
   while (kinds.some(({ name }) => name === `kind-${number}`)) number += 1
   return `kind-${number}`
@@ -205,7 +203,7 @@ function changeOf({ form, speech }: AdminForm, kinds: readonly Kind[]): KindChan
   if (deed === 'begin') return startersIn(starters).find((kind) => kind.name === name)
   if (deed === 'make') {
     const title = (form.get('title') ?? '').trim()
-    const name = nameFromTitle(title) || freeName(kinds)
+    const name = nameFromTitle(title) || numberedName(kinds)
     const known = kinds.find((kind) => kind.name === name)
     return known ?? { name, schema: { type: 'object', title, properties: {} } }
   }
@@ -214,7 +212,7 @@ function changeOf({ form, speech }: AdminForm, kinds: readonly Kind[]): KindChan
   return { name, schema: deed === 'remove' ? null : kindTyped(form, before.schema, starters) }
 }
 
-async function act(visit: AdminForm): Promise<Response> {
+export async function act(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const change = changeOf(visit, (await web.blog.settings()).kinds)
   if (change === undefined) return show(visit, visit.speech.admin.kinds.gone)
@@ -223,22 +221,9 @@ async function act(visit: AdminForm): Promise<Response> {
     await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
-    return show(
-      visit,
-      whyRefused(error, visit.speech),
-      isForm ? { name, schema } : undefined,
-      form.get('was') ?? undefined,
-    )
+    const typed = isForm ? { name, schema } : undefined
+    return show(visit, whyRefused(error, visit.speech), typed, form.get('was') ?? undefined)
   }
   if (schema === null) return c.redirect(`${path}?done=removed`, 303)
   return c.redirect(`${path}?kind=${encodeURIComponent(name)}&done=saved`, 303)
-}
-
-export const kindsRoute: AdminRoute = {
-  path,
-  role: 'admin',
-  menu: 'kinds',
-  under: '/admin/settings',
-  get: (visit) => show(visit),
-  post: act,
 }

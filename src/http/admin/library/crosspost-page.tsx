@@ -8,28 +8,23 @@ import { postPath } from '../../common/links.ts'
 import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { crosspostPath, editorPath, postIdPattern, postLibraryPath } from '../common/addresses.ts'
-import { Button, Area, faultsOf, Field, fieldsIn } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { crosspostPath, editorPath, postLibraryPath } from '../common/addresses.ts'
+import { Button, Area, faultsOf, Field, fieldsIn, type FieldErrors } from '../common/field.tsx'
+import { Notice, linkTo } from '../common/parts.tsx'
 import { demandOwnPost } from '../common/own-post.ts'
 import { readBasis, tagsTyped, tagsWritten } from '../editor/post-form.ts'
 
-interface CrosspostWords {
-  readonly title: string
-  readonly summary: string
-  readonly tags: string
-}
+type CrosspostWords = Readonly<Record<'title' | 'summary' | 'tags', string>>
 
 interface FormOutcome {
   readonly typed?: CrosspostWords
   /** Revision ids that `typed` is based on. */
   readonly was?: string
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
 }
 
-async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { c, web, speech } = visit
   const words = speech.admin.carried
   const post = await demandOwnPost(visit)
@@ -37,7 +32,7 @@ async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response
   const seen = await web.crossposts.post(post)
   return adminPage(visit, {
     title: seen.title,
-    status: said.errors === undefined ? 200 : 422,
+    status: outcome.errors === undefined ? 200 : 422,
     children: (
       <>
         <p>
@@ -45,7 +40,7 @@ async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response
         </p>
         {c.req.query('done') === undefined ? null : <Notice>{words.saved}</Notice>}
         <Standing post={post} seen={seen} />
-        <Words {...said} post={post} seen={seen} />
+        <Words {...outcome} post={post} seen={seen} />
       </>
     ),
   })
@@ -59,28 +54,16 @@ interface Props extends FormOutcome {
 
 function Standing({ post, seen }: Props): Child {
   const words = useAdminWords().carried
-  if (post.status !== 'published') {
+  if (post.status !== 'published' || seen.home === undefined) {
+    const site = post.carries?.site ?? ''
     return (
       <div class="notice bad">
-        <p>{words.notShown}</p>
+        <p>{post.status === 'published' ? fill(words.notSeen, { site }) : words.notShown}</p>
       </div>
     )
   }
-  if (seen.home === undefined) {
-    return (
-      <div class="notice bad">
-        <p>{fill(words.notSeen, { site: post.carries?.site ?? '' })}</p>
-      </div>
-    )
-  }
-  const home = seen.home.url
   return (
-    <p>
-      {fillWith(words.seen, {
-        here: (said) => <a href={postPath(post)}>{said}</a>,
-        home: (said) => <a href={home}>{said}</a>,
-      })}
-    </p>
+    <p>{fillWith(words.seen, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}</p>
   )
 }
 
@@ -129,7 +112,7 @@ const statuses: Readonly<Record<string, PostInput>> = {
   show: { status: 'published' },
 }
 
-async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
   const field = (name: string): string => form.get(name) ?? ''
@@ -149,11 +132,4 @@ async function save(visit: AdminForm): Promise<Response> {
   } catch (error) {
     return show(visit, { typed, was: field('was'), errors: faultsOf(error, visit.speech) })
   }
-}
-
-export const crosspostRoute: AdminRoute = {
-  path: `${postLibraryPath}/${postIdPattern}`,
-  role: 'author',
-  get: (visit) => show(visit),
-  post: save,
 }

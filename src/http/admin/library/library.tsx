@@ -14,18 +14,15 @@ import { limits } from '../../../kernel/limits.ts'
 import { derivedId } from '../../../kernel/ulid.ts'
 import type { Blog, OtherSite, PostInput, PostView } from '../../../store/blog/blog.ts'
 import { isoSeconds, useDates } from '../../common/dates.ts'
-import { hasOtherSites } from '../../common/library.ts'
 import { postPath } from '../../common/links.ts'
 import { excerpt } from '../../markdown/html-cuts.ts'
 import { WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Button, Options } from '../common/field.tsx'
-import { Pages, Notice } from '../common/parts.tsx'
-import { crosspostRoute } from './crosspost-page.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { Options, ButtonForm } from '../common/field.tsx'
+import { Pages, Notice, linkTo } from '../common/parts.tsx'
 import {
   allowedSites,
   findByAddress,
@@ -40,13 +37,13 @@ import {
 const librarySites = 50
 
 /** Follows from the home of the post: whoever takes it on the other side of a broken network writes the same post. */
-function carrierId(here: Pick<Blog, 'site'>, home: Pick<Crosspost, 'site' | 'post'>): string {
+function crosspostId(here: Pick<Blog, 'site'>, home: Pick<Crosspost, 'site' | 'post'>): string {
   return derivedId(here.site, 'carries', home.site, home.post)
 }
 
 /** @throws WebError BLOG_NOT_FOUND: it is not published there, or this person has no role there. */
 async function takePost(
-  visit: Pick<AdminVisit, 'web' | 'signedIn'>,
+  visit: AdminVisit,
   home: Pick<Crosspost, 'site' | 'post'>,
 ): Promise<string> {
   const { web, signedIn } = visit
@@ -54,7 +51,7 @@ async function takePost(
   const isOffered = post !== undefined && post.carries === undefined && post.kind === 'post'
   if (!isOffered || !isListed(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
   const { posts } = web.blog
-  const id = carrierId(web.blog, home)
+  const id = crosspostId(web.blog, home)
   const by = signedIn.name
   // Where nodes are away, the new post is merged with one that they may have.
   const before = await posts.read(id).catch(ignoreUnsettled)
@@ -79,96 +76,56 @@ function inputFor(site: string, home: PostView): PostInput {
   return { title, slug, tags, tagNames, author, publishedAt, status, carries }
 }
 
-interface LibraryProps {
-  readonly visit: AdminVisit
-  readonly offers: readonly (Offer & {
-    /** Id of the post by which this site shows it; undefined: it does not. */
-    readonly shownAs: string | undefined
-  })[]
-  /** Sites where this person has a role. */
-  readonly sites: readonly OtherSite[]
-  /** Name of the only one that is looked at. */
-  readonly site: string | undefined
-  /** The date from which on older posts follow, ISO 8601. */
-  readonly older: string | undefined
-  /** What was looked for, and why it was not found. */
-  readonly words: string | undefined
-  readonly refusal: string | undefined
-  /** Id of the post that was just taken. */
-  readonly taken: string | undefined
+interface ListedOffer extends Offer {
+  /** Id of the post by which this site shows it; undefined: it does not. */
+  readonly shownAs: string | undefined
 }
 
 const hostOf = ({ url }: OtherSite): string => new URL(url).host
 
-function LibraryPage(props: LibraryProps): Child {
-  const { taken, refusal, sites, offers, older, site } = props
-  const words = useAdminWords().library
-  return (
-    <>
-      {taken === undefined ? null : (
-        <Notice>
-          {fillWith(words.taken, { edit: (said) => <a href={crosspostPath(taken)}>{said}</a> })}
-        </Notice>
-      )}
-      <Notice isBad>{refusal}</Notice>
-      {sites.length === 0 ? (
-        <NoSites {...props} />
-      ) : (
-        <>
-          <p>{words.what}</p>
-          <Find {...props} />
-          {offers.length === 0 ? <p class="empty">{words.none}</p> : <Offers {...props} />}
-          <Pages
-            next={older && [withQuery(postLibraryPath, { site, before: older }), words.older]}
-          />
-        </>
-      )}
-    </>
-  )
-}
-
-function NoSites({ visit }: LibraryProps): Child {
-  const words = useAdminWords().library
-  return (
-    <p class="empty">
-      {otherSites(visit).length === 0
-        ? words.noSites
-        : fill(words.noAccounts, { name: visit.signedIn.name })}
-    </p>
-  )
-}
-
-function Find({ words, sites, site }: LibraryProps): Child {
+/** @param props.site - name of the only one that is looked at. */
+function Find(props: {
+  sites: readonly OtherSite[]
+  site: string | undefined
+  find: string | undefined
+}): Child {
+  const { sites, site, find } = props
   const speech = useSpeech()
-  const said = useAdminWords().library
+  const words = useAdminWords().library
   return (
     <>
       <form class="find" role="search" action={postLibraryPath}>
         <label for="words" class="unseen">
-          {said.words}
+          {words.words}
         </label>
-        <input id="words" name="find" type="search" value={words} placeholder={said.words} />
+        <input id="words" name="find" type="search" value={find} placeholder={words.words} />
         {sites.length < 2 ? null : (
           <>
             <label for="site" class="unseen">
-              {said.site}
+              {words.site}
             </label>
             <select id="site" name="site">
-              <option value="">{said.allSites}</option>
+              <option value="">{words.allSites}</option>
               <Options of={sites.map((each) => [each.name, hostOf(each)])} chosen={site} />
             </select>
           </>
         )}
-        <button type="submit">{said.show}</button>
+        <button type="submit">{words.show}</button>
       </form>
-      {site !== undefined || words !== undefined || sites.length <= librarySites ? null : (
-        <p class="hint">{counted(speech, said.firstSites, librarySites)}</p>
+      {site !== undefined || find !== undefined || sites.length <= librarySites ? null : (
+        <p class="hint">{counted(speech, words.firstSites, librarySites)}</p>
       )}
     </>
   )
 }
 
-function Offers({ offers, site: only }: LibraryProps): Child {
+function Offers({
+  offers,
+  only,
+}: {
+  offers: readonly ListedOffer[]
+  only: string | undefined
+}): Child {
   const dates = useDates()
   const words = useAdminWords().library
   return (
@@ -188,15 +145,12 @@ function Offers({ offers, site: only }: LibraryProps): Child {
             {post.summary === '' ? null : <small dir="auto">{excerpt(post.summary, 160)}</small>}
           </p>
           {shownAs === undefined ? (
-            <form method="post" action={postLibraryPath}>
-              <input type="hidden" name="site" value={site.name} />
-              <input type="hidden" name="post" value={post.id} />
-              <input type="hidden" name="only" value={only ?? ''} />
-              <Button
-                aria-label={fill(words.showHereWhich, { post: post.title })}
-                label={words.showHere}
-              />
-            </form>
+            <ButtonForm
+              action={postLibraryPath}
+              fields={{ site: site.name, post: post.id, only: only ?? '' }}
+              aria-label={fill(words.showHereWhich, { post: post.title })}
+              label={words.showHere}
+            />
           ) : (
             <a
               href={crosspostPath(shownAs)}
@@ -222,65 +176,71 @@ async function search(
   return typeof found === 'string' ? found : [found]
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { c, speech } = visit
   const asked = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
   const only = asked('site')
   const before = asked('before')
-  const words = asked('find') ?? asked('address')
+  const find = asked('find') ?? asked('address')
   const allowed = await allowedSites(visit)
   const sites = allowed.filter(({ name }) => only === undefined || name === only)
-  const newest = (): Promise<readonly Offer[]> =>
-    newestOf(visit, sites.slice(0, librarySites), before)
-  const found = words === undefined ? await newest() : await search(visit, sites, words)
+  const found = await (find === undefined
+    ? newestOf(visit, sites.slice(0, librarySites), before)
+    : search(visit, sites, find))
   const offers = typeof found === 'string' ? [] : found
-  const isMore = words === undefined && offers.length === limits.libraryPosts
+  const isMore = find === undefined && offers.length === limits.libraryPosts
+  const older = isMore ? offers.at(-1)?.post.publishedAt : undefined
+  const taken = asked('taken')
+  const words = speech.admin.library
+  const noSites =
+    otherSites(visit).length === 0
+      ? words.noSites
+      : fill(words.noAccounts, { name: visit.signedIn.name })
   return adminPage(visit, {
     title: speech.admin.menu.library.label,
     status: typeof found === 'string' ? 404 : 200,
     children: (
-      <LibraryPage
-        visit={visit}
-        offers={await withCarriers(visit, offers)}
-        sites={allowed}
-        site={only}
-        older={isMore ? offers.at(-1)?.post.publishedAt : undefined}
-        words={words}
-        refusal={typeof found === 'string' ? found : undefined}
-        taken={asked('taken')}
-      />
+      <>
+        <Notice>{taken && fillWith(words.taken, { edit: linkTo(crosspostPath(taken)) })}</Notice>
+        <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
+        {allowed.length === 0 ? (
+          <p class="empty">{noSites}</p>
+        ) : (
+          <>
+            <p>{words.what}</p>
+            <Find sites={allowed} site={only} find={find} />
+            {offers.length === 0 ? (
+              <p class="empty">{words.none}</p>
+            ) : (
+              <Offers offers={await withCrossposts(visit, offers)} only={only} />
+            )}
+            <Pages
+              next={
+                older && [withQuery(postLibraryPath, { site: only, before: older }), words.older]
+              }
+            />
+          </>
+        )}
+      </>
     ),
   })
 }
 
 /** Adds to each offer the post with which this site shows it already. */
-function withCarriers(
+function withCrossposts(
   { web }: AdminVisit,
   offers: readonly Offer[],
-): Promise<LibraryProps['offers']> {
+): Promise<readonly ListedOffer[]> {
   return eachBounded(offers, limits.storeConcurrency, async (offer) => {
-    const id = carrierId(web.blog, { site: offer.site.name, post: offer.post.id })
+    const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
     // Taking it twice is no harm.
-    const carrier = await web.blog.posts.read(id).catch(() => undefined)
-    return { ...offer, shownAs: carrier?.status === 'published' ? id : undefined }
+    const crosspost = await web.blog.posts.read(id).catch(() => undefined)
+    return { ...offer, shownAs: crosspost?.status === 'published' ? id : undefined }
   })
 }
 
-async function take(visit: AdminForm): Promise<Response> {
-  const { c, form } = visit
-  const field = (name: string): string => form.get(name) ?? ''
+export async function take(visit: AdminForm): Promise<Response> {
+  const { c, field } = visit
   const taken = await takePost(visit, { site: field('site'), post: field('post') })
   return c.redirect(withQuery(postLibraryPath, { site: field('only') || undefined, taken }), 303)
 }
-
-export const libraryRoutes: readonly AdminRoute[] = [
-  {
-    path: postLibraryPath,
-    role: 'author',
-    menu: 'library',
-    isOffered: ({ library }) => hasOtherSites(library),
-    get: show,
-    post: take,
-  },
-  crosspostRoute,
-]

@@ -10,7 +10,7 @@ import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { answerAt } from '../../common/post-at.ts'
 import { fill } from '../../words/words.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 
 /** A post at its home. */
 export interface Offer {
@@ -18,18 +18,15 @@ export interface Offer {
   readonly post: Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title' | 'summary' | 'publishedAt'>
 }
 
-type Visit = Pick<AdminVisit, 'web' | 'signedIn'>
-type LibraryVisit = Pick<AdminVisit, 'web' | 'signedIn' | 'speech'>
-
 /** The others of the server, by name; none where there is one site. */
-export function otherSites({ web }: Pick<Visit, 'web'>): readonly OtherSite[] {
+export function otherSites({ web }: Pick<AdminVisit, 'web'>): readonly OtherSite[] {
   const all = web.library?.sites() ?? []
   return all.filter(({ name }) => name !== web.blog.site)
 }
 
 /** The blog of a site, if this person has a role there. */
 export async function openIfAllowed(
-  { web, signedIn }: Visit,
+  { web, signedIn }: AdminVisit,
   site: string,
 ): Promise<Blog | undefined> {
   const { library } = web
@@ -43,14 +40,14 @@ export async function openIfAllowed(
 }
 
 /** Other sites where this person has a role. */
-export async function allowedSites({ web, signedIn }: Visit): Promise<readonly OtherSite[]> {
+export async function allowedSites({ web, signedIn }: AdminVisit): Promise<readonly OtherSite[]> {
   const sites = (await web.library?.sitesOf(signedIn.name)) ?? []
   return sites.filter(({ name }) => name !== web.blog.site)
 }
 
 /** The newest posts of these sites that are at home there. @param before - ISO 8601. */
 export async function newestOf(
-  { web: { library } }: Visit,
+  { web: { library } }: AdminVisit,
   sites: readonly OtherSite[],
   before: string | undefined,
 ): Promise<readonly Offer[]> {
@@ -69,17 +66,17 @@ const foundSchema = z.object({ posts: z.array(z.object({ id: z.string() })) })
 
 /** The posts with these words, the best of each site first. @returns a sentence where a site cannot say. */
 export async function findWords(
-  { web: { library, clock }, speech }: LibraryVisit,
+  { web: { library, clock }, speech }: AdminVisit,
   sites: readonly OtherSite[],
   words: string,
 ): Promise<readonly Offer[] | string> {
-  const said = speech.admin.library
-  if (sites.length > limits.sitesSearchingMax) return said.chooseSite
+  const phrases = speech.admin.library
+  if (sites.length > limits.sitesSearchingMax) return phrases.chooseSite
   const query = new URLSearchParams({ q: words, limit: String(limits.libraryPosts) })
   const found: Offer[][] = []
   for (const site of sites) {
     const answer = await library?.ask(site, `/api/search?${query}`)
-    if (answer?.ok !== true) return fill(said.notSearched, { url: site.url })
+    if (answer?.ok !== true) return fill(phrases.notSearched, { url: site.url })
     const { posts } = foundSchema.parse(await answer.json())
     const blog = await library?.open(site.name)
     const read = await eachBounded(posts, limits.storeConcurrency, async ({ id }) =>
@@ -97,33 +94,33 @@ export async function findWords(
 }
 
 /** The post at an address, as somebody copied it from their browser. @returns a sentence where there is none to take. */
-export async function findByAddress(visit: LibraryVisit, address: string): Promise<Offer | string> {
-  const said = visit.speech.admin.library
+export async function findByAddress(visit: AdminVisit, address: string): Promise<Offer | string> {
+  const phrases = visit.speech.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
   const site = otherSites(visit).find((each) => hostNameOf(each.url) === url?.hostname)
   const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(url?.pathname ?? '') ?? []
-  if (site === undefined) return said.noSite
-  if (slug === undefined) return said.noPost
+  if (site === undefined) return phrases.noSite
+  if (slug === undefined) return phrases.noPost
   const blog = await openIfAllowed(visit, site.name)
   if (blog === undefined) return noAccount(visit, site)
   const post = await postAt(blog, decodeUri(slug))
-  if (post === undefined) return said.notThere
+  if (post === undefined) return phrases.notThere
   return post.carries === undefined ? offerOf(site, post) : findHome(visit, post.carries)
 }
 
-/** A site that carries a post does not give it away: its home does. */
+/** A site that crossposts does not give it away: its home does. */
 async function findHome(
-  visit: LibraryVisit,
+  visit: AdminVisit,
   { site: name, post: id }: Crosspost,
 ): Promise<Offer | string> {
-  const said = visit.speech.admin.library
+  const phrases = visit.speech.admin.library
   const site = otherSites(visit).find((each) => each.name === name)
-  if (site === undefined) return said.atHomeHere
+  if (site === undefined) return phrases.atHomeHere
   const blog = await openIfAllowed(visit, name)
   if (blog === undefined) return noAccount(visit, site)
   const post = await blog.posts.read(id)
   const isThere = post !== undefined && isListed(post, visit.web.clock.nowMs())
-  return isThere ? offerOf(site, post) : said.notAtHome
+  return isThere ? offerOf(site, post) : phrases.notAtHome
 }
 
 async function postAt(blog: Blog, slug: string): Promise<PostView | undefined> {
@@ -136,6 +133,6 @@ function offerOf(site: OtherSite, post: PostView): Offer {
   return { site, post: { ...post, publishedAt: post.publishedAt ?? post.updatedAt } }
 }
 
-function noAccount({ signedIn, speech }: LibraryVisit, { url }: OtherSite): string {
+function noAccount({ signedIn, speech }: AdminVisit, { url }: OtherSite): string {
   return fill(speech.admin.library.noAccount, { name: signedIn.name, url })
 }

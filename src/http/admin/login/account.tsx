@@ -2,66 +2,68 @@
 
 import type { Child } from 'hono/jsx'
 
-import type { AuthorView, SessionView } from '../../../store/blog/blog.ts'
+import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
 import { useDates } from '../../common/dates.ts'
-import { useAdminWords } from '../../words/speech.ts'
+import { useAdminWords, counted } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
 import {
-  Button,
   faultsOf,
   Field,
   fieldsIn,
   NewPassword,
   Submit,
   type Objections,
+  OwnPassword,
+  ButtonForm,
+  type FieldErrors,
 } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
-import { hasPasskeys } from '../passkeys/webauthn.ts'
+import { hasPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
 import { browserName } from './browser-name.ts'
 import { enter } from './login.tsx'
-import { changePasskeys, PasskeyList, passkeysPath } from './own-passkeys.tsx'
-import { objectToPassword } from './own-password.ts'
+import { accountPath } from '../common/addresses.ts'
+import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 
-const path = '/admin/account'
-const passwordPath = '/admin/account/password'
-const sessionsPath = '/admin/account/sessions'
+export const passwordPath = '/admin/account/password'
+export const sessionsPath = '/admin/account/sessions'
 
-interface FormOutcome extends Objections {
+interface RefusedForm extends Objections {
   readonly typed?: Readonly<Record<'displayName' | 'email' | 'url', string>>
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
-  const { profileDone, passwordDone, sessionDone } = visit.speech.admin.account
-  const { added, removed } = visit.speech.admin.passkeys
-  const notices = new Map([
-    ['added', added],
-    ['removed', removed],
-    ['profile', profileDone],
-    ['password', passwordDone],
-    ['session', sessionDone],
-  ])
-  return page(visit, { notice: notices.get(visit.c.req.query('done') ?? '') })
+/** What a form before has done, by `?done=`. */
+function doneWords({ c, speech }: AdminVisit): string | undefined {
+  const {
+    profileDone: profile,
+    passwordDone: password,
+    sessionDone: session,
+  } = speech.admin.account
+  const { added, removed } = speech.admin.passkeys
+  const notices = new Map(Object.entries({ added, removed, profile, password, session }))
+  return c.req.method === 'POST' ? undefined : notices.get(c.req.query('done') ?? '')
 }
 
-async function page(visit: AdminVisit, shown: FormOutcome): Promise<Response> {
+export async function show(visit: AdminVisit, refused: RefusedForm = {}): Promise<Response> {
   const { web, signedIn, speech } = visit
   const { account } = signedIn
-  const { errors = new Map<string, string>(), notice, status = 200 } = shown
+  const { errors = new Map<string, string>(), typed, status = 200 } = refused
   // Without them the rest of the page is still useful.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.of(account.name).catch(() => undefined),
   ])
   const { account: words, roles } = speech.admin
+  const { displayName, email, url } = account
+  const fieldOf = fieldsIn({ displayName, email, url, ...typed, current: '', old: '' }, errors)
+  const getsCommentMail = web.config.sendsMail === true && reaches(signedIn.role, 'editor')
   return adminPage(visit, {
     title: words.title,
     status,
     children: (
       <>
-        <Notice>{notice}</Notice>
+        <Notice>{doneWords(visit)}</Notice>
         {errors.size === 0 ? null : <Notice isBad>{words.refused}</Notice>}
         <p>
           {fillWith(words.who, {
@@ -69,12 +71,35 @@ async function page(visit: AdminVisit, shown: FormOutcome): Promise<Response> {
             role: <strong>{roles[signedIn.role]}</strong>,
           })}
         </p>
-        <ProfileForm
-          {...shown}
-          account={account}
-          isTold={web.config.sendsMail === true && reaches(signedIn.role, 'editor')}
-        />
-        <PasswordForm name={account.name} errors={errors} />
+        <form method="post" action={accountPath}>
+          <h2>{words.about}</h2>
+          <Field {...fieldOf('displayName')} label={words.displayName} autocomplete="name" />
+          <Field
+            {...fieldOf('email')}
+            label={words.email}
+            hint={getsCommentMail ? words.emailHintTold : words.emailHint}
+            type="email"
+            autocomplete="email"
+          />
+          <Field
+            {...fieldOf('current')}
+            label={words.ownPassword}
+            hint={words.ownPasswordHint}
+            type="password"
+            autocomplete="current-password"
+          />
+          <Field {...fieldOf('url')} label={words.url} type="url" autocomplete="url" />
+          <Submit label={words.save} />
+        </form>
+        <form method="post" action={passwordPath}>
+          <h2>{words.password}</h2>
+          <p class="hint">{words.passwordWhat}</p>
+          {/* For password managers. */}
+          <input type="hidden" name="username" value={account.name} autocomplete="username" />
+          <OwnPassword {...fieldOf('old')} label={words.oldPassword} />
+          <NewPassword label={words.newPassword} errors={errors} />
+          <Submit label={words.changePassword} />
+        </form>
         {passkeys === undefined ? null : (
           <PasskeyList passkeys={passkeys} isOffered={hasPasskeys(web)} errors={errors} />
         )}
@@ -82,67 +107,6 @@ async function page(visit: AdminVisit, shown: FormOutcome): Promise<Response> {
       </>
     ),
   })
-}
-
-function ProfileForm(
-  props: FormOutcome & {
-    readonly account: AuthorView
-    /** Mail about new comments is on. */
-    readonly isTold: boolean
-  },
-): Child {
-  const { account, isTold, typed, errors } = props
-  const { displayName, email, url } = account
-  const fieldOf = fieldsIn({ displayName, email, url, ...typed, current: '' }, errors)
-  const words = useAdminWords().account
-  return (
-    <form method="post" action={path}>
-      <h2>{words.about}</h2>
-      <Field {...fieldOf('displayName')} label={words.displayName} autocomplete="name" />
-      <Field
-        {...fieldOf('email')}
-        label={words.email}
-        hint={isTold ? words.emailHintTold : words.emailHint}
-        type="email"
-        autocomplete="email"
-      />
-      <Field
-        {...fieldOf('current')}
-        label={words.ownPassword}
-        hint={words.ownPasswordHint}
-        type="password"
-        autocomplete="current-password"
-      />
-      <Field {...fieldOf('url')} label={words.url} type="url" autocomplete="url" />
-      <Submit label={words.save} />
-    </form>
-  )
-}
-
-function PasswordForm(props: {
-  readonly name: string
-  readonly errors: ReadonlyMap<string, string>
-}): Child {
-  const { name, errors } = props
-  const fieldOf = fieldsIn<'old'>({}, errors)
-  const words = useAdminWords().account
-  return (
-    <form method="post" action={passwordPath}>
-      <h2>{words.password}</h2>
-      <p class="hint">{words.passwordWhat}</p>
-      {/* For password managers. */}
-      <input type="hidden" name="username" value={name} autocomplete="username" />
-      <Field
-        {...fieldOf('old')}
-        label={words.oldPassword}
-        type="password"
-        autocomplete="current-password"
-        isRequired
-      />
-      <NewPassword label={words.newPassword} errors={errors} />
-      <Submit label={words.changePassword} />
-    </form>
-  )
 }
 
 function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): Child {
@@ -158,20 +122,24 @@ function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): 
         <small>{fill(words.since, { start, seen: dates.exactDate(session.seenAt) })}</small>
       </p>
       {isOwn ? null : (
-        <form method="post" action={sessionsPath}>
-          <input type="hidden" name="end" value={session.id} />
-          <Button aria-label={fill(words.signOutOf, { browser, start })} label={words.signOut} />
-        </form>
+        <ButtonForm
+          action={sessionsPath}
+          fields={{ end: session.id }}
+          aria-label={fill(words.signOutOf, { browser, start })}
+          label={words.signOut}
+        />
       )}
     </li>
   )
 }
 
-function SessionList(props: {
-  readonly sessions: readonly SessionView[] | undefined
-  readonly own: string
+function SessionList({
+  sessions,
+  own,
+}: {
+  sessions: readonly SessionView[] | undefined
+  own: string
 }): Child {
-  const { sessions, own } = props
   const words = useAdminWords().account
   return (
     <section aria-labelledby="sessions">
@@ -185,71 +153,169 @@ function SessionList(props: {
           ))}
         </ul>
       )}
-      <form method="post" action={sessionsPath}>
-        <input type="hidden" name="end" value="all" />
-        <Button class="danger" label={words.signOutAll} />
-      </form>
+      <ButtonForm
+        action={sessionsPath}
+        fields={{ end: 'all' }}
+        class="danger"
+        label={words.signOutAll}
+      />
     </section>
   )
 }
 
-async function saveProfile(visit: AdminForm): Promise<Response> {
-  const { web, c, signedIn, form } = visit
-  const field = (name: string): string => (form.get(name) ?? '').trim()
+export async function saveProfile(visit: AdminForm): Promise<Response> {
+  const { web, c, signedIn, field } = visit
   const typed = { displayName: field('displayName'), email: field('email'), url: field('url') }
   const { email, ...others } = typed
   const isNewEmail = email !== signedIn.account.email
   // Whoever has the address can set the password.
   const objections = isNewEmail ? await objectToPassword(visit, 'current') : undefined
   // defence: password-before-an-email
-  if (objections !== undefined) return page(visit, { ...objections, typed })
+  if (objections !== undefined) return show(visit, { ...objections, typed })
   try {
     await web.blog.authors.change(signedIn.name, isNewEmail ? typed : others, signedIn.name)
-    return c.redirect(`${path}?done=profile`, 303)
+    return c.redirect(`${accountPath}?done=profile`, 303)
   } catch (error) {
-    return page(visit, { errors: faultsOf(error, visit.speech), typed, status: 422 })
+    return show(visit, { errors: faultsOf(error, visit.speech), typed, status: 422 })
   }
 }
 
-async function changePassword(visit: AdminForm): Promise<Response> {
-  const { web, c, signedIn, form } = visit
+export async function changePassword(visit: AdminForm): Promise<Response> {
+  const { web, signedIn, form } = visit
   const { authors } = web.blog
   const words = visit.speech.admin.account
-  const refuse = (field: string, why: string): Promise<Response> =>
-    page(visit, { errors: new Map([[field, why]]), status: 422 })
+
   const password = form.get('password') ?? ''
   if (password !== (form.get('again') ?? ''))
-    return refuse('again', visit.speech.admin.faults.passwordsDiffer)
+    return show(visit, objection('again', visit.speech.admin.faults.passwordsDiffer))
   const objections = await objectToPassword(visit, 'old')
-  if (objections !== undefined) return page(visit, objections)
+  if (objections !== undefined) return show(visit, objections)
   try {
     const account = await authors.setPassword(signedIn.name, password, signedIn.name)
-    if (account === undefined) return await refuse('old', words.gone)
+    if (account === undefined) return await show(visit, objection('old', words.gone))
     // All sessions have ended with the old password: this browser goes on with a new one.
-    return await enter(web, c, account, { next: `${path}?done=password`, device: undefined })
+    return await enter(visit, account, { next: `${accountPath}?done=password` })
   } catch (error) {
-    return page(visit, { errors: faultsOf(error, visit.speech), status: 422 })
+    return show(visit, { errors: faultsOf(error, visit.speech), status: 422 })
   }
 }
 
-async function takePasskeys(visit: AdminForm): Promise<Response> {
-  const outcome = await changePasskeys(visit)
-  return 'headers' in outcome ? outcome : page(visit, outcome)
-}
-
-async function endSessions({ web, c, signedIn, form }: AdminForm): Promise<Response> {
+export async function endSessions({ web, c, signedIn, form }: AdminForm): Promise<Response> {
   const which = form.get('end') ?? ''
   if (which !== 'all') {
     await web.blog.sessions.end(signedIn.name, which)
-    return c.redirect(`${path}?done=session#sessions`, 303)
+    return c.redirect(`${accountPath}?done=session#sessions`, 303)
   }
   await web.blog.sessions.endAll(signedIn.name, signedIn.name)
   return c.redirect('/admin/login?signed=ended', 303)
 }
 
-export const accountRoutes: readonly AdminRoute[] = [
-  { path, role: 'author', menu: 'account', get: show, post: saveProfile },
-  { path: passwordPath, role: 'author', post: changePassword },
-  { path: passkeysPath, role: 'author', post: takePasskeys },
-  { path: sessionsPath, role: 'author', post: endSessions },
-]
+export const passkeysPath = '/admin/account/passkeys'
+
+/** @param props.isOffered - browsers can make one at the blog's address. */
+function PasskeyList(props: {
+  passkeys: readonly Passkey[]
+  isOffered: boolean
+  errors: FieldErrors
+}): Child {
+  const { passkeys, isOffered, errors } = props
+  const { passkeys: words, account } = useAdminWords()
+  return (
+    <section aria-labelledby="passkeys">
+      <h2 id="passkeys">{words.title}</h2>
+      <p class="hint">{isOffered ? words.what : words.needsHttps}</p>
+      {passkeys.length === 0 ? null : (
+        <ul class="sessions">
+          {passkeys.map((passkey) => (
+            <PasskeyRow {...passkey} />
+          ))}
+        </ul>
+      )}
+      {isOffered ? (
+        <form method="post" action={passkeysPath}>
+          <OwnPassword
+            {...fieldsIn({ confirm: '' }, errors)('confirm')}
+            label={account.ownPassword}
+          />
+          <Submit label={words.add} />
+        </form>
+      ) : null}
+    </section>
+  )
+}
+
+function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
+  const { passkeys: words, account } = useAdminWords()
+  const dates = useDates()
+  const browser = browserName(agent, account)
+  const start = dates.commentDate(new Date(addedAtMs).toISOString())
+  const seen = dates.exactDate(new Date(Math.max(addedAtMs, usedAtMs)).toISOString())
+  return (
+    <li>
+      <p>
+        {browser} <small>{fill(account.since, { start, seen })}</small>
+      </p>
+      <ButtonForm
+        action={passkeysPath}
+        fields={{ remove: id }}
+        aria-label={`${words.remove}: ${browser}, ${start}`}
+        label={words.remove}
+      />
+    </li>
+  )
+}
+
+/** Adding takes two requests: the password is answered by a challenge, and the browser's answer to that is stored. */
+export async function changePasskeys(visit: AdminForm): Promise<Response> {
+  const { web, c, signedIn, form, speech } = visit
+  const { passkeys } = web.blog
+  const words = speech.admin.passkeys
+  const removed = form.get('remove')
+  if (removed !== null) {
+    await passkeys.remove(signedIn.name, removed)
+    return c.redirect(`${accountPath}?done=removed`, 303)
+  }
+  const credential = form.get('credential')
+  if (credential !== null) {
+    const passkey = await verifyCreation(web, signedIn, credential)
+    const agent = c.req.header('user-agent') ?? ''
+    const isAdded =
+      passkey !== undefined && (await passkeys.add(signedIn.name, { ...passkey, agent }))
+    if (isAdded) return c.redirect(`${accountPath}?done=added`, 303)
+    return show(visit, objection('confirm', words.refused))
+  }
+  const objections = await objectToPassword(visit, 'confirm')
+  // defence: password-before-a-passkey
+  if (objections !== undefined) return show(visit, objections)
+  const options = creationOptions(web, signedIn, await passkeys.of(signedIn.name))
+  return adminPage(visit, {
+    title: words.add,
+    script: web.assets.passkeyScript.path,
+    children: (
+      <>
+        <p>{fill(words.confirm, { address: web.links.origin })}</p>
+        <PasskeyForm action={passkeysPath} options={options} label={words.add} />
+      </>
+    ),
+  })
+}
+
+function objection(field: string, why: string, status = 422): Objections {
+  return { errors: new Map([[field, why]]), status }
+}
+
+/** The password is typed again before a way into the account is changed. @returns undefined where `field` has the right one. */
+async function objectToPassword(visit: AdminForm, field: string): Promise<Objections | undefined> {
+  const { web, signedIn, form, speech, logins } = visit
+  const words = speech.admin.account
+
+  // Limited as at the login page: somebody else may sit at this computer.
+  const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
+  const wait = logins.take(attempt)
+  // defence: tries-of-an-old-password
+  if (wait > 0) return objection(field, counted(speech, words.wait, wait), 429)
+  const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
+  if (verified === undefined) return objection(field, words.notYours)
+  logins.passed(attempt)
+  return undefined
+}

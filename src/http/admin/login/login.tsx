@@ -1,6 +1,6 @@
 /** Signing in and out. Nobody learns which accounts exist: a wrong name and a wrong password get the same answer. */
 
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
@@ -16,18 +16,12 @@ import { isSignedBy, signatureOf } from '../../request/security.ts'
 import { senderOf } from '../../request/sender.ts'
 import { type AdminSpeech, counted, useAdminWords } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
-import { barePage, speechOf } from '../common/admin-page.tsx'
-import { Field, Submit } from '../common/field.tsx'
-import type { LoginAttempt, LoginLimit } from '../common/login-limit.ts'
-import { safeNext } from '../common/next-path.ts'
+import { barePage, type Guest } from '../common/admin-page.tsx'
+import { Field, Submit, Hidden, OwnPassword } from '../common/field.tsx'
+import type { LoginAttempt } from '../common/login-limit.ts'
+import { safeNext } from '../common/addresses.ts'
 import { Notice } from '../common/parts.tsx'
-import {
-  cookieValue,
-  formerCookieGone,
-  ownCookie,
-  sessionCookie,
-} from '../common/session-cookie.ts'
-import { readSession } from '../common/signed-in.ts'
+import { cookieValue, readSession, setCookie, setSessionCookie } from '../common/signed-in.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 import { hasPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
 
@@ -53,30 +47,18 @@ function knownDevice(headers: Headers, account: string, secret: string): string 
   return isSignedBy(signature, devicePurpose, `${account} ${device}`, secret) ? device : undefined
 }
 
-/**
- * `Set-Cookie`.
- *
- * @param options.before - the device, where the browser has the cookie already.
- * @param options.token - of the new session: a new device gets its id from it.
- */
-function deviceCookie(
-  account: string,
-  options: {
-    readonly before: string | undefined
-    readonly token: string
-    readonly secret: string
-    readonly isHttps: boolean
-  },
-): string {
-  const { before, token, secret, isHttps } = options
-  const device = before ?? hashTag(`device ${token}`)
-  const signed = `${device}.${signatureOf(devicePurpose, `${account} ${device}`, secret)}`
+/** @param device - the browser's id, from its cookie or new. */
+function rememberDevice({ web, c }: Guest, account: string, device: string): void {
+  const signed = `${device}.${signatureOf(devicePurpose, `${account} ${device}`, web.config.secret)}`
   const seconds = Math.floor(knownDeviceMs / 1_000)
-  return ownCookie(deviceCookieName, signed, { path: '/admin/login', seconds, isHttps })
+  setCookie(c, deviceCookieName, signed, {
+    path: '/admin/login',
+    seconds,
+    isHttps: web.links.isHttps,
+  })
 }
 
 interface LoginForm {
-  readonly speech: AdminSpeech
   readonly name?: string
   readonly next: string
   readonly notice?: string | undefined
@@ -85,13 +67,13 @@ interface LoginForm {
   readonly headers?: Readonly<Record<string, string>>
 }
 
-function loginPage(web: Web, c: Context<Env>, form: LoginForm): Promise<Response> {
-  const { speech, name = '', next, notice, error, status = 200, headers = {} } = form
+function loginPage(guest: Guest, form: LoginForm): Promise<Response> {
+  const { web, speech } = guest
+  const { name = '', next, notice, error, status = 200, headers = {} } = form
   const words = speech.admin.login
-  const nextField = next === '/admin' ? null : <input type="hidden" name="next" value={next} />
-  return barePage(web, c, {
+  const nextField = <Hidden next={next === '/admin' ? undefined : next} />
+  return barePage(guest, {
     title: words.title,
-    speech,
     script: hasPasskeys(web) ? web.assets.passkeyScript.path : undefined,
     status,
     headers,
@@ -108,14 +90,7 @@ function loginPage(web: Web, c: Context<Env>, form: LoginForm): Promise<Response
             isRequired
             isFirst={name === ''}
           />
-          <Field
-            name="password"
-            label={words.password}
-            type="password"
-            autocomplete="current-password"
-            isRequired
-            isFirst={name !== ''}
-          />
+          <OwnPassword name="password" label={words.password} isFirst={name !== ''} />
           {nextField}
           <Submit label={words.signIn} />
         </form>
@@ -149,18 +124,18 @@ export function WithoutMail({ web }: { web: Web }): Child {
   return <>{fillWith(useAdminWords().login.forgotten, { command })}</>
 }
 
-async function showLogin(web: Web, c: Context<Env>): Promise<Response> {
+export async function showLogin(guest: Guest): Promise<Response> {
+  const { web, c, speech } = guest
   const next = safeNext(c.req.query('next'))
-  const speech = await speechOf(web, c)
   const notices: Readonly<Record<string, string>> = speech.admin.login.notices
   const notice = notices[c.req.query('signed') ?? '']
   // While the store is away the form is shown: signing in will say what is wrong.
   const signedIn = await readSession(web, c.req.raw.headers).catch(() => undefined)
   if (signedIn !== undefined && notice === undefined) return c.redirect(next, 303)
-  return loginPage(web, c, { speech, next, notice })
+  return loginPage(guest, { next, notice })
 }
 
-function attemptOf(web: Web, c: Context<Env>, typed: string): LoginAttempt {
+function attemptOf({ web, c }: Guest, typed: string): LoginAttempt {
   const known = accountName(typed)
   const name = isAccountName(known) ? known : ''
   const { addressGroup } = senderOf(c, web.config.trustProxy)
@@ -175,20 +150,20 @@ export function waitWords(speech: AdminSpeech, seconds: number): string {
     : counted(speech, waitMinutes, Math.ceil(seconds / 60))
 }
 
-async function signIn(web: Web, c: Context<Env>, limit: LoginLimit): Promise<Response> {
+export async function signIn(guest: Guest): Promise<Response> {
+  const { web, c, speech, logins } = guest
   const form = await readForm(c.req.raw, limits.loginFormBytesMax)
   const typed = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
-  const speech = await speechOf(web, c)
   const words = speech.admin.login
-  const again = { speech, name: typed, next: safeNext(form.get('next')) }
+  const again = { name: typed, next: safeNext(form.get('next')) }
   const credential = form.get('credential')
-  if (credential !== undefined) return signInByPasskey(web, c, credential, again)
-  const attempt = attemptOf(web, c, typed)
-  const wait = limit.take(attempt)
+  if (credential !== undefined) return signInByPasskey(guest, credential, again)
+  const attempt = attemptOf(guest, typed)
+  const wait = logins.take(attempt)
   if (wait > 0) {
     const error = waitWords(speech, wait)
     const headers = { 'retry-after': String(wait) }
-    return loginPage(web, c, { ...again, error, headers, status: 429 })
+    return loginPage(guest, { ...again, error, headers, status: 429 })
   }
   try {
     const account = await web.blog.authors.verify(typed, form.get('password') ?? '')
@@ -197,42 +172,43 @@ async function signIn(web: Web, c: Context<Env>, limit: LoginLimit): Promise<Res
       // No account can be called so, whichever there are.
       const isImpossible = attempt.name === '' && typed.trim() !== ''
       const error = isImpossible ? words.noName : words.wrong
-      return await loginPage(web, c, { ...again, error, status: 401 })
+      return await loginPage(guest, { ...again, error, status: 401 })
     }
-    limit.passed(attempt)
-    return await enter(web, c, account, { next: again.next, device: attempt.device })
+    logins.passed(attempt)
+    return await enter(guest, account, { next: again.next, device: attempt.device })
   } catch (error) {
     if (!isStoreAway(error)) throw error
-    limit.giveBack(attempt)
-    return awayPage(web, c, again, error)
+    logins.giveBack(attempt)
+    return awayPage(guest, again, error)
   }
 }
 
 /** A signature cannot be guessed, so nobody's guesses at a password keep it out. */
 async function signInByPasskey(
-  web: Web,
-  c: Context<Env>,
+  guest: Guest,
   credential: string,
   again: LoginForm,
 ): Promise<Response> {
+  const { web, speech } = guest
   try {
     const account = await verifyAssertion(web, credential)
     if (account === undefined) {
-      const error = again.speech.admin.passkeys.refused
-      return await loginPage(web, c, { ...again, error, status: 401 })
+      const error = speech.admin.passkeys.refused
+      return await loginPage(guest, { ...again, error, status: 401 })
     }
-    const { device } = attemptOf(web, c, account.name)
-    return await enter(web, c, account, { next: again.next, device })
+    const { device } = attemptOf(guest, account.name)
+    return await enter(guest, account, { next: again.next, device })
   } catch (error) {
     if (!isStoreAway(error)) throw error
-    return awayPage(web, c, again, error)
+    return awayPage(guest, again, error)
   }
 }
 
-function awayPage(web: Web, c: Context<Env>, again: LoginForm, cause: unknown): Promise<Response> {
+function awayPage(guest: Guest, again: LoginForm, cause: unknown): Promise<Response> {
+  const { web, c, speech } = guest
   logFailure(web, c, cause)
-  const error = again.speech.admin.login.away
-  return loginPage(web, c, { ...again, error, headers: { 'retry-after': '5' }, status: 503 })
+  const error = speech.admin.login.away
+  return loginPage(guest, { ...again, error, status: 503 })
 }
 
 /** The origin of the page, where it is a plain http address of another machine; else undefined. */
@@ -246,13 +222,12 @@ function openLine(c: Context<Env>): string | undefined {
 }
 
 /** For a plain http address: browsers keep no `Secure` cookie there, so signing in cannot work. */
-async function elsewherePage(web: Web, c: Context<Env>, here: string): Promise<Response> {
+function elsewherePage(guest: Guest, here: string): Promise<Response> {
+  const { web, speech } = guest
   const there = web.links.absolute('/admin/login')
-  const speech = await speechOf(web, c)
   const { title, why, mend } = speech.admin.login.elsewhere
-  return barePage(web, c, {
+  return barePage(guest, {
     title,
-    speech,
     status: 403,
     children: (
       <>
@@ -269,13 +244,13 @@ async function elsewherePage(web: Web, c: Context<Env>, here: string): Promise<R
  * @returns a redirect to `next` with the cookies; or a page that says at which address signing in works.
  */
 export async function enter(
-  web: Web,
-  c: Context<Env>,
+  guest: Guest,
   account: AuthorView,
-  to: { readonly next: string; readonly device: string | undefined },
+  to: { readonly next: string; readonly device?: string | undefined },
 ): Promise<Response> {
+  const { web, c } = guest
   const plain = web.links.isHttps ? openLine(c) : undefined
-  if (plain !== undefined) return elsewherePage(web, c, plain)
+  if (plain !== undefined) return elsewherePage(guest, plain)
   const agent = c.req.header('user-agent') ?? ''
   const before = await readSession(web, c.req.raw.headers).catch(() => undefined)
   const { token } = await web.blog.sessions.start(account, { agent })
@@ -286,40 +261,22 @@ export async function enter(
     })
   }
   web.log.write('info', 'somebody signed in', { name: account.name })
-  const answer = c.redirect(to.next, 303)
-  const secure = { secret: web.config.secret, isHttps: web.links.isHttps }
   // defence: new-session
-  answer.headers.append('set-cookie', sessionCookie(token, secure.isHttps))
-  for (const gone of formerCookieGone(c.req.raw.headers, secure.isHttps)) {
-    answer.headers.append('set-cookie', gone)
-  }
-  answer.headers.append(
-    'set-cookie',
-    deviceCookie(account.name, { before: to.device, token, ...secure }),
-  )
-  return answer
+  setSessionCookie(c, token, web.links.isHttps)
+  rememberDevice(guest, account.name, to.device ?? hashTag(`device ${token}`))
+  return c.redirect(to.next, 303)
 }
 
-async function signOut(web: Web, c: Context<Env>): Promise<Response> {
-  let said = 'out'
+export async function signOut({ web, c }: Guest): Promise<Response> {
+  let signed = 'out'
   try {
     const signedIn = await readSession(web, c.req.raw.headers)
     if (signedIn !== undefined) await web.blog.sessions.end(signedIn.name, signedIn.sessionId)
   } catch (error) {
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
-    said = 'here'
+    signed = 'here'
   }
-  const answer = c.redirect(`/admin/login?signed=${said}`, 303)
-  answer.headers.append('set-cookie', sessionCookie('', web.links.isHttps))
-  for (const gone of formerCookieGone(c.req.raw.headers, web.links.isHttps)) {
-    answer.headers.append('set-cookie', gone)
-  }
-  return answer
-}
-
-export function routeLogin(app: Hono<Env>, web: Web, limit: LoginLimit): void {
-  app.get('/admin/login', (c) => showLogin(web, c))
-  app.post('/admin/login', (c) => signIn(web, c, limit))
-  app.post('/admin/logout', (c) => signOut(web, c))
+  setSessionCookie(c, '', web.links.isHttps)
+  return c.redirect(`/admin/login?signed=${signed}`, 303)
 }

@@ -1,6 +1,6 @@
 /** `/admin/setup?token=`: the first account of a fresh blog, and its title. */
 
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
@@ -25,9 +25,17 @@ import type { Env } from '../../request/env.ts'
 import { firstPostPath } from '../common/addresses.ts'
 import { AccountField, nameFaults, newAccount, type TypedNames } from '../common/account-names.tsx'
 import { fillWith } from '../../words/words.ts'
-import { barePage, speechOf } from '../common/admin-page.tsx'
-import { Field, fieldsIn, NewPassword, Select, Submit, type Objections } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
+import { barePage, type Guest } from '../common/admin-page.tsx'
+import {
+  Field,
+  fieldsIn,
+  NewPassword,
+  Select,
+  Submit,
+  type Objections,
+  Hidden,
+} from '../common/field.tsx'
+import { Notice, linkTo } from '../common/parts.tsx'
 import { enter } from './login.tsx'
 
 type Closed = Exclude<ReturnType<SetupOffer['stateOf']>, 'open'> | 'none'
@@ -47,18 +55,9 @@ interface Typed extends TypedNames {
   readonly zone: string
 }
 
-export function routeSetup(app: Hono<Env>, web: Web): void {
-  const { setup } = web.config
-  app.get('/admin/setup', (c) => showSetup(web, c, setup))
-  app.post('/admin/setup', (c) => takeSetup(web, c, setup))
-}
-
 /** The link also ends when the first account is made at the terminal. */
-async function stateNow(
-  web: Web,
-  setup: SetupOffer | undefined,
-  token: string,
-): Promise<Closed | 'open'> {
+async function stateNow(web: Web, token: string): Promise<Closed | 'open'> {
+  const { setup } = web.config
   if (setup === undefined) return 'none'
   const state = setup.stateOf(token)
   if (state !== 'open') return state
@@ -66,35 +65,30 @@ async function stateNow(
   return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
 }
 
-async function closedPage(web: Web, c: Context<Env>, state: Closed): Promise<Response> {
-  const speech = await speechOf(web, c)
-  const words = speech.admin.setup
-  return barePage(web, c, {
+function closedPage(guest: Guest, state: Closed): Promise<Response> {
+  const words = guest.speech.admin.setup
+  return barePage(guest, {
     title: words.closed,
-    speech,
     status: statuses[state],
     headers: secretAddress,
     children: (
       <p>
         {fillWith(words[state], {
           command: <code>ringpost author add NAME --role admin</code>,
-          signIn: (said) => <a href="/admin/login">{said}</a>,
+          signIn: linkTo('/admin/login'),
         })}
       </p>
     ),
   })
 }
 
-async function showSetup(
-  web: Web,
-  c: Context<Env>,
-  setup: SetupOffer | undefined,
-): Promise<Response> {
+export async function showSetup(guest: Guest): Promise<Response> {
+  const { web, c } = guest
   const token = c.req.query('token') ?? ''
-  const state = await stateNow(web, setup, token)
-  if (state !== 'open') return closedPage(web, c, state)
+  const state = await stateNow(web, token)
+  if (state !== 'open') return closedPage(guest, state)
   const { title } = web.frames.known().settings
-  return setupPage(web, c, {
+  return setupPage(guest, {
     token,
     name: '',
     account: '',
@@ -113,28 +107,21 @@ function languageOf(c: Context<Env>): string {
   )
 }
 
-async function setupPage(
-  web: Web,
-  c: Context<Env>,
-  typed: Typed,
-  wrong: Objections = {},
-): Promise<Response> {
+function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<Response> {
+  const { web, speech } = guest
   const { errors = new Map<string, string>(), notice, status = 200 } = wrong
   const fieldOf = fieldsIn({ ...typed }, errors)
-  const speech = await speechOf(web, c)
   const words = speech.admin.setup
-  return barePage(web, c, {
+  return barePage(guest, {
     title: words.title,
-    speech,
     script: web.assets.setupScript.path,
     status,
-    headers: { ...secretAddress, ...(status === 503 ? { 'retry-after': '5' } : {}) },
+    headers: secretAddress,
     children: (
       <form class="narrow" method="post" action="/admin/setup">
         <Notice isBad>{notice}</Notice>
         <p>{words.what}</p>
-        <input type="hidden" name="token" value={typed.token} />
-        <input type="hidden" name="zone" value={typed.zone} />
+        <Hidden token={typed.token} zone={typed.zone} />
         <Field
           isFirst={errors.size === 0}
           {...fieldOf('title')}
@@ -164,11 +151,8 @@ async function setupPage(
   })
 }
 
-async function takeSetup(
-  web: Web,
-  c: Context<Env>,
-  setup: SetupOffer | undefined,
-): Promise<Response> {
+export async function takeSetup(guest: Guest): Promise<Response> {
+  const { web, c, speech } = guest
   const form = await readForm(c.req.raw, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const typed = {
@@ -181,23 +165,20 @@ async function takeSetup(
   }
   const password = field('password')
   try {
-    const state = await stateNow(web, setup, typed.token)
-    if (state !== 'open') return await closedPage(web, c, state)
+    const state = await stateNow(web, typed.token)
+    if (state !== 'open') return await closedPage(guest, state)
     checkAll(typed, password, field('again'))
-    const account = await setup?.use(() => makeFirst(web, typed, password))
-    if (account === undefined || account === 'used') return await closedPage(web, c, 'used')
-    return await welcome(web, c, account)
+    const account = await web.config.setup?.use(() => makeFirst(web, typed, password))
+    if (account === undefined || account === 'used') return await closedPage(guest, 'used')
+    return await welcome(guest, account)
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return setupPage(web, c, typed, {
-        errors: nameFaults(error, typed, await speechOf(web, c)),
-        status: 422,
-      })
+      return setupPage(guest, typed, { errors: nameFaults(error, typed, speech), status: 422 })
     }
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
-    const notice = (await speechOf(web, c)).admin.setup.away
-    return setupPage(web, c, typed, { notice, status: 503 })
+    const notice = speech.admin.setup.away
+    return setupPage(guest, typed, { notice, status: 503 })
   }
 }
 
@@ -228,9 +209,10 @@ async function makeFirst(web: Web, typed: Typed, password: string): Promise<Auth
 }
 
 /** Where no session can be started now, the account can sign in later. */
-async function welcome(web: Web, c: Context<Env>, account: AuthorView): Promise<Response> {
+async function welcome(guest: Guest, account: AuthorView): Promise<Response> {
+  const { web, c } = guest
   try {
-    return await enter(web, c, account, { next: firstPostPath, device: undefined })
+    return await enter(guest, account, { next: firstPostPath })
   } catch (error) {
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)

@@ -12,8 +12,7 @@ import { describeError, isStoreAway, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, type Speech, useSpeech, reasonWords } from '../../words/speech.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
 import { withQuery } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import { type AdminRoute, type AdminVisit, isAskedByScript } from '../common/admin-route.ts'
+import { adminPage, type AdminVisit, isAskedByScript } from '../common/admin-page.tsx'
 import { Pages, Notice } from '../common/parts.tsx'
 import { type Names, namesOf } from '../common/names.ts'
 
@@ -22,7 +21,7 @@ export const mediaPageFiles = 24
 /** Files that are named after an upload of many. */
 const mediaAddedShown = 20
 
-const libraryPath = '/admin/media'
+export const path = '/admin/media'
 
 /** Types that the browser's file dialog offers, as in `assets/uploading.js`; the server looks at the bytes. */
 const accepted =
@@ -40,26 +39,28 @@ interface FormOutcome {
   readonly status?: number
 }
 
-async function showLibrary(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { web, c, speech } = visit
-  const { menu, lists } = speech.admin
+  const { menu, lists, media: words } = speech.admin
   const { media } = web.blog
   const asked = c.req.method === 'GET' ? new URL(c.req.url).searchParams : new URLSearchParams()
   const find = (asked.get('find') ?? '').trim().slice(0, limits.queueFindCharsMax)
   const cursor = asked.get('cursor') ?? undefined
-  const hashes = said.added ?? asked.get('added')?.split('.') ?? []
+  const hashes = outcome.added ?? asked.get('added')?.split('.') ?? []
   const [page, ...opened] = await Promise.all([
     media.page({ limit: mediaPageFiles, cursor, find }),
     ...hashes.slice(0, mediaAddedShown).map((hash) => media.open(hash)),
   ])
   const added = opened.filter((file) => file !== undefined)
-  const names = await namesOf(web, page.files, speech.admin)
-  const { refused = [] } = said
+  const names = await namesOf(visit, page.files)
+  const { refused = [] } = outcome
   const pathAt = (place: string | undefined): string =>
-    withQuery(libraryPath, { find: find || undefined, cursor: place })
+    withQuery(path, { find: find || undefined, cursor: place })
+  const noFiles = cursor === undefined ? words.none : lists.noOlder
+  const notFound = fill(page.next === null ? words.notFound : words.notFoundYet, { words: find })
   return adminPage(visit, {
     title: menu.media.label,
-    status: said.status ?? 200,
+    status: outcome.status ?? 200,
     script: web.assets.mediaScript.path,
     scriptWords: ['uploading', 'mediaScript'],
     children: (
@@ -69,11 +70,11 @@ async function showLibrary(visit: AdminVisit, said: FormOutcome = {}): Promise<R
         <UploadForm />
         <Find find={find} />
         <div id="library">
-          <Unread hashes={page.unread} />
+          {page.unread.length === 0 ? null : (
+            <Notice isBad>{counted(speech, words.unread, page.unread.length)}</Notice>
+          )}
           {page.files.length === 0 ? (
-            <p class="empty">
-              <Nothing find={find} cursor={cursor} next={page.next} />
-            </p>
+            <p class="empty">{find === '' ? noFiles : notFound}</p>
           ) : (
             <ul class="files">
               {page.files.map((file) => (
@@ -89,19 +90,6 @@ async function showLibrary(visit: AdminVisit, said: FormOutcome = {}): Promise<R
       </>
     ),
   })
-}
-
-function Nothing(props: {
-  readonly find: string
-  readonly cursor: string | undefined
-  readonly next: string | null
-}): Child {
-  const { find, cursor, next } = props
-  const { media: words, lists } = useAdminWords()
-  if (find !== '') {
-    return fill(next === null ? words.notFound : words.notFoundYet, { words: find })
-  }
-  return cursor === undefined ? words.none : lists.noOlder
 }
 
 function Added({ files }: { files: readonly MediaFile[] }): Child {
@@ -142,7 +130,7 @@ function UploadForm(): Child {
     <form
       class="drop"
       method="post"
-      action={libraryPath}
+      action={path}
       enctype="multipart/form-data"
       data-bytes-max={String(limits.mediaBytesMax)}
     >
@@ -170,11 +158,11 @@ function UploadForm(): Child {
 function Find({ find }: { find: string }): Child {
   const { media: words, lists } = useAdminWords()
   return (
-    <form class="find" method="get" action={libraryPath} role="search">
+    <form class="find" method="get" action={path} role="search">
       <label for="find">{words.findByName}</label>
       <input id="find" name="find" type="search" value={find} autocomplete="off" />
       <button type="submit">{lists.find}</button>
-      {find === '' ? null : <a href={libraryPath}>{lists.showAll}</a>}
+      {find === '' ? null : <a href={path}>{lists.showAll}</a>}
     </form>
   )
 }
@@ -182,7 +170,7 @@ function Find({ find }: { find: string }): Child {
 function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
   const { hash, name, width, height, addedAt, by, contentType } = file
   const id = `markdown-${hash.slice(0, 12)}`
-  const path = mediaPath(file)
+  const address = mediaPath(file)
   const speech = useSpeech()
   const words = useAdminWords().media
   const facts = [
@@ -193,7 +181,7 @@ function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
   ]
   return (
     <li>
-      <a class="look" href={path}>
+      <a class="look" href={address}>
         {contentType.startsWith('image/') ? (
           <img src={thumbnailPath(file)} alt="" loading="lazy" decoding="async" />
         ) : (
@@ -219,18 +207,18 @@ function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
 
 /** Where it cannot be made smaller, the address leads to the whole picture. */
 function thumbnailPath(file: MediaFile): string {
-  const path = mediaPath(file)
+  const address = mediaPath(file)
   const isLarge = file.byteLength >= limits.scaledBytesMin
-  return isLarge && isPhoto(file.contentType) ? smallerPath(path, 480) : path
+  return isLarge && isPhoto(file.contentType) ? smallerPath(address, 480) : address
 }
 
 /** A picture with a place for its description, a film or a sound with its player; any other file as a link. */
 function markdownOf(file: MediaFile, description: string): string {
-  const path = mediaPath(file)
+  const address = mediaPath(file)
   const [kind] = file.contentType.split('/')
-  if (kind === 'image') return `![${description}](${path})`
-  if (kind === 'video' || kind === 'audio') return `<${kind} src="${path}" controls></${kind}>`
-  return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${path})`
+  if (kind === 'image') return `![${description}](${address})`
+  if (kind === 'video' || kind === 'audio') return `<${kind} src="${address}" controls></${kind}>`
+  return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${address})`
 }
 
 function kindWords(contentType: string, kinds: AdminWords['media']['kinds']): string {
@@ -239,9 +227,8 @@ function kindWords(contentType: string, kinds: AdminWords['media']['kinds']): st
   return contentType === 'application/pdf' ? 'PDF' : kinds.file
 }
 
-/** In components only. */
 function sizeWords(bytes: number, speech: Speech): string {
-  const { size } = useAdminWords().media
+  const { size } = speech.admin.media
   if (bytes < 1_024) return counted(speech, size.bytes, bytes)
   const kib = bytes / 1_024
   return kib < 1_000
@@ -249,21 +236,7 @@ function sizeWords(bytes: number, speech: Speech): string {
     : fill(size.mb, { size: speech.number(Number((kib / 1_024).toFixed(1))) })
 }
 
-function Unread({ hashes }: { hashes: readonly string[] }): Child {
-  if (hashes.length === 0) return null
-  const speech = useSpeech()
-  return <Notice isBad>{counted(speech, useAdminWords().media.unread, hashes.length)}</Notice>
-}
-
-export const mediaRoute: AdminRoute = {
-  path: libraryPath,
-  role: 'author',
-  menu: 'media',
-  get: (visit) => showLibrary(visit),
-  upload: takeFiles,
-}
-
-async function takeFiles(visit: AdminVisit): Promise<Response> {
+export async function takeFiles(visit: AdminVisit): Promise<Response> {
   const { web, c } = visit
   if (isAskedByScript(c)) return web.uploads.receive(c.req.raw, (files) => takeOne(visit, files))
   try {
@@ -271,7 +244,7 @@ async function takeFiles(visit: AdminVisit): Promise<Response> {
   } catch (error) {
     if (!(error instanceof WebError)) throw error
     const { problem } = describeError(error)
-    return showLibrary(visit, {
+    return show(visit, {
       refused: [{ words: reasonWords(visit.speech, error) }],
       status: problem.status,
     })
@@ -292,7 +265,7 @@ async function takeOne(
 async function takeAll(visit: AdminVisit, files: readonly SentFile[]): Promise<Response> {
   const { web, c, signedIn, speech } = visit
   if (files.length === 0) {
-    return showLibrary(visit, { refused: [{ words: speech.admin.media.chooseFirst }], status: 422 })
+    return show(visit, { refused: [{ words: speech.admin.media.chooseFirst }], status: 422 })
   }
   const added: string[] = []
   const refused: Refused[] = []
@@ -309,7 +282,7 @@ async function takeAll(visit: AdminVisit, files: readonly SentFile[]): Promise<R
       })
     }
   }
-  if (refused.length > 0) return showLibrary(visit, { added, refused, status: 422 })
+  if (refused.length > 0) return show(visit, { added, refused, status: 422 })
   const shown = added.slice(0, mediaAddedShown).join('.')
-  return c.redirect(`${libraryPath}?added=${shown}`, 303)
+  return c.redirect(`${path}?added=${shown}`, 303)
 }

@@ -8,22 +8,45 @@
  * be saved is shown again with all that was typed.
  */
 
-import type { ConflictView, PostView } from '../../../store/blog/blog.ts'
-import { limits } from '../../../kernel/limits.ts'
+import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
 import { existing } from '../../request/problem.ts'
-import { fill } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { postIdPattern, postsPath, conflictsPath, openConflictsPath } from '../common/addresses.ts'
-import { noteSeen, seenOf } from '../common/last-seen.ts'
+import { fill, fillWith } from '../../words/words.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import {
+  postsPath,
+  conflictsPath,
+  comparePath,
+  editorPath,
+  historyPath,
+} from '../common/addresses.ts'
+import { noteSeen, seenOf, demandOwnPost } from '../common/own-post.ts'
 import { readBasis } from '../editor/post-form.ts'
-import { ConflictPage, type ConflictPageProps } from './conflict-page.tsx'
-import { demandOwnPost } from '../common/own-post.ts'
-import { readChoices, settle } from './settlement.ts'
-import { namesOf } from '../common/names.ts'
+import {
+  readChoices,
+  settle,
+  answerName,
+  canTakeBoth,
+  canWriteOwn,
+  isInPlace,
+  ownName,
+  type Resolution,
+  type Choice,
+} from './settlement.ts'
+import { namesOf, type Names } from '../common/names.ts'
+import type { Child } from 'hono/jsx'
+import { isTextField } from '../../../../buckets/post-fields.ts'
+import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import { differences } from '../../../../buckets/text/differences.ts'
+import { splitLines } from '../../../../buckets/text/hunks.ts'
+import { useDates } from '../../common/dates.ts'
+import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { Pieces, Pending } from '../differences/differences.tsx'
+import { SavedAt, linkTo, NoticeLine } from '../common/parts.tsx'
+import { conflictName } from '../differences/words.ts'
+import { Submit } from '../common/field.tsx'
 
 /** Reads the open conflicts, in the order of the text. */
-async function openConflicts(
+async function readConflicts(
   { web, c }: AdminVisit,
   { id }: PostView,
 ): Promise<readonly ConflictView[]> {
@@ -34,17 +57,13 @@ async function openConflicts(
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
 }
 
-async function page(
+export async function show(
   visit: AdminVisit,
-  shown: Pick<ConflictPageProps, 'post' | 'conflicts'> &
-    Partial<Pick<ConflictPageProps, 'choices'>>,
+  choices: ConflictPageProps['choices'] = new Map(),
 ): Promise<Response> {
-  const { post, conflicts, choices = new Map() } = shown
-  const saves = conflicts.flatMap(({ hidden, shown: seen, base }) => [
-    hidden,
-    seen,
-    ...(base === null ? [] : [base]),
-  ])
+  const post = await demandOwnPost(visit)
+  const conflicts = await readConflicts(visit, post)
+  const saves = conflicts.flatMap(({ hidden, shown, base }) => [hidden, shown, base ?? shown])
   const settled = Number(visit.c.req.query('settled') ?? 0)
   const { kinds } = await visit.web.blog.settings()
   const { speech } = visit
@@ -53,9 +72,8 @@ async function page(
     title: post.title === '' ? words.title : fill(words.titleIn, { post: post.title }),
     children: (
       <ConflictPage
-        {...shown}
-        choices={choices}
-        whose={await namesOf(visit.web, saves, speech.admin)}
+        {...{ post, conflicts, choices }}
+        whose={await namesOf(visit, saves)}
         kind={kinds.find(({ name }) => name === post.type)}
         settled={Number.isInteger(settled) && settled > 0 ? settled : 0}
       />
@@ -63,15 +81,10 @@ async function page(
   })
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
-  const post = await demandOwnPost(visit)
-  return page(visit, { post, conflicts: await openConflicts(visit, post) })
-}
-
-async function decide(visit: AdminForm): Promise<Response> {
+export async function decide(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
-  const conflicts = await openConflicts(visit, post)
+  const conflicts = await readConflicts(visit, post)
   const choices = readChoices(form)
   const { input, resolves } = settle(post, conflicts, choices)
   const was = readBasis(form)
@@ -87,22 +100,285 @@ async function decide(visit: AdminForm): Promise<Response> {
   const left = new Map([...choices].filter(([id]) => !resolves.includes(id)))
   const isAll = [...left.values()].every(({ answer }) => answer === 'later')
   if (isAll) return c.redirect(`${conflictsPath(post.id)}?settled=${resolves.length}`, 303)
-  const now = await demandOwnPost(visit)
-  return page(visit, { post: now, conflicts: await openConflicts(visit, now), choices: left })
+  return show(visit, left)
 }
 
 /** `/admin/conflicts` is a short address for a filter of the list of posts. */
-function listAll({ c }: AdminVisit): Promise<Response> {
+export function listAll({ c }: AdminVisit): Promise<Response> {
   return Promise.resolve(c.redirect(`${postsPath}?shelf=conflict`, 303))
 }
 
-export const conflictRoutes: readonly AdminRoute[] = [
-  { path: openConflictsPath, role: 'author', get: listAll },
-  {
-    path: `${postsPath}/${postIdPattern}/conflicts`,
-    role: 'author',
-    get: show,
-    post: decide,
-    formBytesMax: limits.postFormBytesMax,
-  },
-]
+interface ConflictPageProps {
+  readonly post: PostView
+  readonly conflicts: readonly ConflictView[]
+  /** What was chosen, where the form is shown again. */
+  readonly choices: ReadonlyMap<string, Choice>
+  /** How many were just settled. */
+  readonly settled: number
+  readonly whose: Names
+  /** The kind of the post; undefined where the blog has none of that name. */
+  readonly kind: Kind | undefined
+}
+
+/** Conflicts on one page: the others follow once these are settled. */
+const conflictsMax = 50
+
+/** Lines that are shown around a conflict. */
+const contextLines = 2
+
+function isDeletion({ field, hidden }: ConflictView): boolean {
+  return field === 'status' && hidden.text === 'deleted'
+}
+
+function headingOf(conflict: ConflictView, whose: Names, kind: Kind | undefined): string {
+  const { field, hidden, shown } = conflict
+  const admin = useAdminWords()
+  const { deletedBy, changedBy, changedTwice, sameWords } = admin.conflicts
+  const people = { name: whose(hidden.by), other: whose(shown.by) }
+  if (isDeletion(conflict)) return fill(deletedBy, people)
+  return fill(hidden.by === shown.by ? changedTwice : changedBy, {
+    ...people,
+    field: field === 'body' ? sameWords : conflictName(conflict, kind, admin),
+  })
+}
+
+function sideText({ field }: ConflictView, { text }: ConflictSide): string {
+  const statuses: Readonly<Record<string, string>> = useAdminWords().differences.status
+  if (field === 'status') return statuses[text] ?? text
+  if (field === 'publishedAt') return text === '' ? '' : useDates().exactDate(text)
+  return text
+}
+
+/** Marks what the side changed, where the text before is known. */
+function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSide }): Child {
+  const { base } = conflict
+  const words = useAdminWords().conflicts
+  if (side.isUnreadable) return <em>{words.unreadable}</em>
+  const text = sideText(conflict, side)
+  if (base !== null && !base.isUnreadable && base !== side) {
+    const stretches = differences(sideText(conflict, base), text)
+    return <Pieces pieces={stretches.flatMap(({ pieces }) => pieces)} />
+  }
+  return text === '' ? <em>{words.empty}</em> : text
+}
+
+function Context({ text }: { text: string }): Child {
+  return text.trim() === '' ? null : (
+    <div class="source context">{text.replace(/^\s*\n|\s+$/g, '')}</div>
+  )
+}
+
+/** The lines before and after the conflict in the post now. */
+function around({ body }: PostView, { at }: ConflictView): readonly [string, string] {
+  if (at === undefined) return ['', '']
+  const lines = splitLines(body)
+  return [
+    lines.slice(Math.max(0, at[0] - contextLines), at[0]).join(''),
+    lines.slice(at[1], at[1] + contextLines).join(''),
+  ]
+}
+
+/** The possible answers with their labels. */
+function answersTo(
+  conflict: ConflictView,
+  whose: Names,
+): readonly (readonly [Resolution, string])[] {
+  const { hidden, shown } = conflict
+  const words = useAdminWords().conflicts
+  const later = ['later', words.later] as const
+  if (!isInPlace(conflict)) return [later, ['shown', words.rightNow]]
+  const theirs = { name: whose(hidden.by) }
+  const ours = { name: whose(shown.by) }
+  if (isDeletion(conflict)) {
+    return [later, ['shown', words.keepIt], ['hidden', fill(words.deleteIt, theirs)]]
+  }
+  const isOne = hidden.by === shown.by
+  return [
+    later,
+    ['shown', isOne ? words.keepLater : fill(words.keepOf, ours)],
+    ...(hidden.isUnreadable
+      ? []
+      : [['hidden', isOne ? words.takeEarlier : fill(words.takeOf, theirs)] as const]),
+    ...(canTakeBoth(conflict) ? [['both', words.keepBoth] as const] : []),
+    ...(canWriteOwn(conflict) ? [['own', words.writeNew] as const] : []),
+  ]
+}
+
+function Own({ conflict, choice, kind }: ConflictProps): Child {
+  const { id, field, shown } = conflict
+  const text = choice?.own ?? shown.text.trim()
+  const admin = useAdminWords()
+  const label = fill(admin.conflicts.yourVersion, { field: conflictName(conflict, kind, admin) })
+  return (
+    <div class="own">
+      <label for={ownName(id)}>{label}</label>
+      {field === 'body' || isTextField(field) ? (
+        // Browsers drop the first line break of a text area.
+        <textarea id={ownName(id)} name={ownName(id)} rows={Math.min(20, text.length / 60 + 4) | 0}>
+          {`\n${text}`}
+        </textarea>
+      ) : (
+        <input id={ownName(id)} name={ownName(id)} type="text" value={text} />
+      )}
+    </div>
+  )
+}
+
+interface ConflictProps extends Pick<ConflictPageProps, 'post' | 'whose' | 'kind'> {
+  readonly conflict: ConflictView
+  readonly choice: Choice | undefined
+}
+
+/** Both texts, with the lines around them. */
+function Sides({ post, conflict, whose }: ConflictProps): Child {
+  const { base, hidden, shown } = conflict
+  const [before, after] = around(post, conflict)
+  const words = useAdminWords().conflicts
+  const side = (label: string, text: ConflictSide): Child => (
+    <section class="side">
+      <h3>{label}</h3>
+      <p class="when">
+        {text.savedAt === '' ? null : (
+          <>
+            {whose(text.by)}, <SavedAt at={text.savedAt} />
+          </>
+        )}
+      </p>
+      <div class="source">
+        <SideText conflict={conflict} side={text} />
+      </div>
+    </section>
+  )
+  return (
+    <>
+      <Context text={before} />
+      <div class="sides">
+        {base === null ? null : side(words.before, base)}
+        {side(words.kept, hidden)}
+        {side(words.shown, shown)}
+      </div>
+      <Context text={after} />
+    </>
+  )
+}
+
+function Conflict(props: ConflictProps): Child {
+  const { post, conflict, choice, whose, kind } = props
+  const { id, hidden, shown } = conflict
+  const chosen = choice?.answer ?? 'later'
+  const words = useAdminWords().conflicts
+  return (
+    <article class="conflict">
+      <h2>{headingOf(conflict, whose, kind)}</h2>
+      {isInPlace(conflict) ? null : (
+        <p>{fillWith(words.edited, { text: linkTo(editorPath(post.id)) })}</p>
+      )}
+      {isDeletion(conflict) ? (
+        <p>
+          {fillWith(words.deleted, {
+            name: whose(hidden.by),
+            other: whose(shown.by),
+            time: <SavedAt at={hidden.savedAt} />,
+          })}
+        </p>
+      ) : (
+        <Sides {...props} />
+      )}
+      <fieldset class="answers">
+        <legend>{words.which}</legend>
+        {answersTo(conflict, whose).map(([answer, label]) => (
+          <p>
+            <input
+              type="radio"
+              id={`answer-${answer}-${id}`}
+              name={answerName(id)}
+              value={answer}
+              checked={answer === chosen}
+            />
+            <label for={`answer-${answer}-${id}`}>{label}</label>
+          </p>
+        ))}
+        {canWriteOwn(conflict) && isInPlace(conflict) ? <Own {...props} /> : null}
+      </fieldset>
+      <p class="links">
+        <a href={comparePath(post.id, hidden.revision, shown.revision)}>
+          {words.compare}
+          <span class="unseen">: {headingOf(conflict, whose, kind)}</span>
+        </a>
+      </p>
+    </article>
+  )
+}
+
+/** Notices: what the last form settled, and what is still open. */
+function Standing({ post, conflicts, settled, choices }: ConflictPageProps): Child {
+  const isLeft = conflicts.some(({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later')
+  const speech = useSpeech()
+  const words = useAdminWords().conflicts
+  return (
+    <>
+      {settled === 0 ? null : (
+        <NoticeLine>
+          {counted(speech, words.settled, settled)}
+          {conflicts.length === 0 ? ` ${words.nothingLeft}` : null}
+        </NoticeLine>
+      )}
+      <NoticeLine isBad>{isLeft ? words.left : undefined}</NoticeLine>
+      <Pending post={post} />
+    </>
+  )
+}
+
+/** Shows texts that were written for a conflict which somebody else has settled or edited meanwhile. */
+function Written({ conflicts, choices, post }: ConflictPageProps): Child {
+  const open = new Set(conflicts.filter(isInPlace).map(({ id }) => id))
+  const words = useAdminWords().conflicts
+  const orphans = [...choices].filter(([id, choice]) => choice.answer === 'own' && !open.has(id))
+  return (
+    <>
+      {orphans.map(([id, { own }]) => (
+        <div class="notice bad" role="alert">
+          <p>{fillWith(words.decided, { text: linkTo(editorPath(post.id)) })}</p>
+          <label for={ownName(id)}>{words.yourWords}</label>
+          <textarea id={ownName(id)} readonly>
+            {`\n${own}`}
+          </textarea>
+        </div>
+      ))}
+    </>
+  )
+}
+
+function ConflictPage(props: ConflictPageProps): Child {
+  const { post, conflicts, choices, settled } = props
+  const speech = useSpeech()
+  const words = useAdminWords().conflicts
+  return (
+    <>
+      <p>
+        <a href={editorPath(post.id)}>{words.back}</a> ·{' '}
+        <a href={historyPath(post.id)}>{words.history}</a>
+      </p>
+      <Standing {...props} />
+      <Written {...props} />
+      {conflicts.length === 0 && settled === 0 ? <p class="empty">{words.nothing}</p> : null}
+      {conflicts.length === 0 ? null : (
+        <form method="post" action={conflictsPath(post.id)}>
+          <input type="hidden" name="was" value={post.revision} />
+          <p>{words.what}</p>
+          {conflicts.length <= conflictsMax ? null : (
+            <p>
+              {counted(speech, words.firstOf, conflicts.length, {
+                shown: speech.number(conflictsMax),
+              })}
+            </p>
+          )}
+          {conflicts.slice(0, conflictsMax).map((conflict) => (
+            <Conflict {...props} conflict={conflict} choice={choices.get(conflict.id)} />
+          ))}
+          <Submit label={words.save} />
+        </form>
+      )}
+    </>
+  )
+}

@@ -14,7 +14,7 @@ import {
   historyPath,
   withQuery,
 } from '../common/addresses.ts'
-import { Pages, SavedAt, Svg } from '../common/parts.tsx'
+import { Pages, SavedAt, Svg, NoticeLine } from '../common/parts.tsx'
 import type { Names } from '../common/names.ts'
 import { Pending } from '../differences/differences.tsx'
 import { fieldsListed } from '../differences/words.ts'
@@ -105,27 +105,30 @@ const dotPx = 22
 /** Taller than any row, which cuts it off. */
 const endPx = 20_000
 
-const at = (rail: number): number => rail * railPx + railPx / 2
+const xOf = (rail: number): number => rail * railPx + railPx / 2
 
-function GraphRail(props: {
-  readonly row: GraphRow
-  readonly rails: number
-  readonly isMerge: boolean
+function GraphRail({
+  row,
+  rails,
+  isMerge,
+}: {
+  row: GraphRow
+  rails: number
+  isMerge: boolean
 }): Child {
-  const { row, rails, isMerge } = props
   return (
     <Svg class="rail" width={rails * railPx} height={1} aria-hidden="true" focusable="false">
       {row.above.map(([from, to]) => (
         <path
-          d={`M${at(from)} 0C${at(from)} ${dotPx / 2} ${at(to)} ${dotPx / 2} ${at(to)} ${dotPx}`}
+          d={`M${xOf(from)} 0C${xOf(from)} ${dotPx / 2} ${xOf(to)} ${dotPx / 2} ${xOf(to)} ${dotPx}`}
         />
       ))}
       {row.below.map((rail) => (
-        <line x1={at(rail)} y1={dotPx} x2={at(rail)} y2={endPx} />
+        <line x1={xOf(rail)} y1={dotPx} x2={xOf(rail)} y2={endPx} />
       ))}
       <circle
         class={isMerge ? 'merge' : undefined}
-        cx={at(row.rail)}
+        cx={xOf(row.rail)}
         cy={dotPx}
         r={isMerge ? 4 : 5}
       />
@@ -187,23 +190,22 @@ function Deed({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child 
   return <p>{sentences(fill(words.changed, { fields }), ended, clash)}</p>
 }
 
-const sentences = (...said: readonly string[]): string =>
-  said.filter((each) => each !== '').join(' ')
+const sentences = (...texts: readonly string[]): string =>
+  texts.filter((each) => each !== '').join(' ')
 
-interface RowProps {
-  readonly postId: string
+interface RowProps extends HistoryPageProps {
   readonly revision: RevisionSummary
-  readonly below: RevisionSummary | undefined
+  /** Its place among `revisions`. */
+  readonly at: number
+  readonly graph: Graph
   readonly known: ReadonlyMap<string, RevisionSummary>
-  readonly isHead: boolean
-  readonly whose: Names
 }
 
 /** Names the revisions that this one was based on. Where that is the row below, only screen readers need it. */
-function BasedOn({ revision, below, known, whose }: RowProps): Child {
+function BasedOn({ revision, revisions, at, known, whose }: RowProps): Child {
   const { parents } = revision
   if (parents.length === 0) return null
-  const isPlain = parents.length === 1 && parents[0] === below?.id
+  const isPlain = parents.length === 1 && parents[0] === revisions[at + 1]?.id
   const speech = useSpeech()
   const words = useAdminWords().history
   const bases = parents.map((id) => {
@@ -222,36 +224,34 @@ function BasedOn({ revision, below, known, whose }: RowProps): Child {
   )
 }
 
-function Choose(props: {
-  readonly name: 'a' | 'b'
-  readonly revision: RevisionSummary
-  readonly isChecked: boolean
-  readonly whose: Names
-}): Child {
-  const { name, revision, isChecked, whose } = props
+/** The row's radio buttons for the two revisions to compare; at first these are the newest two. */
+function Choices({ revision, whose, at }: RowProps): Child {
   const { from, to } = useAdminWords().history
-  const label = fill(name === 'a' ? from : to, { save: short(revision, whose) })
-  return (
+  const radio = (name: string, phrase: string, checked: boolean): Child => (
     <input
       type="radio"
       form="compare"
       name={name}
       value={revision.id}
-      checked={isChecked}
-      aria-label={label}
+      checked={checked}
+      aria-label={fill(phrase, { save: short(revision, whose) })}
     />
   )
+  return <>{[radio('a', from, at === 1), radio('b', to, at === 0)]}</>
 }
 
-function Row(props: RowProps & { readonly choices: Child; readonly rail: Child }): Child {
-  const { postId, revision, isHead, whose } = props
+function Row(props: RowProps): Child {
+  const { post, revision, revisions, graph, whose } = props
+  const isHead = post.revision.split('.').includes(revision.id)
+  const row = graph.rows[props.at]
+  const save = short(revision, whose)
   const { id, by, savedAt, parents } = revision
   const [parent] = parents
   const words = useAdminWords().history
   return (
     <li id={anchorOf(id)}>
-      {props.rail}
-      <div class="choices">{props.choices}</div>
+      {row && <GraphRail row={row} rails={graph.rails} isMerge={isMerge(revision)} />}
+      <div class="choices">{revisions.length < 2 ? null : <Choices {...props} />}</div>
       <div class="what">
         <h2>
           {by === ownNames.merge
@@ -271,21 +271,15 @@ function Row(props: RowProps & { readonly choices: Child; readonly rail: Child }
         <BasedOn {...props} />
         <p class="links">
           {parent === undefined || isMerge(revision) ? null : (
-            <a href={comparePath(postId, parent, id)}>
+            <a href={comparePath(post.id, parent, id)}>
               {words.whatChanged}
-              <span class="unseen">
-                {' '}
-                {fill(words.whatChangedIn, { save: short(revision, whose) })}
-              </span>
+              <span class="unseen"> {fill(words.whatChangedIn, { save })}</span>
             </a>
           )}
           {isHead ? null : (
-            <a href={comparePath(postId, 'now', id)}>
+            <a href={comparePath(post.id, 'now', id)}>
               {words.restore}
-              <span class="unseen">
-                {' '}
-                {fill(words.restoreWhat, { save: short(revision, whose) })}
-              </span>
+              <span class="unseen"> {fill(words.restoreWhat, { save })}</span>
             </a>
           )}
         </p>
@@ -295,10 +289,10 @@ function Row(props: RowProps & { readonly choices: Child; readonly rail: Child }
 }
 
 export function HistoryPage(props: HistoryPageProps): Child {
-  const { post, revisions, next, isContinued, isBroughtBack, whose } = props
+  const { post, revisions, next, isContinued, isBroughtBack } = props
   const graph = layOut(revisions, isContinued)
   const known = new Map(revisions.map((revision) => [revision.id, revision]))
-  const heads = new Set(post.revision.split('.'))
+
   const speech = useSpeech()
   const words = useAdminWords().history
   const compare = <button type="submit">{words.compare}</button>
@@ -316,11 +310,7 @@ export function HistoryPage(props: HistoryPageProps): Child {
         )}
       </p>
       <Pending post={post} />
-      {isBroughtBack ? (
-        <p class="notice" role="status">
-          {words.isBack}
-        </p>
-      ) : null}
+      <NoticeLine>{isBroughtBack ? words.isBack : undefined}</NoticeLine>
       {revisions.length < 2 ? null : (
         <form id="compare" class="compare" action={comparePath(post.id, '', '').split('?')[0]}>
           <p>{fillWith(words.choose, { compare })}</p>
@@ -328,31 +318,7 @@ export function HistoryPage(props: HistoryPageProps): Child {
       )}
       <ol class="history">
         {revisions.map((revision, at) => (
-          <Row
-            postId={post.id}
-            revision={revision}
-            below={revisions[at + 1]}
-            known={known}
-            isHead={heads.has(revision.id)}
-            whose={whose}
-            rail={
-              graph.rows[at] === undefined ? null : (
-                <GraphRail row={graph.rows[at]} rails={graph.rails} isMerge={isMerge(revision)} />
-              )
-            }
-            choices={
-              revisions.length < 2
-                ? null
-                : (['a', 'b'] as const).map((name) => (
-                    <Choose
-                      name={name}
-                      revision={revision}
-                      whose={whose}
-                      isChecked={at === (name === 'a' ? 1 : 0)}
-                    />
-                  ))
-            }
-          />
+          <Row {...props} {...{ revision, at, graph, known }} />
         ))}
       </ol>
       <Pages

@@ -20,24 +20,16 @@ import type { Web } from '../../common/web.ts'
 import { existing, WebError } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
-import {
-  comparePath,
-  editorPath,
-  historyPath,
-  postIdPattern,
-  postsPath,
-} from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { noteSeen, seenOf } from '../common/last-seen.ts'
+import { comparePath, editorPath, historyPath } from '../common/addresses.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { noteSeen, seenOf, demandOwnPost, postIdOf, readOwnPost } from '../common/own-post.ts'
 import { Tabs, SavedAt } from '../common/parts.tsx'
 import { namesOf } from '../common/names.ts'
-import { demandOwnPost, postIdOf, readOwnPost } from '../common/own-post.ts'
-import { TextDifferences } from '../differences/differences.tsx'
-import { FieldDifferences } from '../differences/field-differences.tsx'
+import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
 import { readBasis } from '../editor/post-form.ts'
 import { readOlder, readUnsaved, WhatIsDifferent } from '../editor/unsaved.tsx'
 import { HistoryPage } from './history-page.tsx'
+import { Button, Hidden } from '../common/field.tsx'
 
 /** Revisions on a page of a post's history. */
 const historyPageRevisions = 50
@@ -67,9 +59,7 @@ function TypedTexts({ postId, post, texts }: TypedTextsProps): Child {
               <a class="button" href={`${editorPath(postId)}?draft=${version.id}`}>
                 {words.continue}
               </a>
-              <button type="submit" name="drop" value={version.id}>
-                {words.delete}
-              </button>
+              <Button name="drop" value={version.id} label={words.delete} />
             </form>
           </li>
         ))}
@@ -89,15 +79,6 @@ interface Text {
   readonly fields: PostFields
 }
 
-interface ComparePageProps {
-  readonly postId: string
-  /** The post's revision when the page was made. */
-  readonly revision: string
-  readonly before: Text
-  readonly after: Text
-  readonly view: 'one' | 'two'
-}
-
 function Who({ text, label }: { text: Text; label: string }): Child {
   const { current, version } = useAdminWords().compare
   const time = <SavedAt at={text.savedAt} />
@@ -110,12 +91,11 @@ function Who({ text, label }: { text: Text; label: string }): Child {
 }
 
 /** The button is shown only next to the differences that it would make. */
-function BringBack({ postId, revision, after }: ComparePageProps): Child {
+function BringBack({ post, restore }: { post: PostView; restore: string }): Child {
   const words = useAdminWords().compare
   return (
-    <form method="post" action={historyPath(postId)} class="bring-back">
-      <input type="hidden" name="was" value={revision} />
-      <input type="hidden" name="restore" value={after.id} />
+    <form method="post" action={historyPath(post.id)} class="bring-back">
+      <Hidden was={post.revision} restore={restore} />
       <p>
         <button class="strong" type="submit">
           {words.restore}
@@ -123,51 +103,6 @@ function BringBack({ postId, revision, after }: ComparePageProps): Child {
       </p>
       <p class="hint">{words.restoreWhat}</p>
     </form>
-  )
-}
-
-function ComparePage(props: ComparePageProps): Child {
-  const { postId, before, after, view } = props
-  const pathOf = (how: 'one' | 'two'): string =>
-    comparePath(postId, before.id, after.id, how === 'two' ? how : undefined)
-  const isTextSame = before.fields.body === after.fields.body
-  const isSame = isDeepStrictEqual(before.fields, after.fields)
-  const words = useAdminWords().compare
-  return (
-    <>
-      <p>
-        <a href={historyPath(postId)}>{words.back}</a> ·{' '}
-        <a href={comparePath(postId, after.id, before.id, view === 'two' ? 'two' : undefined)}>
-          {words.swap}
-        </a>
-      </p>
-      <dl class="fields">
-        <Who text={before} label={words.from} />
-        <Who text={after} label={words.to} />
-      </dl>
-      {before.id === 'now' && after.id !== 'now' && !isSame ? <BringBack {...props} /> : null}
-      <FieldDifferences before={before.fields} after={after.fields} />
-      {isTextSame ? (
-        <p class="empty">{isSame ? words.same : words.sameText}</p>
-      ) : (
-        <>
-          <h2>{words.text}</h2>
-          <Tabs
-            label={words.how}
-            tabs={[
-              { path: pathOf('one'), words: words.one, isHere: view === 'one' },
-              { path: pathOf('two'), words: words.two, isHere: view === 'two' },
-            ]}
-          />
-          <TextDifferences
-            before={before.fields.body}
-            after={after.fields.body}
-            view={view}
-            names={[words.from, words.to]}
-          />
-        </>
-      )}
-    </>
   )
 }
 
@@ -200,7 +135,7 @@ async function typedAlone(visit: AdminVisit): Promise<Response> {
   })
 }
 
-async function history(visit: AdminVisit): Promise<Response> {
+export async function history(visit: AdminVisit): Promise<Response> {
   const { web, c, speech } = visit
   const post = await readOwnPost(visit)
   if (post === undefined) return typedAlone(visit)
@@ -220,7 +155,7 @@ async function history(visit: AdminVisit): Promise<Response> {
           {...page}
           isContinued={cursor !== undefined}
           isBroughtBack={c.req.query('back') !== undefined}
-          whose={await namesOf(web, page.revisions, speech.admin)}
+          whose={await namesOf(visit, page.revisions)}
         />
         {cursor === undefined ? <TypedTexts {...await typedTexts(visit, post)} /> : null}
       </>
@@ -232,36 +167,71 @@ const revisionOf = async ({ blog }: Web, post: PostView, id: string): Promise<Re
   existing(await blog.posts.revisionAt(post.id, id), 'This text has no such revision.')
 
 /** @param asked - a revision's id, or `now`. */
-async function readText({ web, speech }: AdminVisit, post: PostView, asked: string): Promise<Text> {
+async function readText(visit: AdminVisit, post: PostView, asked: string): Promise<Text> {
   if (asked === 'now' || asked === post.revision) {
     return { id: 'now', who: '', savedAt: post.savedAt, fields: post }
   }
-  const found = await revisionOf(web, post, asked)
-  return { ...found, who: (await namesOf(web, [found], speech.admin))(found.by) }
+  const found = await revisionOf(visit.web, post, asked)
+  return { ...found, who: (await namesOf(visit, [found]))(found.by) }
 }
 
-async function compare(visit: AdminVisit): Promise<Response> {
+export async function compare(visit: AdminVisit): Promise<Response> {
   const { c, speech } = visit
   const post = await demandOwnPost(visit)
   const [before, after] = await Promise.all([
     readText(visit, post, c.req.query('a') ?? 'now'),
     readText(visit, post, c.req.query('b') ?? 'now'),
   ])
+  const view = c.req.query('view') === 'two' ? 'two' : 'one'
+  const pathOf = (how: 'one' | 'two'): string =>
+    comparePath(post.id, before.id, after.id, how === 'two' ? how : undefined)
+  const isTextSame = before.fields.body === after.fields.body
+  const isSame = isDeepStrictEqual(before.fields, after.fields)
+  const words = speech.admin.compare
   return adminPage(visit, {
-    title: fill(speech.admin.compare.title, { post: named(post, speech.admin) }),
+    title: fill(words.title, { post: named(post, speech.admin) }),
     children: (
-      <ComparePage
-        postId={post.id}
-        revision={post.revision}
-        before={before}
-        after={after}
-        view={c.req.query('view') === 'two' ? 'two' : 'one'}
-      />
+      <>
+        <p>
+          <a href={historyPath(post.id)}>{words.back}</a> ·{' '}
+          <a href={comparePath(post.id, after.id, before.id, view === 'two' ? 'two' : undefined)}>
+            {words.swap}
+          </a>
+        </p>
+        <dl class="fields">
+          <Who text={before} label={words.from} />
+          <Who text={after} label={words.to} />
+        </dl>
+        {before.id === 'now' && after.id !== 'now' && !isSame ? (
+          <BringBack post={post} restore={after.id} />
+        ) : null}
+        <FieldDifferences before={before.fields} after={after.fields} />
+        {isTextSame ? (
+          <p class="empty">{isSame ? words.same : words.sameText}</p>
+        ) : (
+          <>
+            <h2>{words.text}</h2>
+            <Tabs
+              label={words.how}
+              tabs={[
+                { path: pathOf('one'), words: words.one, isHere: view === 'one' },
+                { path: pathOf('two'), words: words.two, isHere: view === 'two' },
+              ]}
+            />
+            <TextDifferences
+              before={before.fields.body}
+              after={after.fields.body}
+              view={view}
+              names={[words.from, words.to]}
+            />
+          </>
+        )}
+      </>
     ),
   })
 }
 
-async function bringBack(visit: AdminForm): Promise<Response> {
+export async function bringBack(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const dropped = form.get('drop')
   if (dropped !== null) {
@@ -293,13 +263,3 @@ async function bringBack(visit: AdminForm): Promise<Response> {
   if (saved !== undefined) noteSeen(visit, saved.post)
   return c.redirect(`${historyPath(post.id)}?back`, 303)
 }
-
-export const historyRoutes: readonly AdminRoute[] = [
-  {
-    path: `${postsPath}/${postIdPattern}/history`,
-    role: 'author',
-    get: history,
-    post: bringBack,
-  },
-  { path: `${postsPath}/${postIdPattern}/compare`, role: 'author', get: compare },
-]

@@ -16,8 +16,8 @@ import type {
 } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
 import { withQuery } from '../common/addresses.ts'
-import { isStatus } from './moderation-words.ts'
 import { openSealed, seal } from '../common/sealed.ts'
+import type { AdminWords } from '../../words/words.ts'
 
 /** Comments in one decision of a moderator. */
 export const queuePicksMax = 100
@@ -57,12 +57,8 @@ export function viewPath(
 }
 
 /** The id of a comment, the hash of its text as it was shown, and the id of its post, as a form field. */
-export function pickText({
-  id,
-  seen,
-  postId,
-}: Pick<QueuedComment, 'id' | 'seen' | 'postId'>): string {
-  return `${id}.${seen}.${postId}`
+export function pickText(comment: Pick<QueuedComment, 'id' | 'seen' | 'postId'>): string {
+  return `${comment.id}.${comment.seen}.${comment.postId}`
 }
 
 /** @throws WebError BLOG_BAD_PARAMETER */
@@ -141,4 +137,39 @@ export function sealOutcome(outcome: ModerationOutcome, secret: string): string 
 /** @returns undefined for anything that this site did not write. */
 export function openOutcome(sealed: string, secret: string): ModerationOutcome | undefined {
   return openSealed(purpose, sealed, secret) as ModerationOutcome | undefined
+}
+
+export const statuses: readonly CommentStatus[] = ['pending', 'spam', 'approved', 'deleted']
+
+export function isStatus(text: string): text is CommentStatus {
+  return statuses.some((status) => status === text)
+}
+
+export interface Action {
+  readonly to: CommentStatus
+  /** Its label, among the phrases `moderation.actions`. */
+  readonly act: keyof AdminWords['moderation']['actions']
+  readonly look: 'strong' | 'danger' | 'plain'
+}
+
+/** Buttons by list, the most used first. */
+export const actions: Readonly<Record<CommentStatus, readonly Action[]>> = {
+  pending: [
+    { to: 'approved', act: 'approve', look: 'strong' },
+    { to: 'spam', act: 'spam', look: 'plain' },
+    { to: 'deleted', act: 'delete', look: 'danger' },
+  ],
+  spam: [
+    { to: 'approved', act: 'notSpam', look: 'strong' },
+    { to: 'deleted', act: 'delete', look: 'danger' },
+  ],
+  approved: [
+    { to: 'pending', act: 'hold', look: 'plain' },
+    { to: 'spam', act: 'spam', look: 'plain' },
+    { to: 'deleted', act: 'delete', look: 'danger' },
+  ],
+  deleted: [
+    { to: 'approved', act: 'restore', look: 'strong' },
+    { to: 'spam', act: 'spam', look: 'plain' },
+  ],
 }

@@ -8,14 +8,17 @@
  * and the page says so. All of it works without a script.
  */
 
-import type { CommentPick, CommentStatus } from '../../../store/blog/blog.ts'
+import type {
+  CommentPick,
+  CommentStatus,
+  BoundedCount,
+  QueuePage,
+} from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import { postPath, replyPath } from '../../common/links.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { countAll } from '../common/waiting.ts'
-import { namesOf } from '../common/names.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { namesOf, type Names } from '../common/names.ts'
 import {
   queuePath,
   readDecision,
@@ -26,9 +29,25 @@ import {
   outcomeOf,
   sealOutcome,
   type ModerationOutcome,
+  statuses,
+  pickText,
+  actions,
 } from './moderation-form.ts'
-import { ModerationPage, noticeId } from './moderation-page.tsx'
-import { statuses } from './moderation-words.ts'
+import { QueueEntry } from './queued-comment.tsx'
+import type { Child } from 'hono/jsx'
+import {
+  countAll,
+  atLeast,
+  glance,
+  listsWithin,
+  Pages,
+  Tabs,
+  InEnglish,
+  Notice,
+} from '../common/parts.tsx'
+import { Button, Hidden } from '../common/field.tsx'
+import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { fill, fillWith } from '../../words/words.ts'
 
 /** Comments on a page of the queue: the result of a decision about all of them must fit into an address. */
 export const queuePageComments = 50
@@ -46,12 +65,12 @@ async function replyTo(
   return post?.status === 'published' ? replyPath(postPath(post), only.id) : undefined
 }
 
-async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminVisit): Promise<Response> {
   const { web, c, speech } = visit
   const view = readView((name) => c.req.query(name))
   const sealed = c.req.query('done')
   const outcome = sealed === undefined ? undefined : openOutcome(sealed, web.config.secret)
-  const [page, counts, health] = await Promise.all([
+  const [page, counts, { isSettled }] = await Promise.all([
     web.blog.comments.queue({ ...view, limit: queuePageComments }),
     countAll(statuses, (status) => web.blog.comments.queueCount(status)),
     web.blog.health(),
@@ -61,22 +80,15 @@ async function show(visit: AdminVisit): Promise<Response> {
     title: speech.admin.menu.comments.label,
     children: (
       <ModerationPage
-        visit={visit}
-        view={view}
-        page={page}
-        names={await namesOf(web, decisions, speech.admin)}
-        counts={counts}
-        isSettled={health.isSettled}
-        sealed={sealed}
-        outcome={outcome}
+        {...{ visit, view, page, counts, isSettled, outcome }}
+        names={await namesOf(visit, decisions)}
         reply={await replyTo(visit, outcome)}
-        next={c.req.query('next')}
       />
     ),
   })
 }
 
-async function decide(visit: AdminForm): Promise<Response> {
+export async function decide(visit: AdminForm): Promise<Response> {
   const { web, c, form } = visit
   const view = readView((name) => form.get(name))
   const undone = openOutcome(form.get('undo') ?? '', web.config.secret)
@@ -102,13 +114,8 @@ async function moderate(
   { web, c, signedIn }: AdminForm,
   view: QueueView,
   picks: readonly CommentPick[],
-  about: {
-    readonly from: CommentStatus
-    readonly to: CommentStatus
-    readonly isUndo: boolean
-    /** The page goes on above this comment; undefined: from its top. */
-    readonly next: string | undefined
-  },
+  /** `next`: the page goes on above this comment; undefined: from its top. */
+  about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & { readonly next: string | undefined },
 ): Promise<Response> {
   const decided = await web.blog.comments.moderateMany(picks, about.to, signedIn.name)
   const done = sealOutcome(outcomeOf(decided, picks, about), web.config.secret)
@@ -116,10 +123,246 @@ async function moderate(
   return c.redirect(`${viewPath(view, { done, ...next })}#${noticeId}`, 303)
 }
 
-export const moderationRoute: AdminRoute = {
-  path: queuePath,
-  role: 'editor',
-  menu: 'comments',
-  get: show,
-  post: decide,
+/** Id of the notice about the last decision. */
+const noticeId = 'outcome'
+
+interface ModerationPageProps {
+  readonly visit: AdminVisit
+  readonly view: QueueView
+  readonly page: QueuePage
+  /** Names of the accounts that decided. */
+  readonly names: Names
+  /** Without lists that could not be counted. */
+  readonly counts: ReadonlyMap<CommentStatus, BoundedCount>
+  /** False: nodes are away or have just returned, and an index may not name all that is stored. */
+  readonly isSettled: boolean
+
+  readonly outcome: ModerationOutcome | undefined
+  /** Address where the comment that was just approved is answered. */
+  readonly reply: string | undefined
+}
+
+function ModerationPage(props: ModerationPageProps): Child {
+  const { visit, view, page, names, counts, outcome, isSettled } = props
+  const refusal = visit.web.spam.refusal()
+  const failed = new Set(outcome?.failed)
+  // A single comment needs no tick, unless it failed and is to be sent again.
+  const isAlone = page.comments.length === 1 && failed.size === 0
+  const isWhole = view.find === '' && view.cursor === undefined && page.next === null
+  const isShort = isWhole && page.comments.length <= glance
+  // What came of a decision is said above the comment that stood below it, where the moderator goes on.
+  const next = visit.c.req.query('next')
+  const isWithin = page.comments.some(({ id }) => id === next)
+  const { moderation: words, lists } = useAdminWords()
+  const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
+  return (
+    <>
+      {isWithin ? null : <Outcome {...props} />}
+      {refusal === undefined ? null : <Refused why={refusal} />}
+      {isSettled ? null : <Notice>{words.unsettled}</Notice>}
+      <Tabs
+        label={words.lists}
+        tabs={listsWithin(statuses, view.status, { counts, isSettled }).map((status) => {
+          const found = counts.get(status)
+          return {
+            path: viewPath({ status, find: view.find, cursor: undefined }),
+            words: words.list[status],
+            isHere: status === view.status,
+            count: found && atLeast(found),
+          }
+        })}
+      />
+      {isShort ? null : <SearchForm view={view} />}
+      <QueueNotes {...props} />
+      {page.comments.length === 0 ? null : (
+        <form method="post" action={queuePath} class="queue">
+          <ViewFields view={view} />
+          <input type="hidden" name="shown" value={page.comments.map(pickText).join(' ')} />
+          {isAlone ? null : <Bar {...props} place="above" />}
+          <ol>
+            {page.comments.map((comment) => (
+              <>
+                {comment.id === next ? (
+                  <li>
+                    <Outcome {...props} isWithin />
+                  </li>
+                ) : null}
+                <QueueEntry
+                  visit={visit}
+                  comment={comment}
+                  names={names}
+                  status={view.status}
+                  tick={isAlone ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
+                  findPath={findPath}
+                />
+              </>
+            ))}
+          </ol>
+          {isAlone ? null : <Bar {...props} place="below" />}
+        </form>
+      )}
+      <Pages
+        first={view.cursor && [viewPath({ ...view, cursor: undefined }), lists.newest]}
+        next={
+          page.next && [
+            viewPath({ ...view, cursor: page.next }),
+            view.find === '' ? lists.older : words.searchOlder,
+          ]
+        }
+      />
+    </>
+  )
+}
+
+/** Hidden fields that lead back to the same part of the queue. */
+function ViewFields({ view }: { view: QueueView }): Child {
+  return <Hidden status={view.status} find={view.find || undefined} cursor={view.cursor} />
+}
+
+/** One sentence for each kind of result. */
+function outcomeWords(outcome: ModerationOutcome): readonly string[] {
+  const speech = useSpeech()
+  const words = useAdminWords().moderation
+  const { to, done, isUndo } = outcome
+  const told = counted(speech, words.done[to], done.length)
+  const others = (['changed', 'gone', 'failed'] as const).filter((kind) => outcome[kind].length > 0)
+  return [
+    ...(done.length > 0 ? [isUndo ? fill(words.undone, { done: told }) : told] : []),
+    ...others.map((kind) => counted(speech, words[kind], outcome[kind].length)),
+  ]
+}
+
+/** @param isWithin - it stands in the form of the list. */
+function Outcome(props: ModerationPageProps & { readonly isWithin?: boolean }): Child {
+  const { visit, view, outcome, reply, isWithin = false } = props
+  const sealed = visit.c.req.query('done')
+  const words = useAdminWords().moderation
+  if (outcome === undefined) {
+    if (visit.c.req.query('nothing') === undefined) return null
+    return (
+      <div class="notice bad" role="alert" id={noticeId} tabindex={-1}>
+        <p>{words.nothingTicked}</p>
+      </div>
+    )
+  }
+  const acts = (
+    <>
+      <Button
+        name={isWithin ? 'undo' : undefined}
+        value={isWithin ? sealed : undefined}
+        label={words.undo}
+      />
+      {reply === undefined ? null : <a href={reply}>{words.reply}</a>}
+    </>
+  )
+  const isWhole = outcome.changed.length + outcome.gone.length + outcome.failed.length === 0
+  return (
+    <div
+      class={isWhole ? 'notice' : 'notice bad'}
+      role={isWhole ? 'status' : 'alert'}
+      id={noticeId}
+      tabindex={-1}
+    >
+      {outcomeWords(outcome).map((sentence) => (
+        <p>{sentence}</p>
+      ))}
+      {outcome.isUndo || outcome.done.length === 0 ? null : isWithin ? (
+        <p class="acts">{acts}</p>
+      ) : (
+        <form method="post" action={queuePath} class="acts">
+          <ViewFields view={view} />
+          <input type="hidden" name="undo" value={sealed} />
+          {acts}
+        </form>
+      )}
+    </div>
+  )
+}
+
+function SearchForm({ view }: { view: QueueView }): Child {
+  const { moderation: words, lists } = useAdminWords()
+  return (
+    <form class="find" role="search" action={queuePath}>
+      <input type="hidden" name="status" value={view.status} />
+      <label for="find">{words.findIn[view.status]}</label>
+      <input id="find" type="search" name="find" value={view.find} placeholder={words.findWhat} />
+      <button type="submit">{lists.find}</button>
+      {view.find === '' ? null : (
+        <a href={viewPath({ ...view, find: '', cursor: undefined })}>{lists.showAll}</a>
+      )}
+    </form>
+  )
+}
+
+function Refused({ why }: { why: string }): Child {
+  return (
+    <div class="notice bad" role="status">
+      <p>
+        {fillWith(useAdminWords().moderation.refused, {
+          why: <InEnglish>{why}</InEnglish>,
+          page: <code>akismet.com/account</code>,
+          command: <code>ringpost doctor</code>,
+        })}
+      </p>
+    </div>
+  )
+}
+
+/** Notes about the search, about comments that could not be read, and about an empty list. */
+function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
+  const { comments: found, next, searched, unread } = page
+  const speech = useSpeech()
+  const { moderation: words } = useAdminWords()
+  return (
+    <>
+      {unread.length === 0 ? null : (
+        <Notice isBad>
+          {fillWith(speech.form(words.unread, unread.length), {
+            count: speech.number(unread.length),
+            ids: unread.slice(0, 5).join(', '),
+            command: <code>ringpost doctor</code>,
+          })}
+        </Notice>
+      )}
+      {view.find !== '' && next !== null ? (
+        <p>{counted(speech, words.found, searched, { found: speech.number(found.length) })}</p>
+      ) : null}
+      {found.length === 0 && next === null ? (
+        <p class="empty">{nothingWords(view, isSettled)}</p>
+      ) : null}
+    </>
+  )
+}
+
+function nothingWords({ status, find, cursor }: QueueView, isSettled: boolean): string {
+  const { moderation: words, lists } = useAdminWords()
+  if (find !== '') {
+    return fill(cursor === undefined ? words.notFound : words.notFoundFromHere, { words: find })
+  }
+  if (cursor !== undefined) return lists.noOlder
+  return isSettled ? words.empty[status] : words.nothingNow
+}
+
+/** Buttons for the ticked comments, or for all of the page. */
+function Bar({ view, page, place }: ModerationPageProps & { place: 'above' | 'below' }): Child {
+  const every = `every-${place}`
+  const speech = useSpeech()
+  const words = useAdminWords().moderation
+  return (
+    <fieldset class="bar">
+      <legend class="unseen">{words.several}</legend>
+      <input type="checkbox" id={every} name={every} value="yes" />
+      <label for={every}>{counted(speech, words.all, page.comments.length)}</label>
+      <span class="acts">
+        {actions[view.status].map(({ to, act }) => (
+          <Button
+            name="all"
+            value={to}
+            aria-label={fill(words.toTicked, { action: words.actions[act] })}
+            label={words.actions[act]}
+          />
+        ))}
+      </span>
+    </fieldset>
+  )
 }

@@ -9,21 +9,22 @@ import { escapeHtml } from '../../markdown/html-cuts.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
 import { erasePath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'
 import type { Names } from '../common/names.ts'
-import { pickText } from './moderation-form.ts'
-import { actions, checkWords, decisionWords, lateWord, reportWord } from './moderation-words.ts'
+import { pickText, actions } from './moderation-form.ts'
 import { useAdminWords, counted, useSpeech, useWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { Prose } from '../../pages/entry.tsx'
+import { ownNames } from '../../../kernel/own-names.ts'
+import { Button } from '../common/field.tsx'
 
 /** A text with more characters or lines is folded: only its beginning is open. */
 const queueTextChars = 2_000
 const queueTextLines = 30
 const queueBeginningChars = 300
 
-export interface EntryProps {
+interface EntryProps {
   readonly visit: AdminVisit
   readonly comment: QueuedComment
   /** Names of the accounts that decided. */
@@ -74,15 +75,13 @@ export function QueueEntry(props: EntryProps): Child {
         <Grounds {...props} />
         <p class="acts">
           {actions[status].map(({ to, act, look }) => (
-            <button
-              type="submit"
+            <Button
               name="one"
               value={`${to} ${pickText(comment)}`}
               class={look === 'plain' ? undefined : look}
               aria-label={fill(words.toOne, { action: words.actions[act], name })}
-            >
-              {words.actions[act]}
-            </button>
+              label={words.actions[act]}
+            />
           ))}
           <InPlace comment={comment} status={status} />
           {/* Rare, and never the first decision about a comment. */}
@@ -188,12 +187,11 @@ function Sender({ comment, findPath }: Pick<EntryProps, 'comment' | 'findPath'>)
 }
 
 /** Not a link to the stranger's address, but a search for other comments with the same. */
-function FactToSearch(props: {
-  readonly term: string
-  readonly text: string
-  readonly findPath: EntryProps['findPath']
-}): Child {
-  const { term, text, findPath } = props
+function FactToSearch({
+  term,
+  text,
+  findPath,
+}: { term: string; text: string } & Pick<EntryProps, 'findPath'>): Child {
   if (text === '') return null
   const words = useAdminWords().moderation
   return (
@@ -224,4 +222,54 @@ function Grounds({ visit: { web }, comment, names }: EntryProps): Child {
       {late === undefined ? null : <li>{late}</li>}
     </ul>
   )
+}
+
+/** Akismet only accepts reports about comments that it checked within this time. */
+const akismetLearnsMs = 864_000_000
+
+type Words = AdminWords['moderation']
+
+function byWhom(by: string, names: Names, words: Words): string {
+  if (by === ownNames.check) return words.byCheck
+  return by === ownNames.author ? words.byAuthor : names(by)
+}
+
+/** The last decision of somebody; undefined where nobody has decided. In components only, as all below. */
+function decisionWords({ decision }: QueuedComment, names: Names): string | undefined {
+  const words = useAdminWords().moderation
+  const { status, by, at, isOfThisText } = decision
+  if (by === ownNames.server) return undefined
+  const said = isOfThisText ? words.decided : words.decidedThenChanged
+  return fill(said[status], { who: byWhom(by, names, words), time: useDates().exactDate(at) })
+}
+
+/** Results of the spam check. @param hasSpamCheck - where there is none, no comment says so. */
+function checkWords({ check }: QueuedComment, hasSpamCheck: boolean): readonly string[] {
+  const words = useAdminWords().moderation
+  if (check === undefined) return hasSpamCheck ? [words.unchecked] : []
+  const { said, reason, would, isLogOnly, traps, isOfThisText } = check
+  const { stamp } = traps
+  const told: string[] = []
+  if (!isOfThisText) told.push(words.ofOlderText)
+  if (traps.honeypot) told.push(words.honeypot)
+  else if (said !== 'unknown') told.push(words.said[said])
+  else if (hasSpamCheck) told.push(fill(words.notJudged, { reason }))
+  if (stamp !== 'good' && stamp !== 'exempt') told.push(words.stamp[stamp])
+  if (isLogOnly) told.push(words.onlyLogged[would])
+  return told
+}
+
+function reportWord({ report }: QueuedComment): string | undefined {
+  if (report === undefined || report.state === 'withdrawn') return undefined
+  return useAdminWords().moderation.report[report.state][report.want === 'spam' ? 'spam' : 'ham']
+}
+
+/** Akismet learns only from decisions within ten days. */
+function lateWord({ check, report, decision }: QueuedComment, nowMs: number): string | undefined {
+  const isDecided = report?.state === 'due' || report?.state === 'done'
+  if (check === undefined || (check.said === 'unknown' && !isDecided)) return undefined
+  const decidedMs = isDecided ? Date.parse(decision.at) : nowMs
+  if (decidedMs - check.atMs <= akismetLearnsMs) return undefined
+  const words = useAdminWords().moderation
+  return isDecided ? words.toldLate : words.late
 }

@@ -4,20 +4,17 @@
  * Invariant: neither the answer nor its time tells whether an account exists. It is looked for after the answer.
  */
 
-import type { Context, Hono } from 'hono'
-
 import { atATime } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { mailKey } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { Web } from '../../common/web.ts'
-import type { Env } from '../../request/env.ts'
 import { hashTag } from '../../request/headers.ts'
 import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, senderOf, type RateLimit } from '../../request/sender.ts'
 import type { AdminSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { barePage, speechOf } from '../common/admin-page.tsx'
+import { barePage, type Guest } from '../common/admin-page.tsx'
 import { Field, Submit } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { forgottenPath, waitWords, WithoutMail } from '../login/login.tsx'
@@ -29,7 +26,8 @@ const ofAccount = { burst: 3, refillMs: 1_200_000 }
 /** Requests that wait to be looked up; more are dropped. */
 const waitingMax = 100
 
-export function routeForgotten(app: Hono<Env>, web: Web): void {
+/** @returns what takes the form; it remembers who has asked. */
+export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   const { clock, log } = web
   const addressesMax = limits.rateAddressesMax
   const addresses = createRateLimit({ clock, addressesMax, ...ofAddress })
@@ -39,20 +37,19 @@ export function routeForgotten(app: Hono<Env>, web: Web): void {
     log.write('warn', 'a link for a new password was not sent', { error: String(error) })
   }
 
-  app.get(forgottenPath, (c) => forgottenPage(web, c))
-  app.post(forgottenPath, async (c) => {
+  return async (guest) => {
+    const { c, speech } = guest
     const form = await readForm(c.req.raw, limits.loginFormBytesMax)
     const typed = (form.get('name') ?? '').trim()
-    if (web.sendLetter === undefined) return forgottenPage(web, c)
+    if (web.sendLetter === undefined) return forgottenPage(guest)
     const wait = addresses.take(senderOf(c, web.config.trustProxy).addressGroup)
     // defence: resets-of-an-address
-    if (wait > 0) return forgottenPage(web, c, wait)
-    const speech = await speechOf(web, c)
+    if (wait > 0) return forgottenPage(guest, wait)
     inTurn(() => accountsCalled(web, typed))
       .then((accounts) => Promise.all(accounts.map((each) => mailLink(web, each, speech, letters))))
       .catch(warn)
     return c.redirect(`${forgottenPath}?done=sent`, 303)
-  })
+  }
 }
 
 /** Those that somebody can sign in to, and that have an address. @param typed - a name, or a mail address. */
@@ -82,13 +79,12 @@ async function mailLink(
 }
 
 /** @param wait - seconds until this address may ask again. */
-async function forgottenPage(web: Web, c: Context<Env>, wait = 0): Promise<Response> {
-  const speech = await speechOf(web, c)
+export function forgottenPage(guest: Guest, wait = 0): Promise<Response> {
+  const { web, c, speech } = guest
   const words = speech.admin.forgotten
   const isSent = c.req.query('done') === 'sent'
-  return barePage(web, c, {
+  return barePage(guest, {
     title: words.title,
-    speech,
     ...(wait > 0 ? { status: 429, headers: { 'retry-after': String(wait) } } : {}),
     children: (
       <div class="narrow">

@@ -11,16 +11,24 @@ import type { AuthorView, Role } from '../../../store/blog/blog.ts'
 import { useDates } from '../../common/dates.ts'
 import { secretAddress } from '../../request/security.ts'
 import { useAdminWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { AccountField, nameFaults, newAccount, type TypedNames } from '../common/account-names.tsx'
 import { withQuery } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { Button, Field, fieldsIn, Options, Select, Submit } from '../common/field.tsx'
-import { Notice, ToCopy } from '../common/parts.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import {
+  Button,
+  Field,
+  fieldsIn,
+  Options,
+  Select,
+  Submit,
+  type FieldErrors,
+  ButtonForm,
+} from '../common/field.tsx'
+import { Notice, ToCopy, linkTo } from '../common/parts.tsx'
 import { invitationFor } from './invitation.ts'
 
-const peoplePath = '/admin/people'
+export const path = '/admin/people'
 
 interface FormOutcome {
   /** A link for somebody; it is shown only once. */
@@ -32,7 +40,7 @@ interface FormOutcome {
   }
   readonly refusal?: string
   /** Errors of the form for invitations. */
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   readonly typed?: TypedNames & { readonly role: string }
 }
 
@@ -44,47 +52,23 @@ const rolesToChoose = (): readonly (readonly [Role, string])[] => {
   return roles.map((role) => [role, words[role]])
 }
 
-/** @param did - what the address of the page says was done; it may be anything. */
-function noticeOf([did, account]: readonly [string, AuthorView]): string | undefined {
-  const { accounts, roles: names } = useAdminWords()
+/** @param done - what the address of the page says was done; it may be anything. */
+function doneWords(
+  { accounts, roles: names }: AdminWords,
+  done: string,
+  account: AuthorView,
+): string | undefined {
   const notices: Readonly<Record<string, string>> = accounts.notices
-  const notice = notices[did]
+  const notice = notices[done]
   const { displayName: name, role } = account
   return notice && fill(notice, { name, role: role === 'none' ? role : names[role] })
-}
-
-function PeoplePage(props: {
-  readonly accounts: readonly AuthorView[]
-  readonly own: string
-  readonly isSettled: boolean
-  readonly done: readonly [string, AuthorView] | undefined
-  readonly said: FormOutcome
-}): Child {
-  const { accounts, own, isSettled, done, said } = props
-  return (
-    <>
-      <Notice>{done && noticeOf(done)}</Notice>
-      <Notice isBad>{said.refusal}</Notice>
-      {said.link === undefined ? null : <Link {...said.link} />}
-      {isSettled ? null : <p class="hint">{useAdminWords().accounts.unsettled}</p>}
-      <ul class="people">
-        {accounts.map((account) => (
-          <Person account={account} isOwn={account.name === own} />
-        ))}
-      </ul>
-      <Invite {...said} />
-    </>
-  )
 }
 
 function Link({ to, address, here }: NonNullable<FormOutcome['link']>): Child {
   const words = useAdminWords().accounts
   const name = to.displayName
   return (
-    <div class="notice" role="status">
-      <ToCopy id="link" value={address}>
-        {fill(words.link, { name, account: to.name })}
-      </ToCopy>
+    <ToCopy id="link" value={address} label={fill(words.link, { name, account: to.name })}>
       {here === undefined ? null : (
         <p class="hint">
           {fillWith(words.elsewhere, {
@@ -94,8 +78,8 @@ function Link({ to, address, here }: NonNullable<FormOutcome['link']>): Child {
             setting: <code>RINGPOST_URL={here}</code>,
           })}
         </p>
-      )}
-    </div>
+      )}{' '}
+    </ToCopy>
   )
 }
 
@@ -115,7 +99,7 @@ function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Ch
       </p>
       {setAside.length === 0 ? null : <p class="error">{fill(words.setAside, { name })}</p>}
       {isOwn ? (
-        <p>{fillWith(words.isYou, { account: (said) => <a href="/admin/account">{said}</a> })}</p>
+        <p>{fillWith(words.isYou, { account: linkTo('/admin/account') })}</p>
       ) : role === 'none' ? (
         <p class="hint">{words.reopen}</p>
       ) : (
@@ -130,16 +114,15 @@ function Changes({ account, role }: { account: AuthorView; role: Role }): Child 
   const id = `role-${name}`
   const words = useAdminWords().accounts
   const button = (what: string, label: string, isDanger = false): Child => (
-    <form method="post" action={peoplePath}>
-      <input type="hidden" name="name" value={name} />
-      <Button
-        name="do"
-        value={what}
-        class={isDanger ? 'danger' : undefined}
-        aria-label={`${label}: ${displayName}`}
-        label={label}
-      />
-    </form>
+    <ButtonForm
+      action={path}
+      fields={{ name }}
+      name="do"
+      value={what}
+      class={isDanger ? 'danger' : undefined}
+      aria-label={`${label}: ${displayName}`}
+      label={label}
+    />
   )
   return (
     <details>
@@ -147,7 +130,7 @@ function Changes({ account, role }: { account: AuthorView; role: Role }): Child 
         {words.change}
         <span class="unseen"> {displayName}</span>
       </summary>
-      <form method="post" action={peoplePath} class="acts">
+      <form method="post" action={path} class="acts">
         <input type="hidden" name="name" value={name} />
         <label for={id}>{words.role}</label>
         <select id={id} name="role">
@@ -168,7 +151,7 @@ function Invite({ errors = new Map(), typed }: FormOutcome): Child {
   const fieldOf = fieldsIn({ name: typed?.name ?? '' }, errors)
   const { invite: words, role } = useAdminWords().accounts
   return (
-    <form method="post" action={peoplePath} class="narrow">
+    <form method="post" action={path} class="narrow">
       <h2>{words.title}</h2>
       <p class="hint">{words.what}</p>
       <Field
@@ -191,25 +174,30 @@ function Invite({ errors = new Map(), typed }: FormOutcome): Child {
   )
 }
 
-async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { web, c, signedIn, speech } = visit
   const [accounts, { isSettled }] = await Promise.all([web.blog.authors.list(), web.blog.health()])
-  const done = c.req.method === 'GET' ? c.req.query('done') : undefined
+  const done = c.req.method === 'GET' ? (c.req.query('done') ?? '') : ''
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
   return adminPage(visit, {
     title: speech.admin.menu.people.label,
-    status: said.errors === undefined && said.refusal === undefined ? 200 : 422,
-    headers: said.link && secretAddress,
-    script: said.link && web.assets.copyScript.path,
+    status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
+    headers: outcome.link && secretAddress,
+    script: outcome.link && web.assets.copyScript.path,
     children: (
-      <PeoplePage
-        accounts={accounts}
-        own={signedIn.name}
-        isSettled={isSettled}
-        done={changed === undefined || done === undefined ? undefined : [done, changed]}
-        said={said}
-      />
+      <>
+        <Notice>{changed && doneWords(speech.admin, done, changed)}</Notice>
+        <Notice isBad>{outcome.refusal}</Notice>
+        {outcome.link === undefined ? null : <Link {...outcome.link} />}
+        {isSettled ? null : <p class="hint">{speech.admin.accounts.unsettled}</p>}
+        <ul class="people">
+          {accounts.map((account) => (
+            <Person account={account} isOwn={account.name === signedIn.name} />
+          ))}
+        </ul>
+        <Invite {...outcome} />
+      </>
     ),
   })
 }
@@ -220,13 +208,13 @@ function linkFor({ web, c }: AdminVisit, to: AuthorView): NonNullable<FormOutcom
   return { to, address: invitationFor(web, to), ...(isElsewhere ? { here } : {}) }
 }
 
-const isRole = (text: string): text is Role => ['author', 'editor', 'admin'].includes(text)
+const isRole = (text: string): text is Role => roles.some((role) => role === text)
 
-async function act(visit: AdminForm): Promise<Response> {
-  const { web, signedIn, form, speech } = visit
+export async function act(visit: AdminForm): Promise<Response> {
+  const { web, signedIn, field, speech } = visit
   const { authors, sessions } = web.blog
   const words = speech.admin.accounts
-  const field = (name: string): string => (form.get(name) ?? '').trim()
+
   const what = field('do')
   const name = field('name')
   const role = field('role')
@@ -235,24 +223,12 @@ async function act(visit: AdminForm): Promise<Response> {
   if (account === undefined) return show(visit, { refusal: fill(words.noAccount, { name }) })
   if (account.name === signedIn.name) return show(visit, { refusal: words.ownAccount })
   const by = signedIn.name
-  const finish = (): Response =>
-    visit.c.redirect(withQuery(peoplePath, { done: what, name: account.name }), 303)
-  switch (what) {
-    case 'link':
-      return show(visit, { link: linkFor(visit, account) })
-    case 'role':
-      if (!isRole(role)) return show(visit, { refusal: words.chooseRole })
-      await authors.setRole(account.name, role, by)
-      return finish()
-    case 'end':
-      await sessions.endAll(account.name, by)
-      return finish()
-    case 'close':
-      await authors.close(account.name, by)
-      return finish()
-    default:
-      return show(visit, { refusal: words.pageChanged })
-  }
+  if (what === 'link') return show(visit, { link: linkFor(visit, account) })
+  if (what === 'role' && isRole(role)) await authors.setRole(account.name, role, by)
+  else if (what === 'end') await sessions.endAll(account.name, by)
+  else if (what === 'close') await authors.close(account.name, by)
+  else return show(visit, { refusal: what === 'role' ? words.chooseRole : words.pageChanged })
+  return visit.c.redirect(withQuery(path, { done: what, name: account.name }), 303)
 }
 
 /** Makes a new account, or opens a closed one again, and shows the link by which its owner sets a password. */
@@ -272,13 +248,4 @@ async function invite(
     return show(visit, { typed, errors: nameFaults(error, typed, speech) })
   }
   return show(visit, { link: linkFor(visit, account) })
-}
-
-export const peopleRoute: AdminRoute = {
-  path: peoplePath,
-  role: 'admin',
-  menu: 'people',
-  under: '/admin/settings',
-  get: (visit) => show(visit),
-  post: act,
 }

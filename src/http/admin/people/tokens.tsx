@@ -7,12 +7,12 @@ import { InvalidInputError, OperationError } from '../../../kernel/errors.ts'
 import type { Scope, TokenView } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { faultsOf, Field, Select, Submit } from '../common/field.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { faultsOf, Field, Select, Submit, type FieldErrors, ButtonForm } from '../common/field.tsx'
 import { ToCopy, Notice } from '../common/parts.tsx'
+import { dayMs } from '../../../kernel/time-zone.ts'
 
-const path = '/admin/tokens'
+export const path = '/admin/tokens'
 
 const scopes: readonly Scope[] = ['read', 'write', 'admin']
 
@@ -21,43 +21,36 @@ const lives = { never: '', month: '30', year: '365' } as const
 interface FormOutcome {
   readonly made?: TokenView & { readonly token: string }
   readonly refusal?: string
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   readonly typed?: URLSearchParams
 }
 
-async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { web, c, speech } = visit
   const words = speech.admin.tokens
   const [tokens, { isSettled }] = await Promise.all([web.blog.tokens.list(), web.blog.health()])
-  const isRefused = said.errors !== undefined || said.refusal !== undefined
+  const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
+  const isRefused = outcome.errors !== undefined || outcome.refusal !== undefined
   return adminPage(visit, {
     title: speech.admin.menu.tokens.label,
     status: isRefused ? 422 : 200,
-    script: said.made && web.assets.copyScript.path,
+    script: outcome.made && web.assets.copyScript.path,
     children: (
       <>
-        {c.req.method === 'GET' && c.req.query('done') === 'end' ? (
-          <Notice>{words.revoked}</Notice>
-        ) : null}
-        <Notice isBad>{said.refusal}</Notice>
-        {said.made === undefined ? null : <TokenToCopy {...said.made} />}
+        {isRevoked ? <Notice>{words.revoked}</Notice> : null}
+        <Notice isBad>{outcome.refusal}</Notice>
+        {outcome.made === undefined ? null : <TokenToCopy {...outcome.made} />}
         <p>{words.what}</p>
         {isSettled ? null : <p class="hint">{words.unsettled}</p>}
         <TokenList tokens={tokens} action={path} />
-        <NewToken {...said} secret={freshSecret(visit)} />
+        <NewToken {...outcome} secret={freshSecret(visit)} />
       </>
     ),
   })
 }
 
 export function TokenToCopy({ name, token }: { name: string; token: string }): Child {
-  return (
-    <div class="notice" role="status">
-      <ToCopy id="made" value={token}>
-        {fill(useAdminWords().tokens.made, { name })}
-      </ToCopy>
-    </div>
-  )
+  return <ToCopy id="made" value={token} label={fill(useAdminWords().tokens.made, { name })} />
 }
 
 /** @param action - the page that revokes them. */
@@ -88,20 +81,17 @@ export function TokenList({
             {token.app === undefined ? token.scope : token.name}{' '}
             <small>{factsOf(token).join(comma)}</small>
           </p>
-          <form method="post" action={action}>
-            <input type="hidden" name="id" value={token.id} />
-            <button
-              type="submit"
-              name="do"
-              value="end"
-              aria-label={fill(words.revokeWhich, {
-                name: token.app ?? token.name,
-                time: dates.commentDate(token.createdAt),
-              })}
-            >
-              {words.revoke}
-            </button>
-          </form>
+          <ButtonForm
+            action={action}
+            fields={{ id: token.id }}
+            name="do"
+            value="end"
+            aria-label={fill(words.revokeWhich, {
+              name: token.app ?? token.name,
+              time: dates.commentDate(token.createdAt),
+            })}
+            label={words.revoke}
+          />
         </li>
       ))}
     </ul>
@@ -150,10 +140,10 @@ function freshSecret({ web, signedIn }: AdminVisit): string {
   return createHmac('sha256', web.config.secret).update(of).digest('base64url')
 }
 
-async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, form, speech } = visit
+export async function act(visit: AdminForm): Promise<Response> {
+  const { web, c, form, field, speech } = visit
   const words = speech.admin.tokens
-  const field = (name: string): string => (form.get(name) ?? '').trim()
+
   if (field('do') === 'end') {
     const isEnded = await web.blog.tokens.end(field('id'))
     return isEnded ? c.redirect(`${path}?done=end`, 303) : show(visit, { refusal: words.isGone })
@@ -181,15 +171,5 @@ async function act(visit: AdminForm): Promise<Response> {
 
 /** The end is at midnight, so that a form sent twice within a day asks for the same token. */
 function endOf(nowMs: number, days: number): string {
-  const dayMs = 86_400_000
   return new Date((Math.floor(nowMs / dayMs) + 1 + days) * dayMs).toISOString()
-}
-
-export const tokensRoute: AdminRoute = {
-  path,
-  role: 'admin',
-  menu: 'tokens',
-  under: '/admin/settings',
-  get: (visit) => show(visit),
-  post: act,
 }

@@ -9,11 +9,10 @@ import { postPath } from '../../common/links.ts'
 import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { aroundPath, editorPath, postIdPattern, postsPath } from '../common/addresses.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { aroundPath, editorPath } from '../common/addresses.ts'
+import { adminPage, type AdminVisit } from '../common/admin-page.tsx'
 import { postIdOf } from '../common/own-post.ts'
-import { demandPost, mayWrite } from '../common/post-rights.ts'
+import { demandPost, mayWrite } from '../common/signed-in.ts'
 import { Svg } from '../common/parts.tsx'
 
 /** Posts in the picture of what is around one. */
@@ -125,7 +124,7 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
   )
 }
 
-async function around(visit: AdminVisit): Promise<Response> {
+export async function around(visit: AdminVisit): Promise<Response> {
   const { web, signedIn, speech } = visit
   const words = speech.admin.relations
   const post = existing(await web.blog.posts.read(postIdOf(visit)))
@@ -157,10 +156,4 @@ async function around(visit: AdminVisit): Promise<Response> {
       </>
     ),
   })
-}
-
-export const aroundRoute: AdminRoute = {
-  path: `${postsPath}/${postIdPattern}/around`,
-  role: 'author',
-  get: around,
 }

@@ -6,40 +6,46 @@ import type { OtherSite } from '../../../store/blog/blog.ts'
 import { secretAddress } from '../../request/security.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
-import { faultsOf, Field, fieldsIn, Submit } from '../common/field.tsx'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import {
+  faultsOf,
+  Field,
+  fieldsIn,
+  Submit,
+  type FieldErrors,
+  ButtonForm,
+} from '../common/field.tsx'
 import { Notice, ToCopy } from '../common/parts.tsx'
 
-const path = '/admin/sites'
+export const path = '/admin/sites'
 
 interface FormOutcome {
   /** It was added; with the link for its first account, where it had none. */
   readonly added?: { readonly site: OtherSite; readonly invitation: string | undefined }
   readonly refusal?: string
-  readonly errors?: ReadonlyMap<string, string>
+  readonly errors?: FieldErrors
   readonly typed?: OtherSite
 }
 
-async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response> {
+export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { web, c, speech } = visit
   const { menu, sites: words } = speech.admin
   const others = await web.blog.others.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
-  const hasSecret = said.added?.invitation !== undefined
+  const hasSecret = outcome.added?.invitation !== undefined
   return adminPage(visit, {
     title: menu.sites.label,
-    status: said.errors === undefined && said.refusal === undefined ? 200 : 422,
+    status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
     headers: hasSecret ? secretAddress : undefined,
     script: hasSecret ? web.assets.copyScript.path : undefined,
     children: (
       <>
         {isDone ? <Notice>{words.removed}</Notice> : null}
-        <Notice isBad>{said.refusal}</Notice>
-        {said.added === undefined ? null : <Added {...said.added} />}
+        <Notice isBad>{outcome.refusal}</Notice>
+        {outcome.added === undefined ? null : <Added {...outcome.added} />}
         <p>{words.what}</p>
         {others.length === 0 ? <p class="empty">{words.none}</p> : <List others={others} />}
-        <NewSite {...said} />
+        <NewSite {...outcome} />
       </>
     ),
   })
@@ -48,16 +54,8 @@ async function show(visit: AdminVisit, said: FormOutcome = {}): Promise<Response
 function Added({ site, invitation }: NonNullable<FormOutcome['added']>): Child {
   const { name, url } = site
   const words = useAdminWords().sites
-  if (invitation === undefined) {
-    return <Notice>{fill(words.added, { name, url })}</Notice>
-  }
-  return (
-    <div class="notice" role="status">
-      <ToCopy id="made" value={invitation}>
-        {fill(words.addedNew, { name, url })}
-      </ToCopy>
-    </div>
-  )
+  if (invitation === undefined) return <Notice>{fill(words.added, { name, url })}</Notice>
+  return <ToCopy id="made" value={invitation} label={fill(words.addedNew, { name, url })} />
 }
 
 function List({ others }: { others: readonly OtherSite[] }): Child {
@@ -73,17 +71,14 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
                 <a href={url}>{url}</a>
               </small>
             </p>
-            <form method="post" action={path}>
-              <input type="hidden" name="name" value={name} />
-              <button
-                type="submit"
-                name="do"
-                value="remove"
-                aria-label={fill(words.removeWhich, { name })}
-              >
-                {words.remove}
-              </button>
-            </form>
+            <ButtonForm
+              action={path}
+              fields={{ name }}
+              name="do"
+              value="remove"
+              aria-label={fill(words.removeWhich, { name })}
+              label={words.remove}
+            />
           </li>
         ))}
       </ul>
@@ -111,9 +106,8 @@ function NewSite({ errors, typed }: FormOutcome): Child {
   )
 }
 
-async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, form, signedIn, speech } = visit
-  const field = (name: string): string => (form.get(name) ?? '').trim()
+export async function act(visit: AdminForm): Promise<Response> {
+  const { web, c, field, signedIn, speech } = visit
   const { others } = web.blog
   const by = signedIn.name
   if (field('do') === 'remove') {
@@ -137,14 +131,4 @@ async function act(visit: AdminForm): Promise<Response> {
 /** People leave out `https://`. @param first - address of the first site, which begins in the same way. */
 function webAddressOf(typed: string, first: string): string {
   return typed === '' || typed.includes('://') ? typed : `${new URL(first).protocol}//${typed}`
-}
-
-export const sitesRoute: AdminRoute = {
-  path,
-  role: 'admin',
-  menu: 'sites',
-  under: '/admin/settings',
-  isFirstOnly: true,
-  get: (visit) => show(visit),
-  post: act,
 }

@@ -7,7 +7,7 @@ import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow, SubscriberState } from '../../../store/blog/blog.ts'
 import { boundaryOf, partsOf } from '../../files/multipart.ts'
 import { readBody } from '../../request/read-body.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 
 /** Some 100,000 rows of Mailchimp. */
 const filesBytesMax = 24 * 1_048_576

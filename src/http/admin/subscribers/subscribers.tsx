@@ -7,14 +7,13 @@ import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage } from '../common/admin-page.tsx'
-import type { AdminForm, AdminRoute, AdminVisit } from '../common/admin-route.ts'
+import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
-import { InEnglish, Notice, Pages, Tabs } from '../common/parts.tsx'
-import { exportSubscribers, importSubscribers, type SubscriberImport } from './subscriber-files.ts'
+import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
+import { importSubscribers, type SubscriberImport } from './subscriber-files.ts'
 
-const path = '/admin/subscribers'
-const filePath = `${path}/csv`
+export const path = '/admin/subscribers'
+export const filePath = '/admin/subscribers/csv'
 
 const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
@@ -34,7 +33,7 @@ async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: numb
   return all
 }
 
-async function show(visit: AdminVisit, imported?: SubscriberImport): Promise<Response> {
+export async function show(visit: AdminVisit, imported?: SubscriberImport): Promise<Response> {
   const { web, c, speech } = visit
   const { blog } = web
   const { subscribers: words, lists, menu } = speech.admin
@@ -102,10 +101,10 @@ async function show(visit: AdminVisit, imported?: SubscriberImport): Promise<Res
 
 function Switch({ isOn }: { isOn: boolean }): Child {
   const words = useAdminWords().subscribers
-  const page = (text: string): Child => <a href="/subscribe">{text}</a>
+
   return (
     <form method="post" action={path}>
-      <p>{isOn ? fillWith(words.isOn, { page }) : words.isOff}</p>
+      <p>{isOn ? fillWith(words.isOn, { page: linkTo('/subscribe') }) : words.isOff}</p>
       <p>
         <Button
           name="do"
@@ -160,9 +159,7 @@ function List({ people }: { people: readonly Subscriber[] }): Child {
 
 function Files(): Child {
   const { subscribers: words, importing, menu } = useAdminWords()
-  const linkTo =
-    (address: string) =>
-    (text: string): Child => <a href={address}>{text}</a>
+
   return (
     <form method="post" action={filePath} enctype="multipart/form-data" class="narrow">
       <h2>{menu.import.label}</h2>
@@ -213,7 +210,7 @@ function Imported({ refused, unread, rows, changed, tried }: SubscriberImport): 
   )
 }
 
-async function act({ web, c, form, signedIn }: AdminForm): Promise<Response> {
+export async function act({ web, c, form, signedIn }: AdminForm): Promise<Response> {
   const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
   if (isReader(reader)) {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
@@ -223,19 +220,6 @@ async function act({ web, c, form, signedIn }: AdminForm): Promise<Response> {
   return c.redirect(path, 303)
 }
 
-export const subscriberRoutes: readonly AdminRoute[] = [
-  {
-    path,
-    role: 'admin',
-    menu: 'subscribers',
-    under: '/admin/settings',
-    get: (visit) => show(visit),
-    post: act,
-  },
-  {
-    path: filePath,
-    role: 'admin',
-    get: exportSubscribers,
-    upload: async (visit) => show(visit, await importSubscribers(visit)),
-  },
-]
+export async function takeFiles(visit: AdminVisit): Promise<Response> {
+  return show(visit, await importSubscribers(visit))
+}

@@ -9,9 +9,9 @@ import { limits } from '../../../kernel/limits.ts'
 import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
-import type { AdminVisit } from '../common/admin-route.ts'
+import type { AdminVisit } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/parts.tsx'
-import { mayWrite } from '../common/post-rights.ts'
+import { mayWrite } from '../common/signed-in.ts'
 
 /** Days that can be shown. */
 const periods = [7, 30, 365]

@@ -2,7 +2,7 @@
 
 import type { PostView, TokenHolder } from '../../../store/blog/blog.ts'
 import { allGrants, type Grant } from '../../admin/apps/authorization.ts'
-import { mayWrite } from '../../admin/common/post-rights.ts'
+import { mayWrite } from '../../admin/common/signed-in.ts'
 import type { Web } from '../../common/web.ts'
 import { AppError } from './app-error.ts'
 
