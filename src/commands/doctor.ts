@@ -6,6 +6,11 @@ import type { KeyAnswer } from '../spam/spam-check.ts'
 import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'
 import { quietLog } from './checks/ask-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
+import { CommandError } from '../terminal/command-error.ts'
+import { publicUrl } from './machine/environment.ts'
+import { openStore, type StoreRequest } from './store/open-store.ts'
+import { openSpamCheck } from './server/site-workers.ts'
+import { type MailAccount, openMailer } from '../mail/mailer.ts'
 import {
   named,
   showFinding,
@@ -14,12 +19,7 @@ import {
   type Finding,
   note,
   ok,
-} from './checks/check.ts'
-import { CommandError } from '../terminal/command-error.ts'
-import { publicUrl } from './machine/environment.ts'
-import { openStore, type StoreRequest } from './store/open-store.ts'
-import { openSpamCheck } from './server/site-workers.ts'
-import { type MailAccount, openMailer } from '../mail/mailer.ts'
+} from './checks/finding.ts'
 
 interface DoctorOptions {
   /** One JSON object instead of lines: `{"findings":[{check, state, what, advice?}], "wrong": 0}`. */

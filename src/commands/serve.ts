@@ -12,7 +12,6 @@ import { wholeFile } from '../runtime/whole-file.ts'
 import { probeDisk, startChecks } from './checks/at-start.ts'
 import { storeToExamine } from './checks/examine-store.ts'
 import { wrongConfiguration, judgeKey } from './checks/configuration.ts'
-import { showFinding } from './checks/check.ts'
 import { clusterReports } from './checks/cluster-report.ts'
 import { startNode, whenFolderIsFree, type RunningNode } from '../embedded/index.ts'
 import { blogTenant } from './store/tenant.ts'
@@ -29,6 +28,7 @@ import { Sites } from './server/sites/sites.ts'
 import { startSearch } from './server/start-search.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
+import { showFinding } from './checks/finding.ts'
 
 export interface ServeOptions extends Opened {
   readonly terminal: Terminal

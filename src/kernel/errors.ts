@@ -14,7 +14,7 @@ import type { Log, LogLevel } from './ports.ts'
 /** `definite`: it did not happen and never will. `indefinite`: it may have, or may yet, happen. */
 export type Outcome = 'definite' | 'indefinite'
 
-/** The one list of codes: `http/problem.ts` gives each a status, the README explains each. */
+/** The one list of codes: `src/http/request/problem.ts` gives each a status, the README explains each. */
 export type StoreErrorCode =
   /** Too few vnodes answered (r, w, pr, pw, dw). */
   | 'BLOG_QUORUM_UNMET'
@@ -205,14 +205,7 @@ export function ignoreStoreError(error: unknown): undefined {
   if (!(error instanceof StoreError)) throw error
 }
 
-/**
- * Assertions on our own code, also in production.
- *
- * A failed one is a programming error and is never caught. Faults of the network, the disk or a user are
- * `StoreError`s instead (`errors.ts`).
- */
-
-/** An error in our own code: it is never caught. */
+/** An error in our own code, also in production: it is never caught. Faults of network, disk or user are `StoreError`s. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError'
 }

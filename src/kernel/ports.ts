@@ -43,7 +43,7 @@ export type DiskChange =
 export interface DiskRange {
   readonly gte: Uint8Array
   readonly lt: Uint8Array
-  readonly reverse?: boolean
+
   /** Entries at most; default unlimited. */
   readonly limit?: number
   /** Values are not needed, and may be empty. */

@@ -7,45 +7,25 @@
 import type { Clock, Random } from './ports.ts'
 import { sha256 } from './sha256.ts'
 
-const crockford = Array.from('0123456789ABCDEFGHJKMNPQRSTVWXYZ', (digit) => digit.charCodeAt(0))
+const crockford = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-/**
- * Makes the string in one call: V8 keeps one that grew digit by digit as a chain of pieces, 500 bytes for 26 characters.
- *
- * @param bytes - 16, big endian.
- */
-function encode(bytes: Uint8Array): string {
-  const digits = new Uint8Array(26)
-  let held = 0
-  let heldBits = 0
-  let next = bytes.length - 1
-  for (let at = digits.length - 1; at >= 0; at--) {
-    if (heldBits < 5 && next >= 0) {
-      held |= (bytes[next--] ?? 0) << heldBits
-      heldBits += 8
-    }
-    digits[at] = crockford[held & 31] ?? 0
-    held >>>= 5
-    heldBits -= 5
-  }
-  return String.fromCharCode(...digits)
+/** Makes the string in one call: V8 keeps one that grew digit by digit as a chain of pieces, 500 bytes for 26 characters. */
+function encode(bits: bigint): string {
+  const digits = bits.toString(32).padStart(26, '0')
+  return String.fromCharCode(
+    ...Array.from(digits, (digit) => crockford.charCodeAt(Number.parseInt(digit, 32))),
+  )
 }
 
 /** 48 bits of the current time, 80 random bits. */
 export function freshId(clock: Clock, random: Random): string {
-  const bytes = new Uint8Array(16)
-  bytes.set(random.bytes(10), 6)
-  let rest = clock.nowMs()
-  for (let at = 5; at >= 0; at--) {
-    bytes[at] = rest % 256
-    rest = Math.floor(rest / 256)
-  }
-  return encode(bytes)
+  const time = BigInt.asUintN(48, BigInt(Math.floor(clock.nowMs())))
+  return encode((time << 80n) | BigInt(`0x${Buffer.from(random.bytes(10)).toString('hex')}`))
 }
 
 /** The same parts give the same id; `['ab', 'c']` and `['a', 'bc']` give different ones. */
 export function derivedId(...parts: readonly string[]): string {
-  return encode(Buffer.from(sha256(JSON.stringify(parts)).slice(0, 32), 'hex'))
+  return encode(BigInt(`0x${sha256(JSON.stringify(parts)).slice(0, 32)}`))
 }
 
 export function isId(text: string): boolean {

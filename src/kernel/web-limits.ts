@@ -108,7 +108,7 @@ export const webLimits = {
   carriedFreshMs: 1_000,
   /** Posts on a page of `/admin/library`. */
   libraryPosts: 20,
-  /** Sites whose posts a server has open to read, beside those that somebody visits. */
+  /** Sites whose posts a server has open to read, in addition to those that somebody visits. */
   sitesReadMax: 32,
 
   // Pages

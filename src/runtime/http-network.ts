@@ -8,14 +8,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { limits } from '../kernel/limits.ts'
-import type {
-  HttpAnswer,
-  HttpNetwork,
-  HttpRequest,
-  Log,
-  LogLevel,
-  TlsIdentity,
-} from '../kernel/ports.ts'
+import type { HttpAnswer, HttpNetwork, HttpRequest, Log, TlsIdentity } from '../kernel/ports.ts'
 import { readRequestBody, type BodyBudget, sendAnswer } from './http-send.ts'
 import { listenAt } from './listen-at.ts'
 import { systemCode } from '../kernel/errors.ts'
@@ -93,12 +86,8 @@ class HttpListener {
       socket.on('error', () => undefined)
       socket.on('close', () => this.#sockets.delete(socket))
     })
-    server.on('request', (incoming: IncomingMessage, outgoing: ServerResponse) => {
-      this.#enqueue(incoming, outgoing, false)
-    })
-    server.on('checkContinue', (incoming: IncomingMessage, outgoing: ServerResponse) => {
-      this.#enqueue(incoming, outgoing, true)
-    })
+    server.on('request', (incoming, outgoing) => this.#enqueue(incoming, outgoing, false))
+    server.on('checkContinue', (incoming, outgoing) => this.#enqueue(incoming, outgoing, true))
     // Invalid HTTP, headers that are too long, or a client that is too slow.
     server.on('clientError', (error: Error, socket: Socket) => this.#refuseRaw(error, socket))
     this.server = server
@@ -134,7 +123,7 @@ class HttpListener {
       try {
         if (!socket.destroyed) await this.#serve(incoming, outgoing, mustContinue)
       } catch (error) {
-        this.#write('error', 'an HTTP connection broke', { error })
+        this.#options.log?.write('error', 'an HTTP connection broke', { error })
         socket.destroy()
       }
       turns.waiting--
@@ -162,7 +151,9 @@ class HttpListener {
     })
     if (read.kind === 'gone') return
     if (read.kind === 'refused') {
-      this.#write('warn', 'a request was refused for its size', { status: read.status })
+      this.#options.log?.write('warn', 'a request was refused for its size', {
+        status: read.status,
+      })
       await sendAnswer(outgoing, refusal(read.status), { isLast: true, isUnread: true })
       return
     }
@@ -197,10 +188,6 @@ class HttpListener {
     socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => {
       socket.destroy()
     })
-  }
-
-  #write(level: LogLevel, event: string, fields: Readonly<Record<string, unknown>>): void {
-    this.#options.log?.write(level, event, fields)
   }
 }
 

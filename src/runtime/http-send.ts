@@ -5,6 +5,7 @@ import { setTimeout } from 'node:timers/promises'
 import { Interruption } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
 import type { HttpAnswer } from '../kernel/ports.ts'
+import { noBytes } from '../kernel/bytes.ts'
 
 export interface SendOptions {
   /** Close the connection after the answer. */
@@ -125,11 +126,7 @@ interface BodyBounds {
   readonly onStart: () => void
 }
 
-const nothing = new Uint8Array(0)
-
-/**
- * Reads the body of an HTTP request into memory, with a limit for each body and one for all together.
- */
+/** Reads the body of an HTTP request into memory, with a limit for each body and one for all together. */
 export async function readRequestBody(
   incoming: IncomingMessage,
   budget: BodyBudget,
@@ -141,7 +138,7 @@ export async function readRequestBody(
   const hasBody = declared > 0 || incoming.headers['transfer-encoding'] !== undefined
   if (!hasBody) {
     incoming.resume()
-    return { kind: 'whole', body: nothing, release: () => undefined }
+    return { kind: 'whole', body: noBytes, release: () => undefined }
   }
   return new Promise<ReadBody>((resolve) => {
     const pieces: Buffer[] = []

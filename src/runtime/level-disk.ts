@@ -3,7 +3,7 @@
  *
  * Reads of a few values are synchronous: a value in memory takes some microseconds, a switch to another thread fifty.
  * If such reads are slow on average, because they come from the disk or values are large, reads go to LevelDB's threads
- * for some time, all of one turn of the event loop together.
+ * for some time.
  *
  * An import mostly reads keys that do not exist. After some hundred such reads LevelDB merges a file with the next level,
  * so that an import of 100,000 posts would write everything twenty times. A disk that was empty when it was opened keeps a
@@ -26,6 +26,7 @@ import {
   type Db,
   type LevelOptions,
 } from './open-level.ts'
+import { noBytes } from '../kernel/bytes.ts'
 
 /** Up to so many values are read synchronously, more in LevelDB's threads. */
 const diskReadsAtOnceMax = 8
@@ -51,8 +52,6 @@ const readAheadBytes = 262_144
 /** The weight of one read in the average. */
 const readShare = 1 / 32
 
-const noBytes = new Uint8Array(0)
-
 /**
  * Opens the folder, if it holds a store also where it is full or read-only: then writes are refused until it takes them.
  *
@@ -76,25 +75,19 @@ export async function openLevelDisk(options: LevelDiskOptions): Promise<Disk> {
 
 type Values = readonly (Uint8Array | undefined)[]
 
-interface Waiting {
-  readonly keys: readonly Uint8Array[]
-  readonly resolve: (values: Values) => void
-  readonly reject: (error: Error) => void
-}
-
 class LevelDisk implements Disk {
   private readonly options: LevelDiskOptions
   private readonly slowReadMs: number
   private db: Db
   /** Filter of the keys that were written; only if the store was empty when it was opened. */
   private written: WrittenKeys | undefined
-  private waiting: Waiting[] = []
+
   /** Moving average of synchronous reads: a single slow one does not count. */
   private readMs = 0
   /** Until then reads are asynchronous, monotonic ms. */
   private slowUntilMs = 0
   private isClosed = false
-  /** As whom LevelDB knows this opening of the folder. */
+  /** What `openedAs` said when this process opened the folder. */
   private openedAs: string
   /** Why the folder takes no writes. */
   private refusal: Error | undefined
@@ -138,7 +131,7 @@ class LevelDisk implements Disk {
     const values: (Uint8Array | undefined)[] = []
     let startMs = performance.now()
     for (const key of keys) {
-      if (startMs < this.slowUntilMs) return this.readTogether(keys)
+      if (startMs < this.slowUntilMs) return this.db.getMany([...keys])
       values.push(this.db.getSync(key))
       const endMs = performance.now()
       this.noteRead(endMs - startMs, endMs)
@@ -152,32 +145,6 @@ class LevelDisk implements Disk {
     if (this.readMs <= this.slowReadMs) return
     this.slowUntilMs = nowMs + this.readMs * diskSlowReadRest
     this.readMs = 0
-  }
-
-  /** Collects the reads of one turn of the event loop for one call of LevelDB. */
-  private readTogether(keys: readonly Uint8Array[]): Promise<Values> {
-    return new Promise((resolve, reject) => {
-      this.waiting.push({ keys, resolve, reject })
-      if (this.waiting.length > 1) return
-      setImmediate(() => {
-        void this.readWaiting()
-      })
-    })
-  }
-
-  private async readWaiting(): Promise<void> {
-    const { waiting } = this
-    this.waiting = []
-    try {
-      const values = await this.db.getMany(waiting.flatMap(({ keys }) => keys))
-      let at = 0
-      for (const { keys, resolve } of waiting) {
-        resolve(values.slice(at, at + keys.length))
-        at += keys.length
-      }
-    } catch (error) {
-      for (const { reject } of waiting) reject(asError(error))
-    }
   }
 
   async write(changes: readonly DiskChange[], options: { readonly sync: boolean }): Promise<void> {
@@ -242,16 +209,10 @@ class LevelDisk implements Disk {
   }
 
   async *scan(range: DiskRange): AsyncGenerator<readonly [key: Uint8Array, value: Uint8Array]> {
-    const { gte, lt, reverse = false, limit = -1, keysOnly = false } = range
+    const { gte, lt, limit = -1, keysOnly = false } = range
     if (this.db.status !== 'open') await this.openAgain()
-    const iterator = this.db.iterator({
-      gte,
-      lt,
-      reverse,
-      limit,
-      values: !keysOnly,
-      highWaterMarkBytes: readAheadBytes,
-    })
+    const buffer = { highWaterMarkBytes: readAheadBytes }
+    const iterator = this.db.iterator({ gte, lt, limit, values: !keysOnly, ...buffer })
     try {
       for (let ahead = readAheadEntriesMin; ; ahead = Math.min(ahead * 4, readAheadEntriesMax)) {
         const entries = await iterator.nextv(ahead)

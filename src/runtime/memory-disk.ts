@@ -10,7 +10,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { OperationError } from '../kernel/errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../kernel/ports.ts'
-import { latin1 } from '../kernel/bytes.ts'
+import { latin1, noBytes } from '../kernel/bytes.ts'
 
 const blockEntriesMax = 512
 /** A long scan lets other work of the event loop run after so many entries. */
@@ -23,16 +23,21 @@ interface Block {
   readonly values: Uint8Array[]
 }
 
-/** Where `key` is, or would be: the first position whose key is not below it. */
-function lowerBound(keys: readonly string[], key: string): number {
+/** The first position at which `isBelow` is false: it is true for all before. */
+function firstNotBelow(length: number, isBelow: (at: number) => boolean): number {
   let low = 0
-  let high = keys.length
+  let high = length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((keys[middle] ?? '') < key) low = middle + 1
+    if (isBelow(middle)) low = middle + 1
     else high = middle
   }
   return low
+}
+
+/** Where `key` is, or would be. */
+function lowerBound(keys: readonly string[], key: string): number {
+  return firstNotBelow(keys.length, (at) => (keys[at] ?? '') < key)
 }
 
 export class MemoryDisk implements Disk {
@@ -41,12 +46,12 @@ export class MemoryDisk implements Disk {
   private isClosed = false
 
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    return this.isClosed ? Promise.reject(closed()) : Promise.resolve(this.valueOf(latin1(key)))
+    return this.isClosed ? Promise.reject(closed()) : Promise.resolve(this.read(latin1(key)))
   }
 
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]> {
     if (this.isClosed) return Promise.reject(closed())
-    return Promise.resolve(keys.map((key) => this.valueOf(latin1(key))))
+    return Promise.resolve(keys.map((key) => this.read(latin1(key))))
   }
 
   write(changes: readonly DiskChange[]): Promise<void> {
@@ -61,15 +66,11 @@ export class MemoryDisk implements Disk {
 
   async *scan(range: DiskRange): AsyncGenerator<readonly [key: Uint8Array, value: Uint8Array]> {
     if (this.isClosed) throw closed()
-    const { gte, lt, reverse, limit = Infinity } = range
+    const { gte, lt, limit = Infinity } = range
     const snapshot = this.blocks.slice()
     this.epoch++
-    const entries =
-      reverse === true
-        ? descending(snapshot, latin1(gte), latin1(lt))
-        : ascending(snapshot, latin1(gte), latin1(lt))
     let count = 0
-    for (const [key, value] of entries) {
+    for (const [key, value] of ascending(snapshot, latin1(gte), latin1(lt))) {
       if (count >= limit) return
       count++
       if (count % entriesBetweenPauses === 0) await setImmediate()
@@ -82,7 +83,7 @@ export class MemoryDisk implements Disk {
     return Promise.resolve()
   }
 
-  private valueOf(name: string): Uint8Array | undefined {
+  private read(name: string): Uint8Array | undefined {
     const block = this.blocks[this.blockOf(name)]
     if (block === undefined) return undefined
     const at = lowerBound(block.keys, name)
@@ -91,14 +92,11 @@ export class MemoryDisk implements Disk {
 
   /** The block that holds `name`, or that it would go into. */
   private blockOf(name: string): number {
-    let low = 0
-    let high = this.blocks.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.blocks[middle]?.keys[0] ?? '') <= name) low = middle + 1
-      else high = middle
-    }
-    return Math.max(0, low - 1)
+    const { blocks } = this
+    return Math.max(
+      0,
+      firstNotBelow(blocks.length, (at) => (blocks[at]?.keys[0] ?? '') <= name) - 1,
+    )
   }
 
   /** The block at `index`, safe to change. */
@@ -144,7 +142,6 @@ function closed(): OperationError {
 }
 
 type Entry = readonly [key: string, value: Uint8Array]
-const noBytes = new Uint8Array(0)
 
 function* ascending(blocks: readonly Block[], gte: string, lt: string): Generator<Entry> {
   for (const block of blocks) {
@@ -152,17 +149,6 @@ function* ascending(blocks: readonly Block[], gte: string, lt: string): Generato
     for (let at = lowerBound(block.keys, gte); at < block.keys.length; at++) {
       const key = block.keys[at] ?? ''
       if (key >= lt) return
-      yield [key, block.values[at] ?? noBytes]
-    }
-  }
-}
-
-function* descending(blocks: readonly Block[], gte: string, lt: string): Generator<Entry> {
-  for (const block of blocks.toReversed()) {
-    if ((block.keys[0] ?? '') >= lt) continue
-    for (let at = lowerBound(block.keys, lt) - 1; at >= 0; at--) {
-      const key = block.keys[at] ?? ''
-      if (key < gte) return
       yield [key, block.values[at] ?? noBytes]
     }
   }

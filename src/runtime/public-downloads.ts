@@ -145,20 +145,16 @@ function assertAllowed(address: string, { isAllowed = isPublicAddress }: Downloa
 
 function lookupOf(options: DownloadOptions): LookupFunction {
   const resolve = options.resolve ?? ((host: string) => lookup(host, { all: true }))
+  const checked = async (host: string): Promise<[Address, ...Address[]]> => {
+    const [first, ...others] = await resolve(host)
+    if (first === undefined) throw new Refusal('its server has no address')
+    for (const { address } of [first, ...others]) assertAllowed(address, options)
+    return [first, ...others]
+  }
   return (host, { all }, answer) => {
-    resolve(host).then(
-      (found) => {
-        const [first] = found
-        try {
-          for (const { address } of found) assertAllowed(address, options)
-          if (first === undefined) throw new Refusal('its server has no address')
-        } catch (error) {
-          answer(error instanceof Error ? error : new Error(String(error)), [])
-          return
-        }
-        if (all === true) answer(null, [...found])
-        else answer(null, first.address, first.family)
-      },
+    checked(host).then(
+      (found) =>
+        all === true ? answer(null, found) : answer(null, found[0].address, found[0].family),
       (error: unknown) => answer(error instanceof Error ? error : new Error(String(error)), []),
     )
   }
@@ -231,8 +227,13 @@ async function read(response: IncomingMessage, bytesMax: number): Promise<Uint8A
   }
 }
 
-const special4 = new BlockList()
-for (const [net, bits] of [
+function subnets(family: 'ipv4' | 'ipv6', nets: readonly (readonly [string, number])[]): BlockList {
+  const list = new BlockList()
+  for (const [net, bits] of nets) list.addSubnet(net, bits, family)
+  return list
+}
+
+const special4 = subnets('ipv4', [
   ['0.0.0.0', 8],
   ['10.0.0.0', 8],
   ['100.64.0.0', 10],
@@ -248,27 +249,20 @@ for (const [net, bits] of [
   ['203.0.113.0', 24],
   // Multicast, and addresses that were never assigned.
   ['224.0.0.0', 3],
-] as const) {
-  special4.addSubnet(net, bits, 'ipv4')
-}
+])
 
 /** All assigned IPv6 addresses; loopback, unique local, link-local, mapped and multicast ones are outside. */
-const global6 = new BlockList()
-global6.addSubnet('2000::', 3, 'ipv6')
-const special6 = new BlockList()
-for (const [net, bits] of [
+const global6 = subnets('ipv6', [['2000::', 3]])
+const special6 = subnets('ipv6', [
   // Teredo and other protocols; documentation; 6to4, which has an IPv4 address inside.
   ['2001::', 23],
   ['2001:db8::', 32],
   ['2002::', 16],
   ['3fff::', 20],
-] as const) {
-  special6.addSubnet(net, bits, 'ipv6')
-}
+])
 
 /** How a machine that has IPv6 alone reaches IPv4 servers: their address is in the last 32 bits (RFC 6052 §2.1). */
-const translated = new BlockList()
-translated.addSubnet('64:ff9b::', 96, 'ipv6')
+const translated = subnets('ipv6', [['64:ff9b::', 96]])
 
 /**
  * Which IP addresses belong to the public internet. An imported file may only make this program fetch from those.

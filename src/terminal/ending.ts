@@ -3,6 +3,7 @@
  * started it and passes on no signal, such as npx, stops it, too.
  */
 
+import { constants } from 'node:os'
 import { isAlive, startersOfThis } from './processes.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -14,9 +15,6 @@ export interface Ending {
   /** Removes the signal handlers. */
   forget(): void
 }
-
-/** A program that was ended by signal n exits with 128 + n. */
-const signalNumbers: Partial<Record<NodeJS.Signals, number>> = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 }
 
 const lookMs = 200
 
@@ -36,7 +34,8 @@ export function listenForEnding({ tell }: Pick<Terminal, 'tell'>): Ending {
   const receive = (signal: NodeJS.Signals): void => {
     if (isAsked) {
       tell('Ended at once.')
-      process.exit(128 + (signalNumbers[signal] ?? 0))
+      // As a shell tells of a program that was ended by a signal.
+      process.exit(128 + constants.signals[signal])
     }
     isAsked = true
     tell(`${signal}: stopping. Once more ends it at once.`)

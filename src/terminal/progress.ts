@@ -14,12 +14,9 @@ export interface Progress {
 }
 
 /** What became of the objects of an import. */
-export function showCounts(counts: {
-  readonly created: number
-  readonly updated: number
-  readonly unchanged: number
-  readonly failed: number
-}): string {
+export function showCounts(
+  counts: Readonly<Record<'created' | 'updated' | 'unchanged' | 'failed', number>>,
+): string {
   const { created, updated, unchanged, failed } = counts
   return `created ${created}, updated ${updated}, unchanged ${unchanged}, failed ${failed}`
 }

@@ -25,20 +25,25 @@ export async function readPassword(
     }
     return line
   }
-  const keys = new Keys(input)
+  const lines = typedLines(input)
+  const line = async (): Promise<string> => {
+    const { value } = await lines.next()
+    if (value === undefined) throw new CommandError('given up', 1)
+    return value
+  }
   input.setRawMode?.(true)
   try {
     terminal.ask(`${question}: `)
-    const password = await keys.line()
+    const password = await line()
     terminal.ask('\nOnce more: ')
-    const again = await keys.line()
+    const again = await line()
     terminal.ask('\n')
     if (password === '') throw new CommandError('nothing was typed', 2)
     if (password !== again) throw new CommandError('the two passwords are not the same', 2)
     return password
   } finally {
     input.setRawMode?.(false)
-    await keys.end()
+    await lines.return(undefined)
   }
 }
 
@@ -58,40 +63,19 @@ async function firstLine(input: PasswordInput): Promise<string> {
   return line
 }
 
-/** Reads single keys and handles backspace, because the terminal is in raw mode. */
-class Keys {
-  readonly #pieces: AsyncIterator<Buffer | string>
-  readonly #decoder = new TextDecoder()
-  #left = ''
-
-  constructor(input: PasswordInput) {
-    this.#pieces = input[Symbol.asyncIterator]()
-  }
-
-  /** @throws CommandError at Ctrl-C, and at the end of the input. */
-  async line(): Promise<string> {
-    const typed: string[] = []
-    for (;;) {
-      for (const [at, key] of Array.from(this.#left).entries()) {
-        if (key === '\r' || key === '\n') {
-          this.#left = Array.from(this.#left)
-            .slice(at + 1)
-            .join('')
-          return typed.join('')
-        }
-        if (key === '\u0003' || key === '\u0004') throw new CommandError('given up', 1)
-        if (key === '\u007f' || key === '\b') typed.pop()
-        else if (key === '\u0015') typed.length = 0
-        else if (key >= ' ' && typed.length < bytesMax) typed.push(key)
-      }
-      const next = await this.#pieces.next()
-      if (next.done === true) throw new CommandError('given up', 1)
-      // A character of several bytes may arrive in two pieces.
-      this.#left = this.#decoder.decode(Buffer.from(next.value), { stream: true })
+/** Handles backspace and Ctrl-U, because the terminal is in raw mode. It ends at Ctrl-C and Ctrl-D. */
+async function* typedLines(input: PasswordInput): AsyncGenerator<string, undefined> {
+  const decoder = new TextDecoder()
+  const typed: string[] = []
+  for await (const piece of input) {
+    // A character of several bytes may arrive in two pieces.
+    for (const key of decoder.decode(Buffer.from(piece), { stream: true })) {
+      if (key === '\u0003' || key === '\u0004') return undefined
+      if (key === '\r' || key === '\n') yield typed.splice(0).join('')
+      else if (key === '\u007f' || key === '\b') typed.pop()
+      else if (key === '\u0015') typed.length = 0
+      else if (key >= ' ' && typed.length < bytesMax) typed.push(key)
     }
   }
-
-  async end(): Promise<void> {
-    await this.#pieces.return?.()
-  }
+  return undefined
 }

@@ -5,7 +5,7 @@ import { askNodes } from '../../src/commands/checks/ask-nodes.ts'
 import { startChecks } from '../../src/commands/checks/at-start.ts'
 import { clusterReports, clusterReportMs } from '../../src/commands/checks/cluster-report.ts'
 import { examineStore, type Depth } from '../../src/commands/checks/examine-store.ts'
-import type { StoreToExamine, CheckName, NamedFinding } from '../../src/commands/checks/check.ts'
+import type { StoreToExamine } from '../../src/commands/checks/check.ts'
 import { seededRandom } from '../support/prng.ts'
 import type { RiakHealth, RiakKv } from '../../src/riak/riak-kv.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
@@ -16,6 +16,7 @@ import { blogOn, recordingLog } from '../support/open-blog.ts'
 import { freePort, until } from '../support/program.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
 import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
+import type { CheckName, NamedFinding } from '../../src/commands/checks/finding.ts'
 
 interface Opened extends StoreToExamine {
   readonly riak: RiakKv

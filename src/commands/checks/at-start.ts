@@ -8,15 +8,9 @@
 import { ignoreStoreError, logStoreError } from '../../kernel/errors.ts'
 import type { Log, Timer } from '../../kernel/ports.ts'
 import { assertWritable } from '../../runtime/open-level.ts'
-import {
-  withProbe,
-  type StoreToExamine,
-  showFinding,
-  type NamedFinding,
-  probeAt,
-  probeContent,
-} from './check.ts'
+import { withProbe, type StoreToExamine, probeAt, probeContent } from './check.ts'
 import { examineStore } from './examine-store.ts'
+import { showFinding, type NamedFinding } from './finding.ts'
 
 /** How often a server looks whether its cluster is back, to run the checks again. */
 const checkLookMs = 1_000

@@ -3,9 +3,10 @@
 import { counted } from '../../kernel/counted.ts'
 import { reservedNames } from '../../kernel/own-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../store/blog/blog.ts'
-import { note, ok, wrong, type Finding, ago, type Subject, type Findings } from './check.ts'
+import type { Subject } from './check.ts'
 import { limits } from '../../kernel/limits.ts'
 import { hostNameOf } from '../../kernel/site-names.ts'
+import { note, ok, wrong, type Finding, ago, type Findings } from './finding.ts'
 
 /** Changes of an account with a reserved name look like those of the program. */
 export async function checkAccounts({ blog }: Subject): Promise<Findings> {

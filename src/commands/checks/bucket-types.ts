@@ -8,18 +8,9 @@ import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import type { BucketTypeProps, BucketType } from '../../../buckets/bucket.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../riak/riak-kv.ts'
-import {
-  list,
-  ok,
-  wrong,
-  type Finding,
-  type Subject,
-  note,
-  type Findings,
-  probeAt,
-  askByJob,
-} from './check.ts'
+import { type Subject, probeAt, askByJob } from './check.ts'
 import { isRiak2 } from './nodes.ts'
+import { list, ok, wrong, type Finding, note, type Findings } from './finding.ts'
 
 type PropertyValue = string | number | boolean | undefined
 

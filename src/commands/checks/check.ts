@@ -1,5 +1,5 @@
 /**
- * What all checks share: their subject, test objects, and findings.
+ * What all checks share: their subject, and test objects.
  *
  *     Subject ──▶ check.run asks ──facts──▶ judge…, which is pure and easy to test ──▶ findings
  */
@@ -9,9 +9,9 @@ import type { Location } from '../../kernel/location.ts'
 import type { Content, RiakKv, RiakLogin } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import type { AnsweringNode, AskedNode } from './ask-nodes.ts'
-import { listed } from '../../kernel/counted.ts'
 import { ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import { JobRefusedError } from '../../kernel/errors.ts'
+import type { CheckName, Findings } from './finding.ts'
 
 export interface StoreToExamine {
   readonly site: string
@@ -48,8 +48,6 @@ export interface Check {
   /** @throws StoreError, which becomes a finding. */
   readonly run: (subject: Subject) => Findings | Promise<Findings>
 }
-
-export type Findings = readonly Finding[]
 
 /** For test objects. No site can have this name. */
 export const probeBucket = '~doctor'
@@ -91,90 +89,4 @@ export async function askByJob(
     if (error instanceof JobRefusedError) return undefined
     throw error
   }
-}
-
-/** For `--json`: these names must not change. */
-export type CheckName =
-  | 'runtime'
-  | 'configuration'
-  | 'akismet'
-  | 'mail'
-  | 'accounts'
-  | 'comments'
-  | 'nodes'
-  | 'security'
-  | 'cluster'
-  | 'versions'
-  | 'clocks'
-  | 'bucket-types'
-  | 'synced-writes'
-  | 'dotted-versions'
-  | 'secondary-indexes'
-  | 'jobs'
-  | 'settled'
-  | 'disks'
-  | 'centres'
-  | 'siblings'
-  | 'values'
-  | 'quarantine'
-  | 'listings'
-  | 'verification'
-  | 'export'
-  | 'sites'
-
-export interface Finding {
-  /** Absent: the name of the check that found it. */
-  readonly check?: CheckName
-  /** `ok`: as it should be. `note`: it works, but is worth knowing. `wrong`: `advice` says what must be done. */
-  readonly state: 'ok' | 'note' | 'wrong'
-  /** A sentence without a full stop, which names the node, type, key or variable. */
-  readonly what: string
-  /** What to do, if possible as a command. */
-  readonly advice?: string | undefined
-}
-
-export type NamedFinding = Finding & { readonly check: CheckName }
-
-export function named(check: CheckName, findings: Findings): readonly NamedFinding[] {
-  return findings.map((finding) => ({ check, ...finding }))
-}
-
-export function ok(what: string): Finding {
-  return { state: 'ok', what }
-}
-
-export function note(what: string, advice?: string): Finding {
-  return { state: 'note', what, advice }
-}
-
-export function wrong(what: string, advice: string): Finding {
-  return { state: 'wrong', what, advice }
-}
-
-/** One line, and the lines of the advice. */
-export function showFinding({ state, what, advice }: Finding): string {
-  const first = `${state.padEnd(5)}  ${what}`
-  return advice === undefined ? first : `${first}\n${advice.replace(/^/gm, '       ')}`
-}
-
-/** `a`, `a and b`, `a, b and c`; more than `namedMax` end in `and 4 more`. */
-export function list(names: readonly string[], namedMax = 5): string {
-  const named = names.slice(0, namedMax)
-  const rest = names.length - named.length
-  return listed(rest > 0 ? [...named, `${rest} more`] : named)
-}
-
-/** `5 min ago`, `3 h ago`, `12 days ago`. */
-export function ago(ms: number): string {
-  const hours = ms / 3_600_000
-  if (hours < 1) return `${Math.round(ms / 60_000)} min ago`
-  return hours < 48 ? `${Math.round(hours)} h ago` : `${Math.round(hours / 24)} days ago`
-}
-
-const lineCharsMax = 160
-
-/** Shortens a text to one line: Riak's errors may be Erlang terms of many lines. */
-export function inOneLine(text: string): string {
-  const line = text.replace(/\s+/g, ' ').trim()
-  return line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line
 }

@@ -13,19 +13,9 @@ import { inMs } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
-import {
-  withProbe,
-  list,
-  note,
-  ok,
-  wrong,
-  type Finding,
-  type Subject,
-  type Findings,
-  probeContent,
-  probeAt,
-} from './check.ts'
+import { withProbe, type Subject, probeContent, probeAt } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
+import { list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** A larger difference between clocks is reported as a note … */
 const clockSkewNoteMs = 1_000

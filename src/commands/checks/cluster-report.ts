@@ -17,7 +17,8 @@ import { RingView } from '../../store/ring/ring-view.ts'
 import type { AnsweringNode, NodeFacts } from './ask-nodes.ts'
 import { hasNoPreflists } from './cluster.ts'
 import { adminOf, examineStore } from './examine-store.ts'
-import type { StoreToExamine, Finding, Findings } from './check.ts'
+import type { StoreToExamine } from './check.ts'
+import type { Finding, Findings } from './finding.ts'
 
 /** Time for a node to answer /stats. */
 const clusterStatsMs = 500

@@ -19,20 +19,8 @@ import { judgeNodes, membersOf, type RingReport } from '../../riak/one-cluster.t
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
-import {
-  probeBucket,
-  withProbe,
-  inOneLine,
-  list,
-  note,
-  ok,
-  wrong,
-  type Finding,
-  type Subject,
-  type Findings,
-  probeAt,
-  probeContent,
-} from './check.ts'
+import { probeBucket, withProbe, type Subject, probeAt, probeContent } from './check.ts'
+import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** The owners of a key, and whether all of them are up. */
 export interface KeyLook {

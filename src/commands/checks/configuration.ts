@@ -6,8 +6,8 @@ import { dayMs } from '../../kernel/time-zone.ts'
 import { isLoopback } from '../../kernel/text.ts'
 import { assertWritable, writeRefusal, type WriteRefusal } from '../../runtime/open-level.ts'
 import type { Environment } from '../machine/environment.ts'
-import { named, note, ok, wrong, type Finding, type Findings } from './check.ts'
 import type { KeyAnswer } from '../../spam/spam-check.ts'
+import { named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 const oldestRuntime = 20
 const endOfLifeRuntime = 20

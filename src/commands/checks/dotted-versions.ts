@@ -16,18 +16,8 @@ import { StoreError } from '../../kernel/errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { eachBounded } from '../../kernel/async.ts'
-import {
-  withProbe,
-  list,
-  note,
-  ok,
-  wrong,
-  type Finding,
-  type Subject,
-  type Findings,
-  probeAt,
-  probeContent,
-} from './check.ts'
+import { withProbe, type Subject, probeAt, probeContent } from './check.ts'
+import { list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 export type DottedFacts =
   | { readonly type: string; readonly siblings: number }

@@ -15,18 +15,7 @@ import {
 import { askNodes, type NodeFacts } from './ask-nodes.ts'
 import { checkBucketTypes, checkSynced } from './bucket-types.ts'
 import { checkSettled, checkDisks, judgeCentres } from './ring.ts'
-import {
-  type Check,
-  type Subject,
-  inOneLine,
-  named,
-  note,
-  wrong,
-  type Finding,
-  type NamedFinding,
-  type StoreToExamine,
-  type Findings,
-} from './check.ts'
+import type { Check, Subject, StoreToExamine } from './check.ts'
 import { checkClocks } from './clocks.ts'
 import { checkCluster } from './cluster.ts'
 import { checkDotted } from './dotted-versions.ts'
@@ -35,6 +24,15 @@ import { checkListings } from './listings.ts'
 import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
 import { checkStored } from './stored-objects.ts'
+import {
+  inOneLine,
+  named,
+  note,
+  wrong,
+  type Finding,
+  type NamedFinding,
+  type Findings,
+} from './finding.ts'
 
 /** The longest time for a check of the store. */
 export const checkMs = 10_000

@@ -18,19 +18,9 @@ import { eachBounded } from '../../kernel/async.ts'
 import { JobRefusedError, StoreError, type JobRefusal } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import {
-  withProbe,
-  type Subject,
-  inOneLine,
-  list,
-  note,
-  ok,
-  wrong,
-  type Finding,
-  type Findings,
-  probeAt,
-} from './check.ts'
+import { withProbe, type Subject, probeAt } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
+import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** The result of a job. `differs`: its rows are not those that this program expects. */
 export type JobAnswer =

@@ -8,8 +8,9 @@ import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, IndexDifference, PostEntry } from '../../store/blog/blog.ts'
 import { eachBounded, waitAtMost } from '../../kernel/async.ts'
-import { type Subject, ago, named, note, ok, wrong, type Findings } from './check.ts'
+import type { Subject } from './check.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
+import { ago, named, note, ok, wrong, type Findings } from './finding.ts'
 
 export interface ListingFacts {
   /** Number of posts, and how many of the newest were compared. */

@@ -3,8 +3,9 @@
 import { inMs } from '../../kernel/counted.ts'
 import type { StoreError } from '../../kernel/errors.ts'
 import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'
-import { ok, wrong, type Finding, list, note, type Subject, type Findings } from './check.ts'
+import type { Subject } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
+import { ok, wrong, type Finding, list, note, type Findings } from './finding.ts'
 
 export function judgeNodes(
   nodes: readonly NodeFacts[],

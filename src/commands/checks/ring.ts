@@ -1,8 +1,9 @@
 /** Judges what the looks at the ring have seen (`src/store/ring`). */
 
 import { limits } from '../../kernel/limits.ts'
-import { note, ok, wrong, list, ago, type Subject, type Findings } from './check.ts'
+import type { Subject } from './check.ts'
 import type { RingState } from '../../store/blog/blog.ts'
+import { note, ok, wrong, list, ago, type Findings } from './finding.ts'
 
 export async function checkSettled({ blog }: Subject): Promise<Findings> {
   return judgeSettled({ ...(await blog.health()), troubleAgeMs: blog.ring.state().troubleAgeMs })

@@ -8,17 +8,8 @@ import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { settingFor } from '../../riak/to-store-error.ts'
 import { eachBounded } from '../../kernel/async.ts'
-import {
-  withProbe,
-  list,
-  ok,
-  wrong,
-  type Subject,
-  type Findings,
-  askByJob,
-  probeAt,
-  probeContent,
-} from './check.ts'
+import { withProbe, type Subject, askByJob, probeAt, probeContent } from './check.ts'
+import { list, ok, wrong, type Findings } from './finding.ts'
 
 export interface IndexFacts {
   readonly asked: number

@@ -2,18 +2,9 @@
 
 import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
-import {
-  inOneLine,
-  list,
-  named,
-  note,
-  ok,
-  wrong,
-  type Finding,
-  type Subject,
-  type Findings,
-} from './check.ts'
+import type { Subject } from './check.ts'
 import { unchanging, walkStore, type TypeFacts } from './walk.ts'
+import { inOneLine, list, named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** An object with so many siblings is reported as wrong: Riak refuses it at 100. */
 const siblingsNearMax = 80

@@ -14,8 +14,16 @@ import type { Web } from '../common/web.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import { WebError, describeError, existing, isStoreAway } from '../request/problem.ts'
 import { senderOf, type RateLimit } from '../request/sender.ts'
-import { endpoint, reaches, type Ask, type Endpoint, type Reply } from './endpoint.ts'
-import { idempotencyKey, paging, readTuning, reading, writeTuning, writing } from './parameters.ts'
+import { endpoint, reaches, type ApiRequest, type Endpoint, type Reply } from './endpoint.ts'
+import {
+  idempotencyKey,
+  paging,
+  readTuning,
+  reading,
+  writeTuning,
+  writing,
+  findWords,
+} from './parameters.ts'
 import { readVisible } from './posts.ts'
 import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
 
@@ -130,10 +138,10 @@ function isTrapped(body: Readonly<Record<string, unknown>>): boolean {
   return trap !== undefined && trap !== null && trap !== ''
 }
 
-type AddAsk = Ask<{ readonly w?: string; readonly dw?: string }, CommentInput, 'none'>
+type AddRequest = ApiRequest<{ readonly w?: string; readonly dw?: string }, CommentInput, 'none'>
 
 async function addComment(
-  { web, c, caller, query, id, sent, body }: AddAsk,
+  { web, c, caller, query, id, sent, body }: AddRequest,
   rateLimit: RateLimit,
 ): Promise<Reply<CommentShape>> {
   const { blog, config } = web
@@ -221,7 +229,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     statuses: { 201: 'The comment, as everybody sees it.', 202: 'The comment; it waits.' },
     tells: ['Location'],
     fails: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_TOO_MANY_REQUESTS'],
-    run: (ask) => addComment(ask, rateLimit),
+    run: (request) => addComment(request, rateLimit),
   }),
   endpoint({
     id: 'listQueue',
@@ -231,11 +239,9 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     query: z.object({
       ...paging(limits.apiLimitMax),
       status: commentStatus.default('pending'),
-      find: z
-        .string()
-        .overwrite((words) => words.slice(0, limits.queueFindCharsMax))
-        .describe('Words that all stand in the author, mail, address, text or title of the post.')
-        .exactOptional(),
+      find: findWords(
+        'Words that all stand in the author, mail, address, text or title of the post.',
+      ),
     }),
     answer: queueSchema,
     statuses: { 200: 'A page of them. A search may end its page early: go on by `next`.' },

@@ -6,7 +6,7 @@ import type { Child } from 'hono/jsx'
 import { barePage } from '../admin/common/admin-page.tsx'
 import type { Web } from '../common/web.ts'
 import type { Env } from '../request/env.ts'
-import type { ApiDocument, JsonSchema, OperationDocument } from './openapi.ts'
+import type { ApiDocument, JsonSchema, OperationDocument, ContentDocument } from './openapi.ts'
 import { speechTo } from '../words/speech.ts'
 
 export async function docsPage(
@@ -34,7 +34,11 @@ export async function docsPage(
               <p>
                 <Text>{schema['description']}</Text>
               </p>
-              <Fields schema={schema} />
+              <ul class="fields">
+                {fieldsOf(schema).map((field) => (
+                  <Item {...field} />
+                ))}
+              </ul>
             </section>
           ))}
         </div>
@@ -116,15 +120,8 @@ function Group({ name, document }: { readonly name: string; readonly document: A
   )
 }
 
-function Operation({
-  path,
-  method,
-  operation,
-}: {
-  readonly path: string
-  readonly method: string
-  readonly operation: OperationDocument
-}): Child {
+function Operation(props: { path: string; method: string; operation: OperationDocument }): Child {
+  const { path, method, operation } = props
   const { operationId, summary, description, security, requestBody } = operation
   // Path parameters can be seen in the path.
   const parameters = (operation.parameters ?? []).filter((each) => each.in !== 'path')
@@ -153,49 +150,39 @@ function Operation({
           Takes <Contents of={requestBody.content} />.
         </p>
       )}
-      <Answers operation={operation} />
+      <Responses operation={operation} />
     </section>
   )
 }
 
-function Answers({ operation }: { readonly operation: OperationDocument }): Child {
+function Responses({ operation }: { readonly operation: OperationDocument }): Child {
   const all = Object.entries(operation.responses)
-  const isFine = (status: string): boolean => Number(status) < 400
+  const list = (isError: boolean): Child => (
+    <ul class="answers">
+      {all
+        .filter(([status]) => Number(status) >= 400 === isError)
+        .map(([status, { description, content }]) => (
+          <li>
+            <strong>{status}</strong> {isError ? null : [content && <Contents of={content} />, ' ']}
+            <Text>{description}</Text>
+          </li>
+        ))}
+    </ul>
+  )
   return (
     <>
-      <ul class="answers">
-        {all
-          .filter(([status]) => isFine(status))
-          .map(([status, { description, content }]) => (
-            <li>
-              <strong>{status}</strong> {content === undefined ? null : <Contents of={content} />}{' '}
-              <Text>{description}</Text>
-            </li>
-          ))}
-      </ul>
+      {list(false)}
       <details>
         <summary>
           Errors<span class="unseen"> of {operation.operationId}</span>
         </summary>
-        <ul class="answers">
-          {all
-            .filter(([status]) => !isFine(status))
-            .map(([status, { description }]) => (
-              <li>
-                <strong>{status}</strong> <Text>{description}</Text>
-              </li>
-            ))}
-        </ul>
+        {list(true)}
       </details>
     </>
   )
 }
 
-function Contents({
-  of,
-}: {
-  readonly of: Readonly<Record<string, { readonly schema: JsonSchema }>>
-}): Child {
+function Contents({ of }: { readonly of: ContentDocument }): Child {
   return (
     <>
       {Object.entries(of).map(([type, { schema }], at) => (
@@ -208,18 +195,7 @@ function Contents({
   )
 }
 
-function Fields({ schema }: { readonly schema: JsonSchema }): Child {
-  return (
-    <ul class="fields">
-      {fieldsOf(schema).map(({ name, isOptional, schema: field }) => (
-        <Item name={name} schema={field} more={isOptional ? ', optional' : ''} />
-      ))}
-    </ul>
-  )
-}
-
-/** A field or a parameter. @param more - what else there is to say of its type. */
-function Item({ name, schema, more }: { name: string; schema: JsonSchema; more: string }): Child {
+function Item({ name, schema, more }: Field): Child {
   return (
     <li>
       <code>{name}</code>{' '}
@@ -260,10 +236,12 @@ function bodyId(name: string): string {
 /** Text, or the name of a schema that the page describes elsewhere. */
 type Words = string | { readonly body: string }
 
+/** A field of a body, or a parameter. */
 interface Field {
   /** Where it stands, such as `versions[].id`. */
   readonly name: string
-  readonly isOptional: boolean
+  /** What else there is to say of its type. */
+  readonly more: string
   readonly schema: JsonSchema
 }
 
@@ -272,14 +250,14 @@ function fieldsOf(schema: JsonSchema, within = ''): readonly Field[] {
   const { properties = {}, required = [] } = schema
   return Object.entries(properties as Record<string, JsonSchema>).flatMap(([key, field]) => {
     const name = within + key
-    const isOptional = !(required as readonly string[]).includes(key)
+    const more = (required as readonly string[]).includes(key) ? '' : ', optional'
     const { items } = field
     const inner = hasFields(field)
       ? fieldsOf(field, `${name}.`)
       : hasFields(items)
         ? fieldsOf(items, `${name}[].`)
         : []
-    return [{ name, isOptional, schema: field }, ...inner]
+    return [{ name, more, schema: field }, ...inner]
   })
 }
 

@@ -133,11 +133,8 @@ export const draftEndpoints: readonly Endpoint[] = [
       // Refused while the post cannot be read: the fields that were not sent would be kept as empty.
       const post = await web.blog.posts.read(id)
       const basedOn = sent.basedOn ?? post?.revision.split('.') ?? []
-      return {
-        value: withTypedFields(
-          await web.blog.drafts.save(id, author, { ...sent, replaces, basedOn }),
-        ),
-      }
+      const draft = await web.blog.drafts.save(id, author, { ...sent, replaces, basedOn })
+      return { value: withTypedFields(draft) }
     },
   }),
   endpoint({

@@ -24,7 +24,7 @@ export type ErrorCode = StoreErrorCode | WebErrorCode
 
 /** Headers that `openapi.ts` describes. */
 export type RequestHeader = 'If-Match' | 'If-None-Match' | 'Idempotency-Key'
-export type AnswerHeader = 'ETag' | 'Location' | 'Ringpost-Merge'
+export type ResponseHeader = 'ETag' | 'Location' | 'Ringpost-Merge'
 
 interface Described {
   /** Unique and never changed: generated clients name their functions by it. */
@@ -38,7 +38,7 @@ interface Described {
   readonly headers?: readonly RequestHeader[]
   /** Descriptions of the statuses below 400. */
   readonly statuses: Readonly<Record<number, string>>
-  readonly tells?: readonly AnswerHeader[]
+  readonly tells?: readonly ResponseHeader[]
   /** Error codes, besides those that any such request may get. */
   readonly fails?: readonly ErrorCode[]
   /** The body is a file, alone or in a form. */
@@ -52,7 +52,7 @@ export interface Endpoint extends Described {
   readonly run: (web: Web, c: Context<Env>) => Promise<Response>
 }
 
-export interface Ask<Q, B, S> {
+export interface ApiRequest<Q, B, S> {
   readonly web: Web
   readonly c: Context<Env>
   readonly caller: S extends 'none' ? Caller | undefined : Caller
@@ -80,7 +80,7 @@ interface Definition<Q, B, A, S> extends Described {
   readonly query?: z.ZodType<Q>
   readonly body?: z.ZodType<B>
   readonly answer?: z.ZodType<A>
-  readonly run: (ask: Ask<Q, B, S>) => Promise<Reply<NoInfer<A>> | Response>
+  readonly run: (request: ApiRequest<Q, B, S>) => Promise<Reply<NoInfer<A>> | Response>
 }
 
 const noQuery = z.object({})
@@ -99,21 +99,21 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
       const known = await identify(web.blog, c.req.raw.headers)
       const caller = scope === 'none' ? known : demand(known, scope)
       let sent: Promise<Readonly<Record<string, unknown>>> | undefined
-      const ask = {
+      const request = {
         web,
         c,
-        caller: caller as Ask<Q, B, S>['caller'],
+        caller: caller as ApiRequest<Q, B, S>['caller'],
         query: judgeQuery(query, c.req.url),
         param: (name: string) => c.req.param(name) ?? '',
-        id: () => existing(/^[0-9A-Za-z_-]{1,64}$/.exec(ask.param('id'))?.[0]),
+        id: () => existing(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         sent: (bytesMax: number = limits.requestBytesMax) =>
           (sent ??= readJsonObject(c.req.raw, bytesMax)),
         body: async (bytesMax?: number) => {
           if (body === undefined) throw new TypeError(`${definition.id} describes no body`)
-          return judge(body, await ask.sent(bytesMax))
+          return judge(body, await request.sent(bytesMax))
         },
       }
-      const reply = await run(ask)
+      const reply = await run(request)
       if (reply instanceof Response) return reply
       const { value, status = 200 } = reply
       const json = { 'content-type': 'application/json' }
@@ -136,8 +136,8 @@ function judgeQuery<T>(schema: z.ZodType<T>, url: string): T {
   const asked = at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
   const result = schema.safeParse(Object.fromEntries(asked.reverse()))
   if (result.success) return result.data
-  const said = result.error.issues.map(({ message }) => message)
-  throw new WebError('BLOG_BAD_PARAMETER', [...new Set(said)].join(' '))
+  const messages = result.error.issues.map(({ message }) => message)
+  throw new WebError('BLOG_BAD_PARAMETER', [...new Set(messages)].join(' '))
 }
 
 /** @throws InvalidInputError naming each field. */

@@ -8,6 +8,7 @@ import { walkGraph } from '../common/graph-walk.ts'
 import { existing } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { answers } from './schema-names.ts'
+import { wholeNumber } from './parameters.ts'
 
 /** One walk along relations: how far, and how many nodes. */
 const graphDepthMax = 5
@@ -36,16 +37,6 @@ const graphSchema = answers('Graph', 'Posts and what they are related to.', {
     .describe('Nodes with relations that were not read: `limit` or the time was reached.'),
 })
 
-const whole = (name: string, max: number, usual: number): z.ZodType<number> => {
-  const error = `${name} is a number from 1 to ${max}.`
-  return z
-    .string()
-    .regex(/^[1-9]\d{0,8}$/, { error })
-    .transform(Number)
-    .pipe(z.int().min(1).max(max, { error }))
-    .default(usual)
-}
-
 export const graphEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'walkGraph',
@@ -71,8 +62,8 @@ export const graphEndpoints: readonly Endpoint[] = [
         .enum(['in', 'out', 'both'], { error: 'direction is in, out or both.' })
         .describe('`out`: what a post says of others; `in`: what others say of it.')
         .default('both'),
-      depth: whole('depth', graphDepthMax, 1).describe('Steps from the start.'),
-      limit: whole('limit', graphNodesMax, 200).describe('Nodes at most.'),
+      depth: wholeNumber('depth', graphDepthMax).default(1).describe('Steps from the start.'),
+      limit: wholeNumber('limit', graphNodesMax).default(200).describe('Nodes at most.'),
     }),
     answer: graphSchema,
     statuses: { 200: 'Nodes and relations, the nearest first.' },

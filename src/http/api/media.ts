@@ -7,7 +7,7 @@ import { limits } from '../../kernel/limits.ts'
 import { mediaPath } from '../../../buckets/media/addresses.ts'
 import { fileShape, takeFile } from '../files/uploads.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { paging } from './parameters.ts'
+import { paging, findWords } from './parameters.ts'
 import { answers, nextSchema, timeSchema } from './schema-names.ts'
 
 const fileSchema = answers('File', 'An uploaded file. Its bytes never change.', {
@@ -36,11 +36,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
     scope: 'read',
     query: z.object({
       ...paging(limits.apiLimitMax),
-      find: z
-        .string()
-        .overwrite((words) => words.slice(0, limits.queueFindCharsMax))
-        .describe('Words in the name.')
-        .exactOptional(),
+      find: findWords('Words in the name.'),
     }),
     answer: filesSchema,
     statuses: { 200: 'A page of them.' },

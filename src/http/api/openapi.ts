@@ -6,7 +6,7 @@
 import { z } from 'zod'
 
 import { problems } from '../request/problem.ts'
-import type { AnswerHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
+import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
 import { idempotencyKeyCharsMax } from './parameters.ts'
 import { answered, answers, taken } from './schema-names.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -22,12 +22,12 @@ export interface Parameter {
 }
 
 /** Keyed by media type. */
-type Contents = Readonly<Record<string, { readonly schema: JsonSchema }>>
+export type ContentDocument = Readonly<Record<string, { readonly schema: JsonSchema }>>
 
-export interface AnswerDocument {
+export interface ResponseDocument {
   readonly description: string
   readonly headers?: Readonly<Record<string, JsonSchema>>
-  readonly content?: Contents
+  readonly content?: ContentDocument
 }
 
 export interface OperationDocument {
@@ -37,8 +37,8 @@ export interface OperationDocument {
   readonly description?: string
   readonly security: readonly Readonly<Record<string, readonly string[]>>[]
   readonly parameters?: readonly Parameter[]
-  readonly requestBody?: { readonly required: true; readonly content: Contents }
-  readonly responses: Readonly<Record<string, AnswerDocument>>
+  readonly requestBody?: { readonly required: true; readonly content: ContentDocument }
+  readonly responses: Readonly<Record<string, ResponseDocument>>
 }
 
 export interface ApiDocument {
@@ -92,7 +92,7 @@ const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'i
   },
 }
 
-const answerHeaders: Readonly<Record<AnswerHeader, JsonSchema>> = {
+const answerHeaders: Readonly<Record<ResponseHeader, JsonSchema>> = {
   ETag: { description: 'The revision, in quotes.', schema: { type: 'string' } },
   Location: { description: 'Where it is from now on.', schema: { type: 'string', format: 'uri' } },
   'Ringpost-Merge': {
@@ -108,9 +108,12 @@ const always: readonly ErrorCode[] = [
   ...(Object.keys(problems) as ErrorCode[]).filter((code) => problems[code].status >= 500),
 ]
 
-const withBody: readonly ErrorCode[] = [
-  ...(['BLOG_BAD_JSON', 'BLOG_NOT_JSON', 'BLOG_BODY_TOO_LARGE', 'BLOG_INVALID_INPUT'] as const),
-]
+const withBody = [
+  'BLOG_BAD_JSON',
+  'BLOG_NOT_JSON',
+  'BLOG_BODY_TOO_LARGE',
+  'BLOG_INVALID_INPUT',
+] as const
 
 export function describeApi(
   groups: Readonly<Record<string, readonly Endpoint[]>>,
@@ -166,11 +169,11 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
     security: scope === 'none' ? [{}, { token: [] }] : [{ token: [scope] }],
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(content === undefined ? {} : { requestBody: { required: true, content } }),
-    responses: describeAnswers(endpoint),
+    responses: describeResponses(endpoint),
   }
 }
 
-const fileContent: Contents = {
+const fileContent: ContentDocument = {
   'multipart/form-data': {
     schema: {
       type: 'object',
@@ -181,9 +184,9 @@ const fileContent: Contents = {
   'application/octet-stream': { schema: {} },
 }
 
-function describeAnswers(endpoint: Endpoint): Readonly<Record<string, AnswerDocument>> {
+function describeResponses(endpoint: Endpoint): Readonly<Record<string, ResponseDocument>> {
   const { statuses, tells = [], answer } = endpoint
-  const answersByStatus: Record<string, AnswerDocument> = {}
+  const answersByStatus: Record<string, ResponseDocument> = {}
   for (const [status, description] of Object.entries(statuses)) {
     const content = ['204', '304'].includes(status) ? undefined : jsonContent(answer, answered)
     const headers = Object.fromEntries(tells.map((name) => [name, answerHeaders[name]]))
@@ -207,13 +210,8 @@ function describeAnswers(endpoint: Endpoint): Readonly<Record<string, AnswerDocu
 }
 
 /** Error codes by status, in ascending order. */
-function failuresOf({
-  at,
-  scope,
-  body,
-  takesFile,
-  fails = [],
-}: Endpoint): ReadonlyMap<number, readonly ErrorCode[]> {
+function failuresOf(endpoint: Endpoint): ReadonlyMap<number, readonly ErrorCode[]> {
+  const { at, scope, body, takesFile, fails = [] } = endpoint
   const codes = new Set([
     ...always,
     ...(scope === 'none' ? [] : (['BLOG_FORBIDDEN'] as const)),
@@ -245,7 +243,7 @@ function jsonContent(
   schema: z.ZodType | undefined,
   names: typeof taken,
   type = 'application/json',
-): Contents | undefined {
+): ContentDocument | undefined {
   if (schema === undefined) return undefined
   const id = names.get(schema)?.id
   if (id === undefined) throw new TypeError('the body of an endpoint has no name')

@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import type { ReadTuning, WriteTuning } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
+import { limits } from '../../kernel/limits.ts'
 
 /** Entries on a page of the API, unless the request says otherwise. */
 const apiLimitDefault = 20
@@ -17,23 +18,32 @@ export interface Paging {
 
 const cursorCharsMax = 2_048
 
+/** @param isCut - a number above `max` counts as `max`, and is not refused. */
+export function wholeNumber(
+  name: string,
+  max: number,
+  isCut: boolean = false,
+): z.ZodType<number, string> {
+  const error = `${name} is a number from 1 to ${max}.`
+  const positive = z.int().min(1)
+  const bounds = isCut ? positive.overwrite((n) => Math.min(n, max)) : positive.max(max, { error })
+  const digits = z.string().regex(/^[1-9]\d{0,8}$/, { error })
+  return digits.transform(Number).pipe(bounds)
+}
+
+/** `?find=`, cut to what a search field takes. */
+export function findWords(description: string): z.ZodExactOptional<z.ZodString> {
+  const cut = (words: string): string => words.slice(0, limits.queueFindCharsMax)
+  return z.string().overwrite(cut).describe(description).exactOptional()
+}
+
 /** `?limit=` (cut to `max`) and `?cursor=`. */
 export function paging(max: number): {
   readonly limit: z.ZodType<number>
   readonly cursor: z.ZodExactOptional<z.ZodString>
 } {
-  const error = `limit is a number from 1 to ${max}.`
   return {
-    limit: z
-      .string()
-      .regex(/^[1-9]\d{0,8}$/, { error })
-      .transform(Number)
-      .pipe(
-        z
-          .int()
-          .min(1)
-          .overwrite((count) => Math.min(count, max)),
-      )
+    limit: wholeNumber('limit', max, true)
       .default(apiLimitDefault)
       .describe(`How many, at most ${max}.`),
     cursor: z

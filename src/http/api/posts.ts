@@ -11,10 +11,24 @@ import { readEntries } from '../common/read-entries.ts'
 import type { Web } from '../common/web.ts'
 import { matchesNone, readIfMatch } from '../request/headers.ts'
 import { existing, WebError } from '../request/problem.ts'
-import { answerHeaders, demand, endpoint } from './endpoint.ts'
-import type { Ask, Caller, Endpoint, Reply } from './endpoint.ts'
-import { idempotencyKey, paging, readTuning, reading, writeTuning, writing } from './parameters.ts'
-import type { Paging } from './parameters.ts'
+import {
+  answerHeaders,
+  demand,
+  endpoint,
+  type ApiRequest,
+  type Caller,
+  type Endpoint,
+  type Reply,
+} from './endpoint.ts'
+import {
+  idempotencyKey,
+  paging,
+  readTuning,
+  reading,
+  writeTuning,
+  writing,
+  type Paging,
+} from './parameters.ts'
 import {
   entryShape,
   newPostSchema,
@@ -23,8 +37,10 @@ import {
   postShape,
   postsSchema,
   wholePostSchema,
+  type PostShape,
+  type PostsShape,
+  type SentSave,
 } from './post-schemas.ts'
-import type { PostShape, PostsShape, SentSave } from './post-schemas.ts'
 
 /** A page of whole posts ends early if their texts are longer than this. */
 const apiListingCharsMax = 8_388_608
@@ -63,7 +79,7 @@ export const listingQuery: ReturnType<typeof paging> &
     .default('whole'),
 }
 
-export interface ListingAsk extends Paging {
+export interface ListingQuery extends Paging {
   readonly r?: string
   readonly view: 'whole' | 'summary'
 }
@@ -71,7 +87,7 @@ export interface ListingAsk extends Paging {
 export async function listPosts(
   web: Web,
   name: ListingName,
-  { view, r, ...at }: ListingAsk,
+  { view, r, ...at }: ListingQuery,
 ): Promise<PostsShape> {
   const tuning = readTuning({ r })
   const page = await web.blog.listings.page(name, at, tuning)
@@ -138,10 +154,10 @@ const deskQuery = z.object({
     .exactOptional(),
 })
 
-type DeskAsk = z.infer<typeof deskQuery>
+type DeskQuery = z.infer<typeof deskQuery>
 
 /** Posts of any status, for those who write. */
-async function listDesk(web: Web, asked: DeskAsk): Promise<PostsShape> {
+async function listDesk(web: Web, asked: DeskQuery): Promise<PostsShape> {
   const { status: shelf = 'draft', view, r, ...request } = asked
   const page = await web.blog.desk.page({ shelf, ...request })
   const { next, unread } = page
@@ -154,10 +170,10 @@ async function listDesk(web: Web, asked: DeskAsk): Promise<PostsShape> {
   return { ...whole, unread }
 }
 
-type SaveAsk = Ask<{ readonly w?: string; readonly dw?: string }, SentSave, 'write'>
+type SaveRequest = ApiRequest<{ readonly w?: string; readonly dw?: string }, SentSave, 'write'>
 
 async function save(
-  { web, c, caller, query, id: idOf }: Omit<SaveAsk, 'body'>,
+  { web, c, caller, query, id: idOf }: Omit<SaveRequest, 'body'>,
   mode: 'replace' | 'change',
   read: () => Promise<SentSave>,
 ): Promise<Reply<PostShape>> {
@@ -280,7 +296,7 @@ export const postEndpoints: readonly Endpoint[] = [
     summary: 'Save all of a post.',
     details: `${merging} What is read-only is ignored: a post may be sent back as it was read.`,
     body: wholePostSchema,
-    run: (ask) => save(ask, 'replace', ask.body),
+    run: (request) => save(request, 'replace', request.body),
   }),
   endpoint({
     ...saving,
@@ -289,7 +305,7 @@ export const postEndpoints: readonly Endpoint[] = [
     summary: 'Save some of a post.',
     details: `${merging} With \`resolves\` it settles conflicts: the text that is saved stands.`,
     body: postChangeSchema,
-    run: (ask) => save(ask, 'change', ask.body),
+    run: (request) => save(request, 'change', request.body),
   }),
   endpoint({
     ...saving,
@@ -298,6 +314,6 @@ export const postEndpoints: readonly Endpoint[] = [
     summary: 'Delete a post.',
     details:
       'It can be published again. An edit made beside it survives: the post stays, and a conflict says so.',
-    run: (ask) => save(ask, 'change', () => Promise.resolve({ status: 'deleted' })),
+    run: (request) => save(request, 'change', () => Promise.resolve({ status: 'deleted' })),
   }),
 ]

@@ -56,20 +56,14 @@ describe.each(kinds)('%s disk', (_, open) => {
     await disk.close()
   })
 
-  test('scans are in byte order, gte inclusive, lt exclusive, both ways, with limit and keys alone', async () => {
+  test('scans are in byte order, gte inclusive, lt exclusive, with limit and keys alone', async () => {
     const disk = await open()
     await disk.write(
       ['b', 'a', '\xff', 'c', 'aa', ''].filter(Boolean).map((k) => put(k, k)),
       { sync: false },
     )
     expect(await all(disk, { gte: b('a'), lt: b('c') })).toEqual(['a=a', 'aa=aa', 'b=b'])
-    expect(await all(disk, { gte: b('a'), lt: b('c'), reverse: true })).toEqual([
-      'b=b',
-      'aa=aa',
-      'a=a',
-    ])
     expect(await all(disk, { gte: b('a'), lt: b('c'), limit: 2 })).toEqual(['a=a', 'aa=aa'])
-    expect(await all(disk, { gte: b('a'), lt: b('c'), reverse: true, limit: 1 })).toEqual(['b=b'])
     expect(await all(disk, { gte: b('x'), lt: b('z') })).toEqual([])
     expect((await all(disk, { ...everything, keysOnly: true })).length).toBe(5)
     await disk.close()
@@ -156,8 +150,7 @@ describe('memory disk', () => {
         fc.array(change, { maxLength: 60 }),
         keys,
         keys,
-        fc.boolean(),
-        async (changes, from, to, reverse) => {
+        async (changes, from, to) => {
           const disk = new MemoryDisk()
           const model = new Map<string, string>()
           for (const { key, value } of changes) {
@@ -168,8 +161,7 @@ describe('memory disk', () => {
           const expected = [...model]
             .filter(([key]) => key >= from && key < to)
             .toSorted(([x], [y]) => (x < y ? -1 : 1))
-          if (reverse) expected.reverse()
-          expect(await all(disk, { gte: b(from), lt: b(to), reverse })).toEqual(
+          expect(await all(disk, { gte: b(from), lt: b(to) })).toEqual(
             expected.map(([key, value]) => `${key}=${show(b(value))}`),
           )
         },

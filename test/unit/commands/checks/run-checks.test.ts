@@ -1,18 +1,17 @@
 import { describe, expect, test } from 'vitest'
 
+import type { Check, Subject } from '../../../../src/commands/checks/check.ts'
+import { runChecks, checkAloneMs, checkMs } from '../../../../src/commands/checks/examine-store.ts'
+import { OperationError } from '../../../../src/kernel/errors.ts'
+import { createVirtualClock } from '../../../support/virtual-clock.ts'
 import {
-  type Check,
-  type Subject,
   inOneLine,
   list,
   ok,
   showFinding,
   wrong,
   type Finding,
-} from '../../../../src/commands/checks/check.ts'
-import { runChecks, checkAloneMs, checkMs } from '../../../../src/commands/checks/examine-store.ts'
-import { OperationError } from '../../../../src/kernel/errors.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+} from '../../../../src/commands/checks/finding.ts'
 
 const check = (name: Check['name'], run: Check['run']): Check => ({ name, isQuick: true, run })
 const fine = check('versions', () => Promise.resolve([ok('fine')]))
