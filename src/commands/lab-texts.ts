@@ -7,15 +7,17 @@ import {
   type LabClash,
   type LabText,
   type LabTexts,
+  type LabTogether,
 } from '../embedded/index.ts'
 import { canTakeBoth, isInPlace, settle } from '../http/admin/merging/settlement.ts'
 import { atATime } from '../kernel/async.ts'
 import { ignoreUnsettled } from '../kernel/errors.ts'
 import type { Blog, ConflictView, Saved } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { openLabTogether } from './lab-together.ts'
 import type { Opened } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
+import { readReport } from '../http/admin/editor/window-report.ts'
+import { sharedTextModules } from '../http/files/shared-text-scripts.ts'
 
 const textId = '01J0000000000000000000TEXT'
 const site = 'lab'
@@ -92,22 +94,20 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
     write: async (name, body, revision, by) => {
       const { posts } = await blogAt(name)
       const ifMatch = revision === '' ? '*' : revision.split('.')
-      const saved = await posts.save(textId, { body }, { ifMatch, mode: 'change', by })
-      if (saved === undefined) throw new CommandError('the text is not there')
-      return savedText(posts, saved)
+      return savedText(
+        posts,
+        demandText(await posts.save(textId, { body }, { ifMatch, mode: 'change', by })),
+      )
     },
     settle: async (name, clash, answer) => {
       const { posts } = await blogAt(name)
-      const post = await posts.read(textId)
-      if (post === undefined) throw new CommandError('the text is not there')
+      const post = demandText(await posts.read(textId))
       const choices = new Map([[clash, { answer, own: '' }]])
       const { input, resolves } = settle(post, await conflictsOf(posts, post), choices)
       if (resolves.length === 0) return labText(posts, post, 'none')
       const ifMatch = post.revision.split('.')
       const how = { ifMatch, mode: 'change', by: 'lab', resolves } as const
-      const saved = await posts.save(textId, input, how)
-      if (saved === undefined) throw new CommandError('the text is not there')
-      return savedText(posts, saved)
+      return savedText(posts, demandText(await posts.save(textId, input, how)))
     },
     close: async () => {
       await merging.catch(() => undefined)
@@ -122,6 +122,11 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
 async function readText(posts: Blog['posts']): Promise<LabText | undefined> {
   const post = await posts.read(textId).catch(ignoreUnsettled)
   return post && labText(posts, post, 'none')
+}
+
+function demandText<T>(text: T | undefined): T {
+  if (text === undefined) throw new CommandError('the text is not there')
+  return text
 }
 
 type PostText = Pick<Saved['post'], 'body' | 'revision' | 'conflicts'>
@@ -156,3 +161,24 @@ function clashOf(conflict: ConflictView): LabClash {
 
 const savedText = (posts: Blog['posts'], { post, merge }: Saved): Promise<LabText> =>
   labText(posts, post, merge)
+
+/** The text that two type in at once: a post of its own, reached as the blog's editor reaches one. */
+const togetherId = '01J0000000000000000000TYPE'
+const togetherText = { title: 'Together', body: 'For the picnic\n\nAna brings\n\nBen brings\n' }
+
+function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
+  return {
+    script: (path) => sharedTextModules().sources.get(path),
+    async meet(node, by, fields) {
+      const { together, posts } = await blogAt(node)
+      const report = readReport(new URLSearchParams(fields), by)
+      const meet = () => together.meet(togetherId, report, () => undefined)
+      // Its first revision is the same through every node.
+      const meeting =
+        (await meet().catch(ignoreUnsettled)) ??
+        (await posts.create(togetherText, { by: 'lab', id: togetherId }).then(meet))
+      const { post, others, shared } = demandText(meeting)
+      return { revision: post.revision, others, shared, script: sharedTextModules().entry }
+    },
+  }
+}

@@ -1,4 +1,4 @@
-/** `ringpost site`: the further sites that a server shows beside its first one. */
+/** `ringpost site`: the further sites of a server. */
 
 import { ownNames } from '../kernel/own-names.ts'
 import { CommandError } from '../terminal/command-error.ts'

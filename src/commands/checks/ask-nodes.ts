@@ -24,7 +24,7 @@ export interface SilentNode {
   readonly error: StoreError
 }
 
-export type AskedNode = AnsweringNode | SilentNode
+export type AddressedNode = AnsweringNode | SilentNode
 
 /** The same without the connection. */
 export type NodeFacts = Omit<AnsweringNode, 'riak'> | SilentNode
@@ -37,7 +37,7 @@ export const quietLog: Log = { write: () => undefined }
 type HowToAsk = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
 
 /** Resolves when each has answered or failed: after about 4 s if one is silent. The caller stops their connections. */
-export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AskedNode[]> {
+export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AddressedNode[]> {
   return Promise.all(
     addresses.map(async (address) => {
       const node = await askNode(address, how)
@@ -47,7 +47,10 @@ export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<A
   )
 }
 
-async function askNode(address: string, { clock, random, login }: HowToAsk): Promise<AskedNode> {
+async function askNode(
+  address: string,
+  { clock, random, login }: HowToAsk,
+): Promise<AddressedNode> {
   let riak: RiakKv | undefined
   try {
     riak = await connectRiak({ nodes: [address], clock, random, log: quietLog, login })

@@ -8,7 +8,7 @@ import type { Clock, Random } from '../../kernel/ports.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { Content, RiakKv, RiakLogin } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
-import type { AnsweringNode, AskedNode } from './ask-nodes.ts'
+import type { AnsweringNode, AddressedNode } from './ask-nodes.ts'
 import { ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import { JobRefusedError } from '../../kernel/errors.ts'
 import type { CheckName, Findings } from './finding.ts'
@@ -31,7 +31,7 @@ export interface StoreToExamine {
 /** What the checks can use. */
 export interface Subject extends StoreToExamine {
   /** Each address of RIAK_NODES. */
-  readonly nodes: readonly AskedNode[]
+  readonly nodes: readonly AddressedNode[]
   readonly answering: readonly AnsweringNode[]
   /** Also run parts that are too slow for the start of a server. */
   readonly isThorough: boolean

@@ -13,12 +13,11 @@ import {
   checkSites,
 } from './blog.ts'
 import { askNodes, type NodeFacts } from './ask-nodes.ts'
-import { checkBucketTypes, checkSynced } from './bucket-types.ts'
+import { checkBucketTypes, checkSynced, checkDotted } from './bucket-types.ts'
 import { checkSettled, checkDisks, judgeCentres } from './ring.ts'
 import type { Check, Subject, StoreToExamine } from './check.ts'
 import { checkClocks } from './clocks.ts'
 import { checkCluster } from './cluster.ts'
-import { checkDotted } from './dotted-versions.ts'
 import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
 import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'

@@ -8,21 +8,23 @@
  * RIAK_NODES there is no link.
  */
 
-import { createHash, timingSafeEqual } from 'node:crypto'
+import { timingSafeEqual } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-import { StoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { SetupOffer } from '../../http/app.tsx'
 import type { Blog } from '../../store/blog/blog.ts'
 import type { Environment } from './environment.ts'
 import type { Machine } from './machine.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
+import { sha256 } from '../../kernel/sha256.ts'
 
-/** The link for the first account of a new blog. */
+/** The link holds this long. */
 export const setupLinkMs = 3_600_000
 
+const hashOf = (token: string): Buffer => Buffer.from(sha256(token), 'hex')
 const fileOf = (dataFolder: string): string => join(dataFolder, 'no-account-yet')
 
 /** Before a store is made there. */
@@ -46,15 +48,9 @@ export async function setupLink(
   if (riakNodes !== undefined || !existsSync(fileOf(dataFolder))) return undefined
   // From a read-only disk it is removed at a later start.
   const onDone = (): Promise<void> => rm(fileOf(dataFolder), { force: true }).catch(() => undefined)
-  try {
-    if ((await blog.authors.list()).length > 0) {
-      await onDone()
-      return undefined
-    }
-  } catch (error) {
-    if (error instanceof StoreError) return undefined
-    throw error
-  }
+  const accounts = await blog.authors.list().catch(ignoreStoreError)
+  if (accounts === undefined) return undefined
+  if (accounts.length > 0) return onDone().then(() => undefined)
   const { offer, token } = openSetup({ clock, random, onDone })
   return { offer, path: `/admin/setup?token=${token}` }
 }
@@ -93,8 +89,4 @@ export function openSetup(options: {
     },
   }
   return { offer, token }
-}
-
-function hashOf(token: string): Buffer {
-  return createHash('sha256').update(token).digest()
 }

@@ -47,8 +47,8 @@ export function startImports(
   /** Two people who ask for the blog at once get it one after the other. */
   const inTurn = atATime(1)
 
-  const hear = (import_: Mutable, path: string, name: string, said: string): void => {
-    const line = said.replaceAll(path, name).slice(0, importLineCharsMax)
+  const hear = (import_: Mutable, path: string, name: string, printed: string): void => {
+    const line = printed.replaceAll(path, name).slice(0, importLineCharsMax)
     const [, done, total = '0', what] = /^(\d+)(?: of (\d+))? ([a-zA-Z ]+)$/.exec(line) ?? []
     if (done !== undefined && what !== undefined) {
       import_.progress = { done: Number(done), total: Number(total), what }
@@ -96,7 +96,7 @@ export function startImports(
     if (encoding !== undefined) options.push(`--encoding=${encoding}`)
     // Texts that came together link to each other and show each other's pictures.
     const areTexts = names.length > 1 && !names.some((name) => ofExport.test(name))
-    // Beside texts, pictures are theirs. An export takes none from beside it, and the import says where they go.
+    // Pictures that came with texts are theirs. An export takes none, and the import says where they go.
     const readable = names.filter((name) => contentTypeOf(name) === undefined)
     const sources = readable.some((name) => !ofExport.test(name)) ? readable : names
     let isWhole = true
@@ -191,15 +191,15 @@ export function startImports(
         // Somebody who asked again and again has left all but the last time.
         demandAsker()
         const path = `${folder}.zip`
-        let said = ''
+        let lastLine = ''
         await rm(path, { force: true })
         const keep = (line: string): void => {
-          said = line.replaceAll(path, 'the file')
+          lastLine = line.replaceAll(path, 'the file')
         }
         await command(['export', path, '--format', 'markdown'], keep, signal)
         // The export names what could not be read, and is missing in it.
         const file = await open(path).catch(ignoreMissing)
-        if (file === undefined) throw new OperationError('BLOG_OVERLOADED', said)
+        if (file === undefined) throw new OperationError('BLOG_OVERLOADED', lastLine)
         await rm(path)
         // Who has left would leave the file open.
         if (signal.aborted) await file.close()

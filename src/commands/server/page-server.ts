@@ -135,21 +135,17 @@ export async function startPageServer(
   at: { readonly host: string; readonly port: number },
   bounds: PageServerBounds = limits,
 ): Promise<PageServer> {
-  let show: (app: Fetching) => void = () => undefined
-  const shown = new Promise<Fetching>((resolve) => {
-    show = resolve
-  })
   let app: Fetching | undefined
-  void shown.then((given) => {
-    app = given
+  let release: (app: Fetching) => void = () => undefined
+  const shown = new Promise<Fetching>((resolve) => {
+    release = resolve
   })
+  const show = (given: Fetching): void => release((app ??= given))
   // This replaces the globals `Request` and `Response`: their bodies are Buffers instead of streams, which takes a
   // quarter of the time.
   const answer = getRequestListener(
     (request, bindings) =>
-      app === undefined
-        ? shown.then((given) => given.fetch(request, bindings))
-        : app.fetch(request, bindings),
+      app?.fetch(request, bindings) ?? shown.then((given) => given.fetch(request, bindings)),
     // For requests without `Host`, such as HTTP/1.0 checks of proxies. It never appears in links.
     { hostname: 'localhost' },
   )

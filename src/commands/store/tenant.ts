@@ -1,4 +1,4 @@
-/** The blog on embedded nodes: its bucket types, its MapReduce functions, and its files beside their data. */
+/** The blog on embedded nodes: its bucket types, its MapReduce functions, and its files in their data folder. */
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
@@ -31,7 +31,7 @@ export const blogTenant: Tenant = {
 }
 
 /**
- * The command for a shell that starts a blog on these Riak nodes (`host:port`), beside another blog: with a port of its
+ * The command for a shell that starts a blog on these Riak nodes (`host:port`), while another blog runs: with a port of its
  * own, and a folder below that of the nodes.
  */
 function blogCommand(nodes: readonly string[], dataFolder: string): string {

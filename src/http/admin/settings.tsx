@@ -153,14 +153,11 @@ function page(visit: AdminVisit, shown: SettingsState): Promise<Response> {
   })
 }
 
-function textsOf(settings: SiteSettings): ReadonlyMap<SettingName, string> {
-  return new Map(settingNames.map((name) => [name, showSetting(settings, name)]))
-}
-
 export async function show(visit: AdminVisit): Promise<Response> {
   const { blog, frames } = visit.web
   const { speech } = await frames.load()
-  const values = textsOf(inItsWords(await blog.settings(), speech))
+  const settings = inItsWords(await blog.settings(), speech)
+  const values = new Map(settingNames.map((name) => [name, showSetting(settings, name)]))
   const marks = new Map([...values].map(([name, text]) => [name, markOf(text)]))
   return page(visit, { values, marks, isSaved: visit.c.req.query('done') === 'saved' })
 }

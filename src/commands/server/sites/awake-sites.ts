@@ -30,11 +30,11 @@ export interface OpenSite extends Fetching {
 
 interface Awake {
   readonly site: OtherSite
-  opened: OpenSite | undefined
-  opening: Promise<OpenSite>
-  /** Under way. */
+  opened?: OpenSite
+  readonly opening: Promise<OpenSite>
+  /** Requests that are under way. */
   requests: number
-  /** Monotonic. */
+  /** When it was last asked for, monotonic ms. */
   usedMs: number
 }
 
@@ -65,13 +65,9 @@ export class AwakeSites {
   fetch(site: OtherSite, request: Request, bindings: object): Response | Promise<Response> {
     const awake = this.#awakeAs(site)
     awake.usedMs = this.#options.clock.monotonicMs()
-    if (awake.opened === undefined) {
-      return this.#counted(
-        awake,
-        awake.opening.then((opened) => opened.fetch(request, bindings)),
-      )
-    }
-    const answer = awake.opened.fetch(request, bindings)
+    const answer =
+      awake.opened?.fetch(request, bindings) ??
+      awake.opening.then((opened) => opened.fetch(request, bindings))
     return answer instanceof Promise ? this.#counted(awake, answer) : answer
   }
 
@@ -105,15 +101,8 @@ export class AwakeSites {
     if (before?.site.url === url) return before
     // Its links and cookies belong to its address.
     if (before !== undefined) void this.#sleep(before)
-    const { clock } = this.#options
     const opening = this.#open(site)
-    const awake: Awake = {
-      site,
-      opened: undefined,
-      opening,
-      requests: 0,
-      usedMs: clock.monotonicMs(),
-    }
+    const awake: Awake = { site, opening, requests: 0, usedMs: 0 }
     this.#awake.set(name, awake)
     opening.then(
       (opened) => {

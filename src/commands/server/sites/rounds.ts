@@ -10,7 +10,7 @@ import { limits } from '../../../kernel/limits.ts'
 import type { Clock, Log } from '../../../kernel/ports.ts'
 import type { OtherSite } from '../../../store/blog/blog.ts'
 
-/** The first of them, after the start of the server. */
+/** From the start of the server to the first visit. */
 const siteRoundFirstMs = 60_000
 
 export interface RoundsOptions {

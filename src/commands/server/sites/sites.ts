@@ -23,7 +23,7 @@ import type { Fetching } from '../page-server.ts'
 import { AwakeSites, type OpenSite } from './awake-sites.ts'
 import { Rounds, type RoundsOptions } from './rounds.ts'
 
-/** A start waits for the first reading of it for this long. */
+/** A start waits this long for the list of sites. */
 const sitesFirstMs = 1_000
 /** How often the list of sites is read. */
 export const sitesLookMs = 5_000
@@ -73,7 +73,7 @@ export class Sites implements Fetching, ServedSites {
     this.#kept = keptList(options.file, options.log)
   }
 
-  /** Those beside the first one; undefined: the list was never read. */
+  /** All but the first one; undefined: the list was never read. */
   others(): readonly OtherSite[] | undefined {
     return this.#isListRead || this.#others.length > 0 ? this.#others : undefined
   }
@@ -148,13 +148,10 @@ export class Sites implements Fetching, ServedSites {
     if (this.#others.length === 0) return first.fetch(request, bindings)
     const { incoming } = bindings as { readonly incoming?: IncomingMessage }
     const headers = incoming?.headers ?? {}
-    const forwarded = headers['x-forwarded-host']
+    const forwarded = headers['x-forwarded-host']?.toString()
     const { firstUrl, trustProxy } = this.#options
     this.#choice ??= hostChoice({ firstUrl, trustProxy, others: this.#others })
-    const choice = this.#choice(
-      headers.host,
-      Array.isArray(forwarded) ? forwarded.join(',') : forwarded,
-    )
+    const choice = this.#choice(headers.host, forwarded)
     if (choice === 'first') return first.fetch(request, bindings)
     const url = incoming?.url ?? ''
     if (serversOwn.test(url) && (choice === 'unknown' || !url.startsWith('/metrics'))) {
@@ -251,17 +248,11 @@ function forwardedHost(header: string, hops: number): string | undefined {
 
 const schema = z.array(z.object({ name: z.string(), url: z.string() }))
 
-export interface KeptList {
-  /** Never throws: without the file there is one site. */
-  read(): Promise<readonly OtherSite[]>
-  /** Writes what has changed. Never throws. */
-  write(sites: readonly OtherSite[]): Promise<void>
-}
-
-export function keptList(file: WholeFile, log: Log): KeptList {
+/** The list on disk. Neither reading nor writing throws: without the file there is one site. */
+function keptList(file: WholeFile, log: Log) {
   let written = '[]'
   return {
-    async read() {
+    async read(): Promise<readonly OtherSite[]> {
       try {
         const bytes = await file.read()
         if (bytes === undefined) return []
@@ -274,7 +265,7 @@ export function keptList(file: WholeFile, log: Log): KeptList {
         return []
       }
     },
-    async write(sites) {
+    async write(sites: readonly OtherSite[]) {
       const text = JSON.stringify(sites)
       if (text === written) return
       try {

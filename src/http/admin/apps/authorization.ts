@@ -4,8 +4,6 @@
  * Source: IndieAuth, living standard of 11 July 2024, §3.3, §5.2; RFC 7636.
  */
 
-import { z } from 'zod'
-
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AppGrant, AuthorView } from '../../../store/blog/blog.ts'
@@ -73,17 +71,6 @@ export interface Code
   readonly untilMs: number
 }
 
-const codeSchema: z.ZodType<Code> = z.object({
-  client: z.string(),
-  redirect: z.string(),
-  challenge: z.string(),
-  grants: z.array(z.string()),
-  name: z.string(),
-  account: z.string(),
-  generation: z.string(),
-  untilMs: z.number(),
-})
-
 export function codeFor(
   { blog, clock, config }: Web,
   { client, redirect, challenge, grants }: AuthorizationRequest,
@@ -99,8 +86,8 @@ export function codeFor(
 export function openCode({ clock, config }: Web, text: string): Code | undefined {
   // Each code has one spelling, because its token is derived from it.
   if (text.split('.').length !== 2) return undefined
-  const { data } = codeSchema.safeParse(openSealed(purpose, text, config.secret))
-  return data !== undefined && clock.nowMs() < data.untilMs ? data : undefined
+  const code = openSealed(purpose, text, config.secret) as Code | undefined
+  return code !== undefined && clock.nowMs() < code.untilMs ? code : undefined
 }
 
 /** Who answers a request for a code (RFC 9207). */

@@ -234,6 +234,8 @@ export type FieldErrors = ReadonlyMap<string, string>
 
 /** What a page says of a form that was refused. */
 export interface Objections {
+  /** Why, where no field is to blame. */
+  readonly refusal?: string
   readonly errors?: FieldErrors
   readonly notice?: string | undefined
   readonly status?: number

@@ -92,11 +92,9 @@ export function layOut(
   return { rows, rails }
 }
 
-function uniquePairs(
-  pairs: readonly (readonly [number, number])[],
-): readonly (readonly [number, number])[] {
-  return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()]
-}
+const uniquePairs = (pairs: GraphRow['above']): GraphRow['above'] => [
+  ...new Map(pairs.map((pair) => [pair.join(), pair])).values(),
+]
 
 const railPx = 16
 /** Distance of the dot from the top of its row. */
@@ -157,9 +155,7 @@ function short({ by, savedAt }: RevisionSummary, whose: Names): string {
   return by === ownNames.merge ? fill(mergeOf, { time }) : fill(save, { name: whose(by), time })
 }
 
-function isMerge(revision: RevisionSummary): boolean {
-  return revision.parents.length > 1
-}
+const isMerge = ({ parents }: RevisionSummary): boolean => parents.length > 1
 
 /** Says what this save did. */
 function Deed({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child {

@@ -14,7 +14,7 @@ import { isDeepStrictEqual } from 'node:util'
 
 import { typedFieldsOf } from '../../../../buckets/post-fields.ts'
 import type { PostFields } from '../../../../buckets/posts/schema.ts'
-import type { DraftVersion, PostInput, PostView } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/conflict-verbs.ts'
 import type { Web } from '../../common/web.ts'
 import { existing, WebError } from '../../request/problem.ts'
@@ -34,14 +34,8 @@ import { Button, Hidden } from '../common/field.tsx'
 /** Revisions on a page of a post's history. */
 const historyPageRevisions = 50
 
-interface TypedTextsProps {
-  readonly postId: string
-  readonly post: PostView | undefined
-  /** Newest first. */
-  readonly texts: readonly DraftVersion[]
-}
-
-function TypedTexts({ postId, post, texts }: TypedTextsProps): Child {
+/** @param texts - what this person typed here and has not saved, newest first. */
+function TypedTexts({ postId, post, texts }: Awaited<ReturnType<typeof typedTexts>>): Child {
   if (texts.length === 0) return null
   const words = useAdminWords().history
   return (
@@ -110,8 +104,7 @@ function named({ title }: PostView, { history: words }: AdminWords): string {
   return title === '' ? words.untitled : fill(words.quoted, { title })
 }
 
-/** What this person typed here and has not saved, newest first. */
-async function typedTexts(visit: AdminVisit, post: PostView | undefined): Promise<TypedTextsProps> {
+async function typedTexts(visit: AdminVisit, post: PostView | undefined) {
   const [unsaved, older] = await Promise.all([readUnsaved(visit, post), readOlder(visit)])
   return { postId: postIdOf(visit), post, texts: [...unsaved, ...older] }
 }

@@ -22,15 +22,15 @@ import {
   Options,
   Select,
   Submit,
-  type FieldErrors,
   ButtonForm,
+  type Objections,
 } from '../common/field.tsx'
 import { Notice, ToCopy, linkTo } from '../common/parts.tsx'
 import { invitationFor } from './invitation.ts'
 
 export const path = '/admin/people'
 
-interface FormOutcome {
+interface FormOutcome extends Objections {
   /** A link for somebody; it is shown only once. */
   readonly link?: {
     readonly to: AuthorView
@@ -38,9 +38,6 @@ interface FormOutcome {
     /** Origin of this page, where the link has another one. */
     readonly here?: string
   }
-  readonly refusal?: string
-  /** Errors of the form for invitations. */
-  readonly errors?: FieldErrors
   readonly typed?: TypedNames & { readonly role: string }
 }
 

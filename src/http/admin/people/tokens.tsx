@@ -8,7 +8,7 @@ import type { Scope, TokenView } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
-import { faultsOf, Field, Select, Submit, type FieldErrors, ButtonForm } from '../common/field.tsx'
+import { faultsOf, Field, Select, Submit, ButtonForm, type Objections } from '../common/field.tsx'
 import { ToCopy, Notice } from '../common/parts.tsx'
 import { dayMs } from '../../../kernel/time-zone.ts'
 
@@ -18,10 +18,8 @@ const scopes: readonly Scope[] = ['read', 'write', 'admin']
 
 const lives = { never: '', month: '30', year: '365' } as const
 
-interface FormOutcome {
+interface FormOutcome extends Objections {
   readonly made?: TokenView & { readonly token: string }
-  readonly refusal?: string
-  readonly errors?: FieldErrors
   readonly typed?: URLSearchParams
 }
 

@@ -7,23 +7,14 @@ import { secretAddress } from '../../request/security.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
-import {
-  faultsOf,
-  Field,
-  fieldsIn,
-  Submit,
-  type FieldErrors,
-  ButtonForm,
-} from '../common/field.tsx'
+import { faultsOf, Field, fieldsIn, Submit, ButtonForm, type Objections } from '../common/field.tsx'
 import { Notice, ToCopy } from '../common/parts.tsx'
 
 export const path = '/admin/sites'
 
-interface FormOutcome {
+interface FormOutcome extends Objections {
   /** It was added; with the link for its first account, where it had none. */
   readonly added?: { readonly site: OtherSite; readonly invitation: string | undefined }
-  readonly refusal?: string
-  readonly errors?: FieldErrors
   readonly typed?: OtherSite
 }
 

@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { checkAccounts, judgeAccounts, judgeExports } from '../../../../src/commands/checks/blog.ts'
-import { judgeBucketTypes, judgeSynced } from '../../../../src/commands/checks/bucket-types.ts'
+import {
+  judgeBucketTypes,
+  judgeSynced,
+  judgeDotted,
+} from '../../../../src/commands/checks/bucket-types.ts'
 import {
   judgeCentres,
   judgeIncompleteNodes,
   judgeSettled,
 } from '../../../../src/commands/checks/ring.ts'
 import type { Subject } from '../../../../src/commands/checks/check.ts'
-import { judgeDotted } from '../../../../src/commands/checks/dotted-versions.ts'
 import { judgeJobs, type JobAnswer, type JobFacts } from '../../../../src/commands/checks/jobs.ts'
 import { judgeListings, judgeVerification } from '../../../../src/commands/checks/listings.ts'
 import { judgeIndexes } from '../../../../src/commands/checks/secondary-indexes.ts'
