@@ -19,12 +19,7 @@ interface Linked {
   readonly path: string
 }
 
-interface Dashboard {
-  readonly needs: readonly Linked[]
-  readonly figures: readonly Figure[]
-}
-
-async function readDashboard(visit: AdminVisit): Promise<Dashboard> {
+async function readDashboard(visit: AdminVisit) {
   const { web, signedIn, speech } = visit
   const words = speech.admin.overview
   const { blog } = web
@@ -48,40 +43,29 @@ async function readDashboard(visit: AdminVisit): Promise<Dashboard> {
       countComments('spam'),
       isAdmin ? siteNeeds(visit) : [],
     ])
-  const ofComments = (
-    name: string,
-    found: BoundedCount | undefined,
-    status: CommentStatus,
-  ): readonly Figure[] => figure(name, found, `/admin/comments?status=${status}`)
+  const unsavedNeeds = (unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => {
+    const title = newest === undefined ? '' : draftName(newest.fields, speech.admin)
+    return { words: fill(words.unsaved, { title }), path: editorPath(postId) }
+  })
   return {
     needs: [
-      ...(unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => ({
-        words: fill(words.unsaved, {
-          title: newest === undefined ? '' : draftName(newest.fields, speech.admin),
-        }),
-        path: editorPath(postId),
-      })),
-      ...(conflicts === undefined
-        ? []
-        : [
-            {
-              words: fill(words.conflicts, { count: conflicts }),
-              path: openConflictsPath,
-            },
-          ]),
-      ...(waiting === undefined
-        ? []
-        : [{ words: fill(words.waiting, { count: waiting }), path: '/admin/comments' }]),
+      ...unsavedNeeds,
+      ...need(words.conflicts, conflicts, openConflictsPath),
+      ...need(words.waiting, waiting, '/admin/comments'),
       ...site,
     ],
     figures: [
       ...figure(words.published, published, `${postsPath}?shelf=published`),
       ...figure(words.drafts, drafts, `${postsPath}?shelf=draft`),
       ...figure(words.scheduled, scheduled, `${postsPath}?shelf=scheduled`),
-      ...ofComments(words.comments, comments, 'approved'),
-      ...ofComments(words.spam, spam, 'spam'),
+      ...figure(words.comments, comments, '/admin/comments?status=approved'),
+      ...figure(words.spam, spam, '/admin/comments?status=spam'),
     ],
   }
+}
+
+function need(phrase: string, count: string | undefined, path: string): readonly Linked[] {
+  return count === undefined ? [] : [{ words: fill(phrase, { count }), path }]
 }
 
 function figure(name: string, found: BoundedCount | undefined, path: string): readonly Figure[] {

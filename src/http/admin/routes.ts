@@ -30,7 +30,6 @@ import { around } from './relations/around.tsx'
 import { queuePath } from './moderation/moderation-form.ts'
 import { appearancePath, lookPreviewPath, themePath } from './appearance/appearance-page.tsx'
 import { nextStepPath } from './importing/undoing.tsx'
-import { exportSubscribers } from './subscribers/subscriber-files.ts'
 import * as appearance from './appearance/appearance.tsx'
 import * as apps from './apps/apps.tsx'
 import * as cluster from './cluster/cluster.tsx'
@@ -140,7 +139,12 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: exportPath, ...admin, post: importing.give },
   { path: people.path, ...tab('people'), get: people.show, post: people.act },
   { path: subscribers.path, ...tab('subscribers'), get: subscribers.show, post: subscribers.act },
-  { path: subscribers.filePath, ...admin, get: exportSubscribers, upload: subscribers.takeFiles },
+  {
+    path: subscribers.filePath,
+    ...admin,
+    get: subscribers.exportSubscribers,
+    upload: subscribers.takeFiles,
+  },
   { path: tokens.path, ...tab('tokens'), get: tokens.show, post: tokens.act },
   { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.act },
   { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.act },

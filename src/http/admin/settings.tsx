@@ -23,14 +23,13 @@ import { fillWith } from '../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'
 import {
   Area,
-  describedBy,
   faultsOf,
   Field,
   fieldsIn,
   Select,
   Submit,
-  type FieldProps,
   type FieldErrors,
+  Tick,
 } from './common/field.tsx'
 import { Notice, linkTo } from './common/parts.tsx'
 
@@ -73,29 +72,6 @@ function zonesWith(zone: string): readonly (readonly [string, string])[] {
   return [...new Set([zone, ...usualZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
 
-/** A setting that is `on` or `off`. Browsers send nothing for a box without its tick: the hidden field stands for that. */
-function Tick(props: FieldProps): Child {
-  const { name, label, hint, value } = props
-  return (
-    <div class="field">
-      <input type="hidden" name={name} value="off" />
-      <label>
-        <input
-          type="checkbox"
-          name={name}
-          value="on"
-          checked={value === 'on'}
-          {...describedBy({ name, label, hint })}
-        />{' '}
-        {label}
-      </label>
-      <p class="hint" id={`${name}-hint`}>
-        {hint}
-      </p>
-    </div>
-  )
-}
-
 function SettingsForm({ values, marks, errors }: SettingsState): Child {
   const fieldOf = fieldsIn<string>(Object.fromEntries(values), errors)
   const { settings, settingsPage } = useAdminWords()
@@ -116,7 +92,10 @@ function SettingsForm({ values, marks, errors }: SettingsState): Child {
           <>
             <input type="hidden" name={`was-${name}`} value={marks.get(name) ?? ''} />
             {name === 'views' || name === 'webmentions' ? (
-              <Tick {...field} />
+              // Browsers send nothing for a box without its tick: the hidden field stands for that.
+              <Tick {...field} value="on" isOn={field.value === 'on'}>
+                <input type="hidden" name={name} value="off" />
+              </Tick>
             ) : choices !== undefined ? (
               <Select {...field} of={choices} chosen={field.value} />
             ) : rows[name] === undefined ? (

@@ -44,13 +44,8 @@ export function describedBy(words: Words): Readonly<Record<string, string>> {
 }
 
 /** Puts label, hint and error around an input. */
-export function Labelled({
-  name,
-  label,
-  hint,
-  error,
-  children,
-}: Words & { children: Child }): Child {
+export function Labelled(props: Words & { children: Child }): Child {
+  const { name, label, hint, error, children } = props
   return (
     <div class="field">
       <label for={name}>{label}</label>
@@ -137,11 +132,10 @@ export function Options(props: Choices): Child {
   )
 }
 
+type ButtonProps = JSX.IntrinsicElements['button'] & { label: Child }
+
 /** A button that sends its form. */
-export function Button({
-  label,
-  ...rest
-}: JSX.IntrinsicElements['button'] & { label: Child }): Child {
+export function Button({ label, ...rest }: ButtonProps): Child {
   return (
     <button type="submit" {...rest}>
       {label}
@@ -150,11 +144,8 @@ export function Button({
 }
 
 /** A form that is one button. @param fields - hidden ones, which say what the button is about. */
-export function ButtonForm({
-  action,
-  fields,
-  ...button
-}: Parameters<typeof Button>[0] & { action: string; fields: HiddenFields }): Child {
+export function ButtonForm(props: ButtonProps & { action: string; fields: HiddenFields }): Child {
+  const { action, fields, ...button } = props
   return (
     <form method="post" action={action}>
       <Hidden {...fields} />
@@ -171,6 +162,25 @@ export function Hidden(fields: HiddenFields): Child {
     value === undefined ? null : <input type="hidden" name={name} value={value} />,
   )
   return <>{inputs}</>
+}
+
+/** A box to tick, with its hint below it. @param props.children - stand before it. */
+export function Tick(
+  props: Words & { value: string; isOn: boolean; class?: string; children?: Child },
+): Child {
+  const { name, label, hint, value, isOn, children } = props
+  const box = { name, value, checked: isOn, 'aria-describedby': `${name}-hint` }
+  return (
+    <div class="field">
+      {children}
+      <label class={props.class}>
+        <input type="checkbox" {...box} /> {label}
+      </label>
+      <p class="hint" id={`${name}-hint`}>
+        {hint}
+      </p>
+    </div>
+  )
 }
 
 /** The password that somebody has now. */

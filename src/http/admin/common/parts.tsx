@@ -6,6 +6,7 @@ import { isoSeconds, useDates } from '../../common/dates.ts'
 import { useSpeech, useAdminWords } from '../../words/speech.ts'
 import type { BoundedCount } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
+import { type Forms, fillWith } from '../../words/words.ts'
 
 /** A line above a page or a form, green for what has succeeded. */
 export function Notice(props: {
@@ -191,4 +192,21 @@ export function NoticeLine({
 /** For a gap of a phrase whose words are a link. */
 export function linkTo(path: string): (words: string) => Child {
   return (words) => <a href={path}>{words}</a>
+}
+
+/** Names the first few objects of a list that could not be read. @param gap - for their ids, in the phrase. */
+export function Unread({
+  ids,
+  phrase,
+  gap,
+}: {
+  ids: readonly string[]
+  phrase: Forms
+  gap: string
+}): Child {
+  if (ids.length === 0) return null
+  const { form, number } = useSpeech()
+  const command = <code>ringpost doctor</code>
+  const gaps = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
+  return <Notice isBad>{fillWith(form(phrase, ids.length), gaps)}</Notice>
 }

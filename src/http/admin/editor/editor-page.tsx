@@ -23,18 +23,13 @@ import {
   Options,
   Select,
   type FieldErrors,
+  Tick,
+  Hidden,
 } from '../common/field.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import { reaches } from '../common/signed-in.ts'
 import { textFieldWords } from '../differences/words.ts'
-import {
-  dataName,
-  eachTick,
-  type TickName,
-  type Typed,
-  type TypedName,
-  typedNames,
-} from './post-form.ts'
+import { dataName, eachTick, type Typed, type TypedName, typedNames } from './post-form.ts'
 import { barProps, LastAct, WritingBar } from './writing-bar.tsx'
 
 function dataNames(kinds: readonly Kind[]): readonly string[] {
@@ -43,13 +38,7 @@ function dataNames(kinds: readonly Kind[]): readonly string[] {
   )
 }
 
-interface KindFieldsProps {
-  readonly kind: Kind
-  readonly typed: Typed
-  readonly errors: FieldErrors
-}
-
-function KindFields({ kind, typed, errors }: KindFieldsProps): Child {
+function KindFields({ kind, typed, errors }: FormProps & { kind: Kind }): Child {
   const { properties } = kind.schema
   return (
     <div class="of-kind">
@@ -144,7 +133,7 @@ export interface EditorState {
   readonly mark?: string
   readonly errors?: FieldErrors
   /** Notices above the form: about the last save, and about unsaved texts. */
-  readonly said?: Child
+  readonly notices?: Child
   /** Who else has the post open. */
   readonly others?: Child
   readonly unsaved?: Child
@@ -200,7 +189,9 @@ function Text({ typed, errors, settings, lang: own }: FormProps): Child {
 }
 
 /** Kinds with fields of their own have these below their names. */
-function Kind({ typed, errors, settings: { kinds } }: FormProps): Child {
+function Kind(form: FormProps): Child {
+  const { typed } = form
+  const { kinds } = form.settings
   const isKnown = ['post', 'page', ...kinds.map(({ name }) => name)].includes(typed.kind)
   const Choice = ({ value, label, hint }: Record<'value' | 'label' | 'hint', string>): Child => (
     <label>
@@ -217,32 +208,11 @@ function Kind({ typed, errors, settings: { kinds } }: FormProps): Child {
       {kinds.map((kind) => (
         <>
           <Choice value={kind.name} label={kind.schema.title} hint={words.ownKindHint} />
-          <KindFields kind={kind} typed={typed} errors={errors} />
+          <KindFields {...form} kind={kind} />
         </>
       ))}
       {isKnown ? null : <Choice value={typed.kind} label={typed.kind} hint={words.lostKindHint} />}
     </fieldset>
-  )
-}
-
-function Tick({ name, typed }: { name: TickName; typed: Typed }): Child {
-  const { differences, editor } = useAdminWords()
-  return (
-    <div class="field">
-      <label class="tick">
-        <input
-          type="checkbox"
-          name={name}
-          value="yes"
-          checked={typed[name] !== ''}
-          aria-describedby={`${name}-hint`}
-        />{' '}
-        {differences.titles[name]}
-      </label>
-      <p class="hint" id={`${name}-hint`}>
-        {editor.tickHints[name]}
-      </p>
-    </div>
   )
 }
 
@@ -293,16 +263,18 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
         chosen={typed.comments}
       />
     ),
-    ...eachTick((name) => <Tick name={name} typed={typed} />),
+    ...eachTick((name) => (
+      <Tick
+        name={name}
+        label={admin.differences.titles[name]}
+        hint={words.tickHints[name]}
+        class="tick"
+        value="yes"
+        isOn={typed[name] !== ''}
+      />
+    )),
   }
-  const others = {
-    relations: (
-      <Area {...fieldOf('relations')} label={words.relations} hint={words.relationsHint} rows={3} />
-    ),
-    aliases: (
-      <Area {...fieldOf('aliases')} label={words.aliases} hint={words.aliasesHint} rows={3} />
-    ),
-  }
+
   return (
     <form
       id="writing"
@@ -316,12 +288,8 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
     >
       {/* Enter in a field presses the first button: this one does nothing. */}
       {raw('<button type="submit" disabled hidden></button>')}
-      <input type="hidden" name="was" value={was} />
-      <input type="hidden" name="writer" value={writer} />
-      <input type="hidden" name="held" value={held} />
-      <input type="hidden" name="together" value={shown.mark ?? ''} />
-      <input type="hidden" name="exact" value={typed.exact} />
-      <input type="hidden" name="zone" value={typed.zone} />
+      <Hidden was={was} writer={writer} held={held} together={shown.mark ?? ''} />
+      <Hidden exact={typed.exact} zone={typed.zone} />
       <WritingBar {...bar} previewPath={ownPreviewPath(postId)} />
       <noscript>
         <p class="notice ask">
@@ -334,7 +302,7 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
           })}
         </p>
       </noscript>
-      <div id="said">{shown.said}</div>
+      <div id="said">{shown.notices}</div>
       <div id="others">{shown.others}</div>
       <div id="unsaved">{shown.unsaved}</div>
       <Title {...form} />
@@ -344,7 +312,11 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
         <div class="columns">{Object.values(about)}</div>
         <details open={rare.some((name) => typed[name] !== '' || errors.has(name))}>
           <summary>{words.rare}</summary>
-          <div class="columns">{rare.map((name) => others[name])}</div>
+          <div class="columns">
+            {rare.map((name) => (
+              <Area {...fieldOf(name)} label={words[name]} hint={words[`${name}Hint`]} rows={3} />
+            ))}
+          </div>
         </details>
         <KnownTags tags={tags} />
       </section>

@@ -54,8 +54,7 @@ import {
 } from './post-form.ts'
 import { Pending } from '../differences/differences.tsx'
 import { Others, readOthers } from './others.tsx'
-import { saveAnswer } from './save-answer.tsx'
-import { openSave, outcomeOf, SaveNotice, sealSave, type SaveOutcome } from './save-notice.tsx'
+import { saveAnswer, openSave, outcomeOf, SaveNotice, sealSave } from './save-notice.tsx'
 import { keepTyped, readVersions } from './typed-kept.ts'
 import { readUnfinished, UnfinishedTexts } from './unfinished.tsx'
 import { newestText, readOlder, readUnsaved, Unsaved, type UnsavedProps } from './unsaved.tsx'
@@ -89,41 +88,19 @@ function Conflicts({ post }: { post: PostView }): Child {
 }
 
 /** Greets whoever writes the first text of a new blog. */
-function FirstWords({ site, mayImport }: { site: string; mayImport: boolean }): Child {
-  const { firstWords, firstWordsImport } = useAdminWords().editor
-  return (
-    <Notice>
-      {fillWith(mayImport ? firstWordsImport : firstWords, {
-        site: <strong>{site}</strong>,
-        import: linkTo(importPath),
-      })}
-    </Notice>
-  )
-}
-
-function firstWords({ web, c, signedIn }: AdminVisit): Child {
+function greeting({ web, c, signedIn, speech }: AdminVisit): Child {
   if (c.req.query('new') !== 'first') return null
-  const { title } = web.frames.known().settings
-  return <FirstWords site={title} mayImport={reaches(signedIn.role, 'admin')} />
+  const { firstWords, firstWordsImport } = speech.admin.editor
+  const site = <strong>{web.frames.known().settings.title}</strong>
+  const phrase = reaches(signedIn.role, 'admin') ? firstWordsImport : firstWords
+  return <Notice>{fillWith(phrase, { site, import: linkTo(importPath) })}</Notice>
 }
 
 /** Tells above the text what came of the last save, else of open conflicts. */
-function PostNotices(props: {
-  readonly post: PostView
-  readonly outcome: SaveOutcome | undefined
-  readonly nowMs: number
-}): Child {
-  const { post, outcome, nowMs } = props
-  return (
-    <>
-      {outcome === undefined ? (
-        <Conflicts post={post} />
-      ) : (
-        <SaveNotice outcome={outcome} post={post} nowMs={nowMs} />
-      )}
-      <Pending post={post} />
-    </>
-  )
+function postNotices({ web, c }: AdminVisit, post: PostView): Child {
+  const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
+  const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
+  return [saved ?? <Conflicts post={post} />, <Pending post={post} />]
 }
 
 /** The unsaved text for `?draft=`: an id, `older` for the last one that was put away, or `saved` for none. */
@@ -169,8 +146,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   const asked = c.req.query('draft')
   const chosen =
     asked === undefined ? newestText(versions, post) : askedText(asked, versions, older)
-  const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
-  const nowMs = web.clock.nowMs()
+
   const stored = post ?? {
     ...defaultFields,
     ...(await copied(visit)),
@@ -185,12 +161,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
     mark: chosen?.mark ?? '',
     others: others === undefined ? null : <Others writers={others} />,
     unsaved: await aboutUnsaved(visit, { versions, post, chosen, hasOlder }),
-    said:
-      post === undefined ? (
-        firstWords(visit)
-      ) : (
-        <PostNotices post={post} outcome={outcome} nowMs={nowMs} />
-      ),
+    notices: post === undefined ? greeting(visit) : postNotices(visit, post),
   })
 }
 
@@ -299,7 +270,7 @@ async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
     held: form.get('held') ?? '',
     mark: readMark(form),
     errors: isRefused ? faultsOf(error, speech) : new Map<string, string>(),
-    said: <Notice isBad>{why}</Notice>,
+    notices: <Notice isBad>{why}</Notice>,
   }
   return page(visit, shown, isRefused ? 422 : 409)
 }

@@ -1,5 +1,5 @@
 /**
- * Finds the posts that the list of posts asks for.
+ * The filter of the list of posts, from and to its address, and the posts that it asks for.
  *
  * Published posts may be very many, so the search index or a listing names them where the filter allows it. All others are
  * found on the desk. Every post is read and held against the whole filter: an index may be a moment behind.
@@ -15,8 +15,10 @@ import type { Web } from '../../common/web.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 import { mayWrite, reaches } from '../common/signed-in.ts'
-import type { ListView } from './post-list-view.ts'
-import { shelfOf } from './shelves.ts'
+import { shelfOf } from './post-form.ts'
+import type { PostKind } from '../../../../buckets/posts/schema.ts'
+import { tagKey } from '../../../../buckets/tags.ts'
+import { postsPath, withQuery } from '../common/addresses.ts'
 
 const limit = limits.deskPagePosts
 
@@ -101,10 +103,7 @@ function isWanted(visit: AdminVisit, view: ListView, shelf: Shelf, post: DeskEnt
 }
 
 /** Where there are several, a cursor begins with the shelf on which it goes on. */
-function shelvesLeft(view: ListView): {
-  left: readonly Shelf[]
-  at: string | undefined
-} {
+function shelvesLeft(view: ListView): { left: readonly Shelf[]; at: string | undefined } {
   const { cursor } = view
   const all = shelvesOf(view)
   if (all.length === 1) return { left: all, at: cursor }
@@ -138,4 +137,53 @@ export async function findPosts(visit: AdminVisit, view: ListView): Promise<Desk
   const next =
     shelf !== undefined && shelvesOf(view).length > 1 ? `${shelf}:${at ?? ''}` : (at ?? null)
   return { posts: [...posts.values()].sort((a, b) => rank(a) - rank(b)), next, searched, unread }
+}
+
+export const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
+
+export interface ListView {
+  /** `all`: drafts, then scheduled posts, then published ones. */
+  readonly shelf: (typeof shelves)[number] | 'all'
+  readonly find: string
+  readonly kind: PostKind | undefined
+  /** Its key. */
+  readonly tag: string | undefined
+  /** A byline, or the name of the account that began the post. */
+  readonly author: string | undefined
+  /** `yyyy-mm`. */
+  readonly month: string | undefined
+  /** Only posts that this person began, or whose byline they are. */
+  readonly isOwn: boolean
+  readonly cursor: string | undefined
+}
+
+/** @param get - a parameter of the address. */
+export function readListView(get: (name: string) => string | undefined): ListView {
+  const asked = get('shelf') ?? 'all'
+  const shelf = [...shelves, 'all' as const].find((each) => each === asked)
+  if (shelf === undefined) {
+    throw new WebError('BLOG_BAD_PARAMETER', `shelf is all, or one of ${shelves.join(', ')}.`)
+  }
+  const text = (name: string): string => (get(name) ?? '').trim().slice(0, limits.queueFindCharsMax)
+  const kind = get('kind')
+  return {
+    shelf,
+    find: text('find'),
+    kind: kind === 'post' || kind === 'page' ? kind : undefined,
+    tag: tagKey(text('tag')) || undefined,
+    author: text('author') || undefined,
+    month: /^\d{4}-(?:0[1-9]|1[0-2])$/.exec(text('month'))?.[0],
+    isOwn: get('own') !== undefined,
+    cursor: get('cursor') || undefined,
+  }
+}
+
+/** Whether more than words of the text are asked for. */
+export const isNarrowed = ({ kind, tag, author, month, isOwn }: ListView): boolean =>
+  isOwn || [kind, tag, author, month].some((each) => each !== undefined)
+
+/** @param done - what a form has just done, sealed. */
+export function listPath({ find, isOwn, ...view }: ListView, done?: string): string {
+  const asked = { ...view, find: find || undefined, own: isOwn ? '1' : undefined, done }
+  return withQuery(postsPath, asked)
 }

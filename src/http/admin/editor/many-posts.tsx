@@ -17,8 +17,7 @@ import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
-import { findPosts } from './find-posts.ts'
-import { listPath, readListView, type ListView } from './post-list-view.ts'
+import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 
 /** What a page of the list holds at most. */
 const tickedMax = 2 * limits.deskPagePosts
@@ -258,15 +257,8 @@ export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] 
   )
 }
 
-export function RenameTag({
-  visit,
-  view,
-  name,
-}: {
-  visit: AdminVisit
-  view: ListView
-  name: string
-}): Child {
+export function RenameTag(props: { visit: AdminVisit; view: ListView; name: string }): Child {
+  const { visit, view, name } = props
   const words = useAdminWords().posts
   return (
     <form method="post" action={listPath(view)} class="find rename">

@@ -58,7 +58,7 @@ export async function readOthers(visit: AdminVisit, id: string): Promise<Writers
 }
 
 export function Others({ writers: { now, before } }: { writers: Writers }): Child {
-  if (now.length + before.length === 0) return null
+  if (now.length + before.length === 0) return <></>
   const speech = useSpeech()
   const { othersNow, othersBefore } = useAdminWords().editor
   const say = (forms: Forms, names: readonly string[]): Child =>
@@ -78,11 +78,6 @@ export async function show(visit: AdminVisit): Promise<Response> {
   await readOwnPost(visit)
   const id = postIdOf(visit)
   presenceIn(web, id).set(signedIn.name, web.clock.nowMs())
-  const others = renderToText(
-    <>
-      <Others writers={await readOthers(visit, id)} />
-    </>,
-    visit.speech,
-  )
+  const others = renderToText(<Others writers={await readOthers(visit, id)} />, visit.speech)
   return c.json({ parts: { others } })
 }

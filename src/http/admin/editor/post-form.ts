@@ -14,12 +14,12 @@ import {
   linefeeds,
   textFieldNames,
   textsOf,
-} from '../../../../buckets/post-fields.ts'
-import type {
-  FlagName,
-  PostFields,
-  TextFieldName,
-  TypedFields,
+  type FlagName,
+  type PostFields,
+  type TextFieldName,
+  type TypedFields,
+  isPublic,
+  type Publication,
 } from '../../../../buckets/post-fields.ts'
 import { readRelation, relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/tags.ts'
@@ -29,6 +29,7 @@ import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { dataText, dataTyped } from '../../../store/blog/kind-data.ts'
 import { WebError } from '../../request/problem.ts'
+import { trimmedParts } from '../../../kernel/text.ts'
 
 const ownNames = [
   'title',
@@ -127,9 +128,6 @@ export function readTyped(form: URLSearchParams): Typed {
   return { ...typed, zone: zoneName(typed.zone) ?? 'UTC' }
 }
 
-const partsOf = (text: string, between: RegExp): readonly string[] =>
-  text.split(between).flatMap((part) => (part.trim() === '' ? [] : [part.trim()]))
-
 /** Puts a name into quotes where it has a comma of any script. */
 function withQuotes(name: string): string {
   return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
@@ -195,8 +193,8 @@ export function inputOf(
     tags,
     // All names, so that a tag whose spelling became its key is changed, too.
     tagNames: tags,
-    aliases: partsOf(typed.aliases, /\n/),
-    relations: partsOf(typed.relations, /\n/).map(readRelation),
+    aliases: trimmedParts(typed.aliases, /\n/),
+    relations: trimmedParts(typed.relations, /\n/).map(readRelation),
     commentsClosed: typed.comments === 'closed',
     ...eachTick((name) => typed[name] !== ''),
   }
@@ -246,4 +244,13 @@ export function readMark(form: URLSearchParams): string {
 /** Revisions that the text in the form was based on; empty: the post is new. */
 export function readBasis(form: URLSearchParams): readonly string[] {
   return (form.get('was') ?? '').split('.').filter((id) => id !== '')
+}
+
+/** The status of a post for people: "scheduled" is published with a date in the future. */
+export type Shelf = 'new' | 'draft' | 'scheduled' | 'published' | 'deleted'
+
+export function shelfOf(post: Publication | undefined, nowMs: number): Shelf {
+  if (post === undefined) return 'new'
+  if (post.status !== 'published') return post.status
+  return isPublic(post, nowMs) ? 'published' : 'scheduled'
 }

@@ -25,15 +25,23 @@ import {
   glance,
   listsWithin,
   linkTo,
+  NoticeLine,
+  Unread,
 } from '../common/parts.tsx'
 import { type Names, namesOf } from '../common/names.ts'
 import { reaches } from '../common/signed-in.ts'
-import { findPosts, ownerOf } from './find-posts.ts'
+import {
+  findPosts,
+  ownerOf,
+  isNarrowed,
+  listPath,
+  type ListView,
+  readListView,
+  shelves,
+} from './find-posts.ts'
 import { KnownTags } from './editor-page.tsx'
 import { Done, ManyBar, RenameTag } from './many-posts.tsx'
-import { isNarrowed, listPath, type ListView, readListView, shelves } from './post-list-view.ts'
-import { eachTick } from './post-form.ts'
-import { shelfOf } from './shelves.ts'
+import { eachTick, shelfOf } from './post-form.ts'
 import { draftName } from './unfinished.tsx'
 
 /** Unsaved texts above the list of posts. */
@@ -99,13 +107,8 @@ function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Chi
 function Thrown({ visit }: PostListProps): Child {
   const thrown = visit.c.req.query('thrown')
   if (thrown === undefined || !isId(thrown)) return null
-  return (
-    <p class="notice" role="status">
-      {fillWith(visit.speech.admin.posts.discarded, {
-        back: linkTo(`${editorPath(thrown)}?draft=older`),
-      })}
-    </p>
-  )
+  const back = linkTo(`${editorPath(thrown)}?draft=older`)
+  return <NoticeLine>{fillWith(visit.speech.admin.posts.discarded, { back })}</NoticeLine>
 }
 
 function Filter({ visit, view, months }: PostListProps): Child {
@@ -242,15 +245,7 @@ function Notes({ page, isSettled }: PostListProps): Child {
   return (
     <>
       {isSettled ? null : <Notice isNeutral>{words.storeAway}</Notice>}
-      {unread.length === 0 ? null : (
-        <Notice isBad>
-          {fillWith(speech.form(words.unread, unread.length), {
-            count: speech.number(unread.length),
-            texts: unread.slice(0, 5).join(', '),
-            command: <code>ringpost doctor</code>,
-          })}
-        </Notice>
-      )}
+      <Unread ids={unread} phrase={words.unread} gap="texts" />
       {next !== null && posts.length < limits.deskPagePosts ? (
         <p>{counted(speech, words.searched, searched, { found: speech.number(posts.length) })}</p>
       ) : null}
@@ -339,7 +334,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   const { web, c, signedIn, speech } = visit
   const view = readListView((name) => c.req.query(name))
   const cursor = c.req.query('unsaved')
-  const [page, counts, unsaved, health, months = []] = await Promise.all([
+  const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
     web.frames.load().then(() => findPosts(visit, view)),
     countAll(shelves, (shelf) => web.blog.desk.count(shelf, ownerOf(visit, view))),
     web.blog.drafts.of(signedIn.name, { limit: unsavedListed, cursor }),
@@ -347,20 +342,10 @@ export async function show(visit: AdminVisit): Promise<Response> {
     web.frames.months().catch(ignoreStoreError),
   ])
   const saves = page.posts.map((post) => ({ by: post.savedBy }))
+  const whose = await namesOf(visit, saves)
   return adminPage(visit, {
     title: speech.admin.posts.title,
     script: web.assets.listingScript.path,
-    children: (
-      <PostList
-        visit={visit}
-        view={view}
-        page={page}
-        counts={counts}
-        months={months}
-        unsaved={unsaved}
-        isSettled={health.isSettled}
-        whose={await namesOf(visit, saves)}
-      />
-    ),
+    children: <PostList {...{ visit, view, page, counts, months, unsaved, isSettled, whose }} />,
   })
 }

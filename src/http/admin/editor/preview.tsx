@@ -18,12 +18,12 @@ import { inputOf, momentTyped, readTyped } from './post-form.ts'
 
 /** The page around it is in the language of the blog. */
 function noticeOf({ web, speech }: AdminVisit, what: 'previewSaved' | 'previewTyped'): Child {
-  const said = speech.admin.editor[what]
+  const phrase = speech.admin.editor[what]
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)
-  if (web.frames.known().settings.language === lang) return said
+  if (web.frames.known().settings.language === lang) return phrase
   return (
     <span lang={lang} dir={dir}>
-      {said}
+      {phrase}
     </span>
   )
 }

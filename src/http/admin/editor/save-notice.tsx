@@ -1,4 +1,4 @@
-/** The notice after a save: what readers see now, and what others have saved meanwhile. */
+/** What came of a save: what readers see now, and what others have saved meanwhile; as a notice, and for the editor's script. */
 
 import type { Child } from 'hono/jsx'
 
@@ -9,25 +9,27 @@ import { postPath } from '../../common/links.ts'
 import { useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { conflictsPath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import { type AdminVisit, speechOf } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
 import { fieldsListed } from '../differences/words.ts'
 import { openSealed, seal } from '../common/sealed.ts'
-import type { Deed, Typed } from './post-form.ts'
-import { shelfOf } from './shelves.ts'
-import { SavedAt, linkTo } from '../common/parts.tsx'
+import { type Deed, type Typed, shelfOf, typedOf } from './post-form.ts'
+import { SavedAt, linkTo, Notice } from '../common/parts.tsx'
+import { renderToText } from '../../pages/layout.tsx'
+import { patchesOf, type Patch } from './text-patches.ts'
+import { barProps, barParts } from './writing-bar.tsx'
 
 export interface SaveOutcome {
   readonly deed: Deed
   readonly merge: MergeOutcome
   /** Others' saves that were merged in, newest first, a few of them. */
-  readonly cameIn: readonly Came[]
+  readonly cameIn: readonly NamedSave[]
   /** The slug that was wanted, where another post has it. */
   readonly lostSlug?: string
 }
 
 /** A save elsewhere: display name, time, and what it changed in words, if known. */
-export interface Came {
+export interface NamedSave {
   readonly who: string
   readonly savedAt: string
   readonly what: string
@@ -41,7 +43,7 @@ type Save = Pick<CameIn, 'by' | 'savedAt' | 'fields'>
 export async function namedSaves(
   visit: AdminVisit,
   saves: readonly Save[],
-): Promise<readonly Came[]> {
+): Promise<readonly NamedSave[]> {
   const { signedIn, speech } = visit
   const some = saves.slice(0, cameInMax)
   const whose = await namesOf(visit, some)
@@ -75,7 +77,7 @@ export const sealSave = (outcome: SaveOutcome, secret: string): string =>
 export const openSave = (sealed: string, secret: string): SaveOutcome | undefined =>
   openSealed(purpose, sealed, secret) as SaveOutcome | undefined
 
-function Done({ outcome, post, nowMs }: SaidProps): Child {
+function Done({ outcome, post, nowMs }: NoticeProps): Child {
   const shelf = shelfOf(post, nowMs)
   const at = post.publishedAt
   const words = useAdminWords().saves
@@ -84,14 +86,14 @@ function Done({ outcome, post, nowMs }: SaidProps): Child {
     return <p>{fill(words.scheduled, { time: dates.exactDate(at) })}</p>
   }
   if (shelf === 'published') {
-    const view = (said: string): Child => <a href={postPath(post)}>{said}</a>
+    const view = linkTo(postPath(post))
     return <p>{fillWith(outcome.deed === 'publish' ? words.published : words.updated, { view })}</p>
   }
   if (shelf === 'deleted') return <p>{words.deleted}</p>
   return <p>{fill(words.draft, { time: dates.exactTime(nowMs) })}</p>
 }
 
-export interface SaidProps {
+interface NoticeProps {
   readonly outcome: SaveOutcome
   /** The post as it is now. */
   readonly post: PostView
@@ -113,7 +115,7 @@ function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
   return <>{listedWith(speech, savers)}</>
 }
 
-function Merged({ outcome, post }: SaidProps): Child {
+function Merged({ outcome, post }: NoticeProps): Child {
   const words = useAdminWords().saves
   if (outcome.merge === 'none') return null
   if (outcome.merge === 'pending') return <p>{words.pending}</p>
@@ -128,20 +130,13 @@ function Merged({ outcome, post }: SaidProps): Child {
 }
 
 /** The notice about others' saves while a text is being written. @param isMerged - false: there is a conflict. */
-export function CameInNow(props: {
-  readonly cameIn: SaveOutcome['cameIn']
-  readonly isMerged: boolean
-}): Child {
+export function CameInNow(props: { cameIn: readonly NamedSave[]; isMerged: boolean }): Child {
   const { cameIn, cameInConflict } = useAdminWords().saves
   const savers = <Savers cameIn={props.cameIn} />
-  return (
-    <div class="notice" role="status">
-      <p>{fillWith(props.isMerged ? cameIn : cameInConflict, { savers })}</p>
-    </div>
-  )
+  return <Notice>{fillWith(props.isMerged ? cameIn : cameInConflict, { savers })}</Notice>
 }
 
-export function SaveNotice(props: SaidProps): Child {
+export function SaveNotice(props: NoticeProps): Child {
   const { outcome, post } = props
   const { lostAddress } = useAdminWords().saves
   return (
@@ -153,4 +148,46 @@ export function SaveNotice(props: SaidProps): Child {
       )}
     </div>
   )
+}
+
+export interface SaveAnswer {
+  /** Revision ids of `typed`: the next save is based on them. */
+  readonly was: string
+  /** Revision ids of the text as it was sent, before others' changes were merged in. */
+  readonly own: string
+  readonly typed: Typed
+  /** Turn the body that was sent into the one in `typed`. */
+  readonly patches: readonly Patch[]
+  /** HTML by the id of the element that it goes into. */
+  readonly parts: Readonly<Record<string, string>>
+}
+
+export async function saveAnswer(
+  visit: AdminVisit,
+  saved: Saved,
+  sent: Typed,
+  deed: Deed,
+): Promise<SaveAnswer> {
+  const { post, own, merge } = saved
+  const typed = typedOf(post, sent.zone)
+  const bar = barProps(visit, post)
+  const { nowMs } = bar
+  const speech = await speechOf(visit.web, visit.c, sent.zone)
+  const outcome = await outcomeOf(visit, saved, sent, deed)
+  const isNews =
+    merge !== 'none' ||
+    outcome.lostSlug !== undefined ||
+    (deed !== 'keep' && shelfOf(post, nowMs) !== 'draft')
+  return {
+    was: post.revision,
+    own: own.join('.'),
+    typed,
+    patches: patchesOf(sent.body, typed.body),
+    parts: {
+      ...barParts(bar, speech),
+      said: isNews
+        ? renderToText(<SaveNotice outcome={outcome} post={post} nowMs={nowMs} />, speech)
+        : '',
+    },
+  }
 }

@@ -7,7 +7,6 @@
  */
 
 import { sharedTextModules } from '../../files/shared-text-scripts.ts'
-import { renderToText } from '../../pages/layout.tsx'
 import { existing } from '../../request/problem.ts'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
@@ -15,7 +14,7 @@ import { demandWriter, postIdOf } from '../common/own-post.ts'
 import { demandPost } from '../common/signed-in.ts'
 import { readTyped, typedOf } from './post-form.ts'
 import { readReport } from './window-report.ts'
-import { Acts, barProps, LastAct, Standing } from './writing-bar.tsx'
+import { barProps, barParts } from './writing-bar.tsx'
 
 export async function meet(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
@@ -39,12 +38,7 @@ export async function meet(visit: AdminForm): Promise<Response> {
   const { zone } = readTyped(form)
   const speech = await speechOf(web, c, zone)
   const { post: saved, isIncluded } = shared.basis
-  const bar = barProps(visit, saved)
-  const parts = {
-    standing: renderToText(<Standing {...bar} />, speech),
-    acts: renderToText(<Acts {...bar} />, speech),
-    'last-act': renderToText(<LastAct {...bar} />, speech),
-  }
+  const parts = barParts(barProps(visit, saved), speech)
   const basis = { was: saved.revision, saved: typedOf(saved, zone), isIncluded, parts }
   return c.json({ ...answer, shared: { ...shared, basis } })
 }

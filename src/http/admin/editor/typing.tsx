@@ -11,12 +11,11 @@ import { renderToText } from '../../pages/layout.tsx'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { demandWriter, postIdOf, readOwnOrNew } from '../common/own-post.ts'
 import { inputOf, namesIn, readBasis, readTyped, type Typed, typedOf } from './post-form.ts'
-import type { SaveAnswer } from './save-answer.tsx'
-import { CameInNow, namedSaves } from './save-notice.tsx'
+import { type SaveAnswer, CameInNow, namedSaves } from './save-notice.tsx'
 import { patchesOf } from './text-patches.ts'
 import { keepTyped, readVersions } from './typed-kept.ts'
 import { readOlder, readUnsaved, Unsaved } from './unsaved.tsx'
-import { Acts, barProps, Standing } from './writing-bar.tsx'
+import { barProps, barParts } from './writing-bar.tsx'
 
 /** Saves that are searched for the names of authors whose changes were merged. */
 const savesNamed = 10
@@ -63,7 +62,7 @@ function bringIn(
   return Object.fromEntries(texts) as Typed
 }
 
-/** The answer has what a save answers (`save-answer.tsx`) where others have saved; else only `parts`. */
+/** The answer has what a save answers (`save-notice.tsx`) where others have saved; else only `parts`. */
 interface TypingAnswer extends Partial<SaveAnswer> {
   /** The stored text. */
   readonly saved?: Typed
@@ -97,19 +96,15 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
   const { kinds } = (await visit.web.frames.load()).settings
   const merged = bringIn(typed, base, fieldsOf(post), kinds)
   const speech = await speechOf(visit.web, visit.c, typed.zone)
-  const said = <CameInNow cameIn={cameIn} isMerged={merged !== undefined} />
-  if (merged === undefined) return { parts: { said: renderToText(said, speech) } }
-  const bar = barProps(visit, post)
+  const said = renderToText(<CameInNow cameIn={cameIn} isMerged={merged !== undefined} />, speech)
+  if (merged === undefined) return { parts: { said } }
+  const { standing, acts } = barParts(barProps(visit, post), speech)
   return {
     was: post.revision,
     typed: merged,
     saved: typedOf(post, typed.zone),
     patches: patchesOf(typed.body, merged.body),
-    parts: {
-      said: renderToText(said, speech),
-      standing: renderToText(<Standing {...bar} />, speech),
-      acts: renderToText(<Acts {...bar} />, speech),
-    },
+    parts: { said, standing, acts },
   }
 }
 

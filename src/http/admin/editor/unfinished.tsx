@@ -6,7 +6,7 @@ import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { type AdminWords, fillWith } from '../../words/words.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
-import { SavedAt } from '../common/parts.tsx'
+import { SavedAt, linkTo } from '../common/parts.tsx'
 import { editorPath, postsPath } from '../common/addresses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { oneLine } from '../../../kernel/text.ts'
@@ -31,11 +31,7 @@ export function draftName(
 }
 
 /** Unsaved texts and drafts, the last changed first. Left out where they cannot be read. */
-export async function readUnfinished({
-  web,
-  signedIn,
-  speech,
-}: AdminVisit): Promise<readonly Unfinished[]> {
+export async function readUnfinished({ web, signedIn, speech }: AdminVisit): Promise<Unfinished[]> {
   const { drafts, desk } = web.blog
   const limit = unfinishedOffered
   const [typed, saved] = await Promise.all([
@@ -48,22 +44,19 @@ export async function readUnfinished({
   }
   for (const { postId, versions } of typed?.drafts ?? []) {
     const [newest] = versions
-    if (newest)
-      found.set(postId, {
-        postId,
-        title: draftName(newest.fields, speech.admin),
-        at: newest.savedAt,
-      })
+    if (newest === undefined) continue
+    const title = draftName(newest.fields, speech.admin)
+    found.set(postId, { postId, title, at: newest.savedAt })
   }
   return [...found.values()].sort((a, b) => (a.at < b.at ? 1 : -1)).slice(0, limit)
 }
 
 export function UnfinishedTexts({ texts }: { texts: readonly Unfinished[] }): Child {
   if (texts.length === 0) return <></>
-  const posts = (said: string): Child => <a href={postsPath}>{said}</a>
+
   return (
     <div class="notice ask">
-      <p>{fillWith(useAdminWords().unsaved.unfinished, { posts })}</p>
+      <p>{fillWith(useAdminWords().unsaved.unfinished, { posts: linkTo(postsPath) })}</p>
       <ul>
         {texts.map(({ postId, title, at }) => (
           <li>

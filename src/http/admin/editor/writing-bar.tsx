@@ -7,16 +7,16 @@ import { useDates } from '../../common/dates.ts'
 import { hasOtherSites } from '../../common/library.ts'
 import { postPath } from '../../common/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
-import { useAdminWords } from '../../words/speech.ts'
+import { useAdminWords, type Speech } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { aroundPath, erasePath, historyPath, newPostPath, postsPath } from '../common/addresses.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { reaches } from '../common/signed-in.ts'
-import type { Deed } from './post-form.ts'
+import { type Deed, shelfOf, type Shelf } from './post-form.ts'
 import { isInMenu, MenuSwitch } from './in-menu.tsx'
-import { shelfOf, type Shelf } from './shelves.ts'
 import { SavedAt } from '../common/parts.tsx'
+import { renderToText } from '../../pages/layout.tsx'
 
 interface Act {
   readonly deed: Deed
@@ -81,7 +81,7 @@ export function barProps(
 }
 
 /** The post's status. The script replaces it after a save. */
-export function Standing({ post, nowMs, isInMenu: isOn }: BarProps): Child {
+function Standing({ post, nowMs, isInMenu: isOn }: BarProps): Child {
   const shelf = shelfOf(post, nowMs)
   const at = post?.publishedAt
   const words = useAdminWords().bar
@@ -108,7 +108,7 @@ export function Standing({ post, nowMs, isInMenu: isOn }: BarProps): Child {
 }
 
 /** The buttons. The script replaces them after a save. */
-export function Acts({ post, nowMs, link, mayErase, isShared }: BarProps): Child {
+function Acts({ post, nowMs, link, mayErase, isShared }: BarProps): Child {
   const { near, far } = acts[shelfOf(post, nowMs)]
   const words = useAdminWords().bar
   const dates = useDates()
@@ -177,4 +177,16 @@ export function WritingBar(props: BarProps & { readonly previewPath: string }): 
       <p id="trouble" role="alert"></p>
     </div>
   )
+}
+
+/** The parts of the bar that the script replaces, by the ids of their elements. */
+export function barParts(
+  bar: BarProps,
+  speech: Speech,
+): Record<'standing' | 'acts' | 'last-act', string> {
+  return {
+    standing: renderToText(<Standing {...bar} />, speech),
+    acts: renderToText(<Acts {...bar} />, speech),
+    'last-act': renderToText(<LastAct {...bar} />, speech),
+  }
 }

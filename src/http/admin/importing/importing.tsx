@@ -9,7 +9,6 @@ import type { Child } from 'hono/jsx'
 import type { ImportCounts } from '../../../import/run/import-run.ts'
 import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { LoggedImport } from '../../../store/blog/blog.ts'
 import type { ImportState } from '../../common/web.ts'
 import { describeError, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
@@ -25,6 +24,7 @@ import { Field, Select, Button } from '../common/field.tsx'
 import { InEnglish, Notice, linkTo } from '../common/parts.tsx'
 import { openSentFile } from './sent-file.ts'
 import { Confirm, EarlierImports, noteCount, Undone } from './undoing.tsx'
+import type { Reason } from '../../../kernel/faults.ts'
 
 /** Programs, and where each gives out its file. */
 const sources = {
@@ -43,44 +43,6 @@ const sources = {
   ringpost: 'Ringpost',
 } as const
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
-
-function ImportPage(props: {
-  readonly isPossible: boolean
-  /** The blog can be downloaded. */
-  readonly isPacked: boolean
-  readonly last: ImportState | undefined
-  readonly earlier: readonly LoggedImport[]
-  readonly refused: string | undefined
-}): Child {
-  const { isPossible, isPacked, last, earlier, refused } = props
-  const words = useAdminWords().importing
-  return (
-    <>
-      <Notice isBad>{refused}</Notice>
-      <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
-      {isPossible ? <Form encodings={encodingsIn(last?.lines ?? [])} /> : <p>{words.impossible}</p>}
-      <div id="earlier-imports">
-        <EarlierImports imports={earlier} />
-      </div>
-      <h2>{words.where}</h2>
-      <dl class="where">
-        {sourceNames.map((name) => (
-          <div>
-            <dt>{sources[name] ?? words.anyOther}</dt>
-            <dd>{words.sources[name]}</dd>
-          </div>
-        ))}
-      </dl>
-      {isPacked ? (
-        <form method="post" action={exportPath}>
-          <h2>{words.take}</h2>
-          <p class="hint">{words.takeWhat}</p>
-          <button type="submit">{words.download}</button>
-        </form>
-      ) : null}
-    </>
-  )
-}
 
 /** Encodings that the last file may have, if its texts were not UTF-8: the likeliest first. */
 function encodingsIn(lines: readonly string[]): readonly string[] {
@@ -227,24 +189,15 @@ function Ended({ last }: { last: ImportState }): Child {
   const words = useAdminWords().importing
   const named = <strong>{file}</strong>
   if (state === 'failed') {
-    const said = counts === undefined || dryRun !== undefined ? words.failed : words.failedHalfway
-    return <p>{fillWith(said, { file: named })}</p>
+    const phrase = counts === undefined || dryRun !== undefined ? words.failed : words.failedHalfway
+    return <p>{fillWith(phrase, { file: named })}</p>
   }
-  const hasComments = lines.some((line) => line.startsWith('these are comments'))
+
   return (
     <>
       <p>
         {fillWith(dryRun === undefined ? words.done : words.wouldBring, { file: named })}{' '}
-        {counts === undefined ? null : (
-          <Counts
-            {...{
-              counts,
-              hasComments,
-              missing: missingIn(lines),
-              closed: noteCount(lines, closed),
-            }}
-          />
-        )}
+        {counts && <Counts counts={counts} lines={lines} />}
       </p>
       {dryRun === undefined ? (
         <p>
@@ -262,48 +215,65 @@ function Ended({ last }: { last: ImportState }): Child {
   )
 }
 
-function Counts(props: {
-  readonly counts: ImportCounts
-  readonly hasComments: boolean
-  readonly missing: number
-  readonly closed: number
-}): Child {
-  const { created, updated, unchanged, failed } = props.counts
+function Counts({ counts, lines }: { counts: ImportCounts; lines: readonly string[] }): Child {
+  const { created, updated, unchanged, failed } = counts
+  const hasComments = lines.some((line) => line.startsWith('these are comments'))
   const speech = useSpeech()
   const words = useAdminWords().importing
   const others = [
     [words.changed, updated],
     [words.asBefore, unchanged],
     [words.notImported, failed],
-    [words.closed, props.closed],
-    [words.missingPictures, props.missing],
+    [words.closed, noteCount(lines, closed)],
+    [words.missingPictures, missingIn(lines)],
   ] as const
   const parts = [
-    counted(speech, props.hasComments ? words.newComments : words.newPosts, created),
-    ...others.flatMap(([said, count]) => (count > 0 ? [counted(speech, said, count)] : [])),
+    counted(speech, hasComments ? words.newComments : words.newPosts, created),
+    ...others.flatMap(([phrase, count]) => (count > 0 ? [counted(speech, phrase, count)] : [])),
   ]
   return parts.join(speech.comma) + speech.stop
 }
 
-export async function show(
-  visit: AdminVisit,
-  refused?: { words: string; status: number },
-): Promise<Response> {
+export async function show(visit: AdminVisit, refused?: Reason, status = 200): Promise<Response> {
   const { web, speech } = visit
-  const earlier = web.imports?.undo && (await web.blog.importLog.list().catch(ignoreStoreError))
+  const { imports } = web
+  const words = speech.admin.importing
+  const last = imports?.last()
+  const earlier = imports?.undo && (await web.blog.importLog.list().catch(ignoreStoreError))
   return adminPage(visit, {
     title: speech.admin.menu.import.label,
-    status: refused?.status ?? 200,
+    status,
     script: web.assets.importScript.path,
     scriptWords: ['uploading', 'importScript'],
     children: (
-      <ImportPage
-        isPossible={web.imports !== undefined}
-        isPacked={web.imports?.pack !== undefined}
-        last={web.imports?.last()}
-        earlier={earlier ?? []}
-        refused={refused?.words}
-      />
+      <>
+        <Notice isBad>{refused && reasonWords(speech, refused)}</Notice>
+        <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
+        {imports !== undefined ? (
+          <Form encodings={encodingsIn(last?.lines ?? [])} />
+        ) : (
+          <p>{words.impossible}</p>
+        )}
+        <div id="earlier-imports">
+          <EarlierImports imports={earlier ?? []} />
+        </div>
+        <h2>{words.where}</h2>
+        <dl class="where">
+          {sourceNames.map((name) => (
+            <div>
+              <dt>{sources[name] ?? words.anyOther}</dt>
+              <dd>{words.sources[name]}</dd>
+            </div>
+          ))}
+        </dl>
+        {imports?.pack !== undefined ? (
+          <form method="post" action={exportPath}>
+            <h2>{words.take}</h2>
+            <p class="hint">{words.takeWhat}</p>
+            <button type="submit">{words.download}</button>
+          </form>
+        ) : null}
+      </>
     ),
   })
 }
@@ -324,10 +294,9 @@ export async function take(visit: AdminVisit): Promise<Response> {
     await web.imports.begin({ name, bytes, others, ...how })
     return isAskedByScript(c) ? c.json({ next: importPath }, 201) : c.redirect(importPath, 303)
   } catch (error) {
-    const isSaid = error instanceof WebError || error instanceof OperationError
-    if (!isSaid || isAskedByScript(c)) throw error
-    const { status } = describeError(error).problem
-    return show(visit, { words: reasonWords(visit.speech, error), status })
+    const isExpected = error instanceof WebError || error instanceof OperationError
+    if (!isExpected || isAskedByScript(c)) throw error
+    return show(visit, error, describeError(error).problem.status)
   }
 }
 
@@ -339,7 +308,7 @@ export async function goOn(visit: AdminForm): Promise<Response> {
     else web.imports?.undo?.(logged)
   } catch (error) {
     if (!(error instanceof OperationError)) throw error
-    return show(visit, { words: reasonWords(visit.speech, error), status: 503 })
+    return show(visit, error, 503)
   }
   return c.redirect(importPath, 303)
 }
@@ -350,8 +319,7 @@ export async function give(visit: AdminVisit): Promise<Response> {
     if (error instanceof OperationError) return error
     throw error
   })
-  if (packed instanceof OperationError)
-    return show(visit, { words: reasonWords(visit.speech, packed), status: 503 })
+  if (packed instanceof OperationError) return show(visit, packed, 503)
   if (packed === undefined) throw new WebError('BLOG_NOT_FOUND')
   const day = new Date(web.clock.nowMs()).toISOString().slice(0, 10)
   return new Response(ReadableStream.from(packed.bytes) as BodyInit, {

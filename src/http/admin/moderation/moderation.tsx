@@ -44,6 +44,7 @@ import {
   Tabs,
   InEnglish,
   Notice,
+  Unread,
 } from '../common/parts.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
@@ -315,15 +316,7 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { moderation: words } = useAdminWords()
   return (
     <>
-      {unread.length === 0 ? null : (
-        <Notice isBad>
-          {fillWith(speech.form(words.unread, unread.length), {
-            count: speech.number(unread.length),
-            ids: unread.slice(0, 5).join(', '),
-            command: <code>ringpost doctor</code>,
-          })}
-        </Notice>
-      )}
+      <Unread ids={unread} phrase={words.unread} gap="ids" />
       {view.find !== '' && next !== null ? (
         <p>{counted(speech, words.found, searched, { found: speech.number(found.length) })}</p>
       ) : null}

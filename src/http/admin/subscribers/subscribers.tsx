@@ -1,16 +1,20 @@
-/** `/admin/subscribers`: turns new posts by mail on and off, and shows who gets them. */
+/** `/admin/subscribers`: turns new posts by mail on and off, shows who gets them, and takes and gives them as a file. */
 
 import type { Child } from 'hono/jsx'
 
 import { isReader, readerOf } from '../../../../buckets/sites/reader.ts'
 import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
-import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
+import type { Subscriber, SubscriberState, SubscriberRow } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
-import { importSubscribers, type SubscriberImport } from './subscriber-files.ts'
+import { readSubscribers, subscriberColumns, subscriberLine } from '../../../import/open-import.ts'
+import { eachBounded, retryWhileBusy, waitAtMost } from '../../../kernel/async.ts'
+import { limits } from '../../../kernel/limits.ts'
+import { boundaryOf, partsOf } from '../../files/multipart.ts'
+import { readBody } from '../../request/read-body.ts'
 
 export const path = '/admin/subscribers'
 export const filePath = '/admin/subscribers/csv'
@@ -222,4 +226,61 @@ export async function act({ web, c, form, signedIn }: AdminForm): Promise<Respon
 
 export async function takeFiles(visit: AdminVisit): Promise<Response> {
   return show(visit, await importSubscribers(visit))
+}
+
+/** Some 100,000 rows of Mailchimp. */
+const filesBytesMax = 24 * 1_048_576
+/** Proxies wait a minute for an answer; the rest is stored after it. */
+const answerMsMax = 20_000
+
+interface SubscriberImport {
+  /** Names of files without a column of addresses: then nothing is stored. */
+  readonly refused: readonly string[]
+  readonly unread: readonly string[]
+  readonly rows: number
+  /** Rows that changed something; undefined: it goes on. */
+  readonly changed: number | undefined
+}
+
+async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImport> {
+  const { blog, clock, log } = web
+  const boundary = boundaryOf(c.req.raw.headers.get('content-type')) ?? ''
+  const tables = partsOf(await readBody(c.req.raw, filesBytesMax), boundary).flatMap(
+    ({ fileName: name, bytes }) =>
+      name === undefined ? [] : [{ name, table: readSubscribers(name, bytes) }],
+  )
+  const refused = tables.filter(({ table }) => table === undefined).map(({ name }) => name)
+  if (refused.length > 0) return { refused, unread: [], rows: 0, changed: 0 }
+  const rows = tables.flatMap(({ table }) => table?.rows ?? [])
+  const unread = tables.flatMap(({ table }) => table?.unread ?? [])
+  // Those who have left come first: an import that ends early must not leave them subscribed.
+  const rank = ({ state }: SubscriberRow): number => Number(state === 'each' || state === 'weekly')
+  const storing = eachBounded(
+    rows.toSorted((a, b) => rank(a) - rank(b)),
+    limits.storeConcurrency,
+    (row) => retryWhileBusy(clock, () => blog.subscribers.bring(row)),
+  )
+  const failures: unknown[] = []
+  const waited = await waitAtMost(clock, answerMsMax, storing, (error) => {
+    failures.push(error)
+    log.write('error', 'an import of subscribers ended early: import the files again', { error })
+  })
+  if (failures.length > 0) throw failures[0]
+  const changed = waited.kind === 'done' ? waited.value.filter(Boolean).length : undefined
+  return { refused, unread, rows: rows.length, changed }
+}
+
+/** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */
+export async function exportSubscribers({ web, c }: AdminVisit): Promise<Response> {
+  const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
+
+  const lines = [subscriberColumns]
+  for (const state of ['each', 'weekly', ...others] as const) {
+    for await (const each of web.blog.subscribers.list(state)) lines.push(subscriberLine(each))
+  }
+  const day = new Date(web.clock.nowMs()).toISOString().slice(0, 10)
+  return c.body(lines.join(''), 200, {
+    'content-type': 'text/csv; charset=utf-8',
+    'content-disposition': `attachment; filename="subscribers-${day}.csv"`,
+  })
 }
