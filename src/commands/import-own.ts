@@ -1,7 +1,5 @@
 /** `ringpost import` of an export that Ringpost made. */
 
-import { basename, resolve } from 'node:path'
-
 import { ArchiveError } from '../export/archive.ts'
 import { openOwnArchive, type OwnArchive } from '../import/own/own-archive.ts'
 import {
@@ -17,11 +15,22 @@ import { showCounts, showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { systemCode } from '../kernel/errors.ts'
 
+export interface ImportRun {
+  /** By which the list of imports knows it. */
+  readonly name: string
+  readonly isDryRun: boolean
+}
+
+export function storeRefused(cause: Error, left: string = ''): CommandError {
+  const message = `the store refused (${cause.message}): ${left}run the import again when it answers`
+  return new CommandError(message, 1, { cause })
+}
+
 /** @throws CommandError (2) where PATH is no export that can be read, (1) where the store refused. */
 export async function importOwn(
   request: StoreRequest,
   path: string,
-  isDryRun = false,
+  run: ImportRun,
 ): Promise<void> {
   const { terminal } = request
   const archive = await openPath(path)
@@ -34,19 +43,13 @@ export async function importOwn(
       terminal.tell('note: it was not complete when it was written; missing are:')
       for (const gap of manifest.gaps) terminal.tell(`note: ${gap}`)
     }
-    const name = basename(resolve(path))
-    const { report, stopped, where } = await bring(archive, request, { name, isDryRun })
+
+    const { report, stopped, where } = await bring(archive, request, run)
     explain(report, terminal)
     const isDamaged = judge(path, report, terminal)
-    terminal.tell(isDryRun ? 'nothing was written: this was a dry run' : `in ${where}:`)
+    terminal.tell(run.isDryRun ? 'nothing was written: this was a dry run' : `in ${where}:`)
     terminal.print(showCounts(report.of.posts))
-    if (stopped !== undefined) {
-      throw new CommandError(
-        `the store refused (${stopped.message}): run the import again when it answers`,
-        1,
-        { cause: stopped },
-      )
-    }
+    if (stopped !== undefined) throw storeRefused(stopped)
     if (isDamaged) throw new CommandError('', 1)
   } finally {
     await archive.close()
@@ -65,19 +68,11 @@ async function openPath(path: string): Promise<OwnArchive> {
   }
 }
 
-async function bring(
-  archive: OwnArchive,
-  request: StoreRequest,
-  how: { readonly name: string; readonly isDryRun: boolean },
-): Promise<{
-  readonly report: RestoreReport
-  readonly where: string
-  readonly stopped?: RestoreStoppedError
-}> {
+async function bring(archive: OwnArchive, request: StoreRequest, run: ImportRun) {
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)
-  const { where } = store
+  const { blog, where } = store
   const progress = showProgress(terminal, clock, 'posts')
   let told = 0
   const failed = (what: string, reason: string): void => {
@@ -87,10 +82,7 @@ async function bring(
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
   try {
-    return {
-      where,
-      report: await restoreExport(archive, { blog: store.blog, clock, listener, ...how }),
-    }
+    return { where, report: await restoreExport(archive, { blog, clock, listener, ...run }) }
   } catch (error) {
     if (!(error instanceof RestoreStoppedError)) throw error
     return { where, report: error.report, stopped: error }
@@ -118,11 +110,8 @@ function explain({ of, edited, broken, damage }: RestoreReport, terminal: Termin
 }
 
 /** What is lost was named above. */
-function judge(
-  path: string,
-  { of, edited, broken, damage }: RestoreReport,
-  terminal: Terminal,
-): boolean {
+function judge(path: string, report: RestoreReport, terminal: Terminal): boolean {
+  const { of, edited, broken, damage } = report
   const counted = [...Object.values(of), edited]
   const failed = counted.reduce((sum, counts) => sum + counts.failed, broken)
   if (failed === 0 && damage.length === 0) return false

@@ -1,8 +1,17 @@
 /** `ringpost import PATH`: shows the progress; the last line on stdout has the counts. */
 
+import { setPriority } from 'node:os'
 import { basename, resolve } from 'node:path'
 
-import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
+import type { SyncOption } from '../embedded/index.ts'
+import { isOwnExport } from '../import/own/own-archive.ts'
+
+import {
+  openImport,
+  type OpenedImport,
+  type SourceOptions,
+  type ImportFormat,
+} from '../import/open-import.ts'
 import {
   ImportStoppedError,
   type ImportListener,
@@ -14,12 +23,13 @@ import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { showCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { importOwn, type ImportRun, storeRefused } from './import-own.ts'
 
-export interface ImportOptions extends Omit<SourceOptions, 'fetchMedia'> {
-  readonly path: string
-  readonly isDryRun: boolean
+export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
+  readonly format?: ImportFormat | 'json'
+  readonly dryRun?: boolean
   /** Download files from the old site. */
-  readonly fetchMedia: boolean
+  readonly fetchMedia?: boolean
 }
 
 /** A shorter first pass shows no progress bar. */
@@ -28,65 +38,57 @@ const shortReadingMs = 1_000
 const longPostMs = 5_000
 
 /** @throws CommandError (2) if there is nothing to import, (1) if a text or the store fails. */
-export async function runImport(request: StoreRequest, options: ImportOptions): Promise<void> {
-  const { path, isDryRun } = options
-  const { downloads } = request.machine
-  const fetchMedia = options.fetchMedia ? (isDryRun ? 'tell' : downloads) : undefined
+export async function runImport(
+  command: StoreRequest,
+  path: string,
+  flags: ImportFlags,
+): Promise<void> {
   try {
-    const opened = await openImport(path, { ...options, fetchMedia })
-    try {
-      await bring(opened, request, { name: basename(resolve(path)), isDryRun })
-    } finally {
-      await opened.close()
-    }
+    // It takes minutes: readers' pages come first.
+    setPriority(10)
+  } catch {
+    // Not permitted: the system then shares the time evenly.
+  }
+  const { format, dryRun: isDryRun = false } = flags
+  const request = { ...command, sync: flags.storageSync === 'on' }
+  const run = { name: basename(resolve(path)), isDryRun }
+  if (format === 'json' || (await isOwnExport(path))) return importOwn(request, path, run)
+  const downloads = isDryRun ? 'tell' : request.machine.downloads
+  const fetchMedia = flags.fetchMedia === true ? downloads : undefined
+  try {
+    const opened = await openImport(path, { ...flags, format, fetchMedia })
+    await bring(opened, request, run).finally(() => opened.close())
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
     throw new CommandError(error.message, 2, { cause: error })
   }
 }
 
-async function bring(
-  opened: OpenedImport,
-  request: StoreRequest,
-  { name, isDryRun }: { readonly name: string; readonly isDryRun: boolean },
-): Promise<void> {
+async function bring(opened: OpenedImport, request: StoreRequest, run: ImportRun): Promise<void> {
   const { terminal, machine } = request
+  const { clock } = machine
   const store = await openStore(request)
-  const shown = showRun(opened, terminal, machine.clock)
+  const { listener, end } = showRun(opened, terminal, clock)
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {
-    report = await opened.run({
-      blog: store.blog,
-      clock: machine.clock,
-      listener: shown.listener,
-      name,
-      isDryRun,
-    })
+    report = await opened.run({ blog: store.blog, clock, listener, ...run })
   } catch (error) {
     if (!(error instanceof ImportStoppedError)) throw error
     stopped = error
     report = error.report
   } finally {
-    shown.end()
+    end()
     await store.close()
   }
   explain(report, terminal)
-  if (isDryRun) terminal.tell('nothing was written: this was a dry run')
+  if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
   if (opened.brings === 'comments') terminal.tell('these are comments, not posts:')
-  if (!isDryRun) terminal.tell(`in ${store.where}:`)
+  if (!run.isDryRun) terminal.tell(`in ${store.where}:`)
   terminal.print(showCounts(report))
-  if (stopped === undefined) {
-    // Each was named when it failed.
-    if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
-  } else {
-    throw new CommandError(
-      `the store refused (${stopped.message}): ${opened.brings} left: ${stopped.left}; ` +
-        'run the import again when it answers',
-      1,
-      { cause: stopped },
-    )
-  }
+  if (stopped !== undefined) throw storeRefused(stopped, `${opened.brings} left: ${stopped.left}; `)
+  // Each was named when it failed.
+  if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
 }
 
 /** Shows two progress bars, one after the other: files read, then posts stored. */

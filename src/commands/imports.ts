@@ -3,7 +3,7 @@
 import { undoImport, type Fate } from '../import/run/import-run.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import type { BlogCommand } from './store/open-store.ts'
 
 /** Titles that are named of the posts that go; those that stay are all named. */
 const examplesMax = 10
@@ -15,59 +15,55 @@ const fateWords: Readonly<Record<Fate, string>> = {
   commented: 'stays, has new comments',
 }
 
-export async function listImports(request: StoreRequest): Promise<void> {
-  await withBlog(request, async (blog, terminal) => {
-    const imports = await blog.importLog.list()
-    if (imports.length === 0) terminal.tell('there is no import that could be taken back')
-    for (const { id, sinceMs, name } of imports) {
-      terminal.print([id, new Date(sinceMs).toISOString(), name].join('\t'))
-    }
-  })
+export async function listImports({ blog, terminal }: BlogCommand): Promise<void> {
+  const imports = await blog.importLog.list()
+  if (imports.length === 0) terminal.tell('there is no import that could be taken back')
+  for (const { id, sinceMs, name } of imports) {
+    terminal.print([id, new Date(sinceMs).toISOString(), name].join('\t'))
+  }
 }
 
-/** @param id - undefined: the last import. @param isSure - false: it only tells what it would do. */
+/** @param id - undefined: the last import. @param flags - without `yes` it only tells what it would do. */
 export async function undo(
-  request: StoreRequest,
+  { blog, terminal, machine }: BlogCommand,
   id: string | undefined,
-  isSure: boolean,
+  { yes: isSure = false }: { readonly yes?: boolean },
 ): Promise<void> {
-  const { clock } = request.machine
-  await withBlog(request, async (blog, terminal) => {
-    const imports = await blog.importLog.list()
-    const logged = imports.find((each) => id === undefined || each.id === id.toUpperCase())
-    if (logged === undefined) {
-      const what = id === undefined ? 'no import' : `no import ${id}`
-      throw new CommandError(`there is ${what} to take back: "ringpost imports list" names them`)
-    }
-    terminal.tell(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
-    const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
-    const progress = showProgress(terminal, clock, 'posts')
-    let isBegun = false
-    const { comments, settings, subscribers } = await undoImport(logged, {
-      blog,
-      clock,
-      isDryRun: !isSure,
-      onPost(fate, post) {
-        const isGoing = fate === 'deleted' || fate === 'restored'
-        if (++counts[fate] > examplesMax && isGoing) return
-        progress.say(`${fateWords[fate]}: "${post.title}" (${post.id})`)
-      },
-      onProgress(done, total) {
-        if (!isBegun) progress.begin(total)
-        isBegun = true
-        progress.reached(done)
-      },
-    }).finally(progress.end)
-    const { deleted, restored, changed, commented } = counts
-    if (comments.deleted + comments.restored + comments.kept > 0) {
-      terminal.tell(
-        `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
-      )
-    }
-    if (settings > 0) terminal.tell(`settings as before: ${settings}`)
-    if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
-    terminal.tell('pictures stay; deleted posts keep their comments, and can be restored')
-    if (!isSure) terminal.tell('nothing was written: add --yes to take it back')
-    terminal.print(`deleted ${deleted}, restored ${restored}, kept ${changed + commented}`)
-  })
+  const { clock } = machine
+  const imports = await blog.importLog.list()
+  const logged = imports.find((each) => id === undefined || each.id === id.toUpperCase())
+  if (logged === undefined) {
+    const what = id === undefined ? 'no import' : `no import ${id}`
+    throw new CommandError(`there is ${what} to take back: "ringpost imports list" names them`)
+  }
+  terminal.tell(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
+  const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
+  const progress = showProgress(terminal, clock, 'posts')
+  let isBegun = false
+  const { comments, settings, subscribers } = await undoImport(logged, {
+    blog,
+    clock,
+    isDryRun: !isSure,
+    onPost(fate, post) {
+      const isGoing = fate === 'deleted' || fate === 'restored'
+      if (++counts[fate] > examplesMax && isGoing) return
+      progress.say(`${fateWords[fate]}: "${post.title}" (${post.id})`)
+    },
+    onProgress(done, total) {
+      if (!isBegun) progress.begin(total)
+      isBegun = true
+      progress.reached(done)
+    },
+  }).finally(progress.end)
+  const { deleted, restored, changed, commented } = counts
+  if (comments.deleted + comments.restored + comments.kept > 0) {
+    terminal.tell(
+      `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
+    )
+  }
+  if (settings > 0) terminal.tell(`settings as before: ${settings}`)
+  if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
+  terminal.tell('pictures stay; deleted posts keep their comments, and can be restored')
+  if (!isSure) terminal.tell('nothing was written: add --yes to take it back')
+  terminal.print(`deleted ${deleted}, restored ${restored}, kept ${changed + commented}`)
 }

@@ -1,8 +1,7 @@
 /** `ringpost`: all commands with their options. The code of a command is loaded only when it is called. */
 
-import { setPriority } from 'node:os'
 import { Command, Option } from 'commander'
-import { importFormats, type ImportFormat } from '../import/open-import.ts'
+import { importFormats } from '../import/open-import.ts'
 import { fullCommandName, open, actionsOf } from './program-options.ts'
 import {
   addRiak,
@@ -12,7 +11,6 @@ import {
   syncOption,
   type Host,
   type NodeOptions,
-  type SyncOption,
 } from '../embedded/index.ts'
 import type { ExportFlags } from './export.ts'
 import { readEnvironment } from './machine/environment.ts'
@@ -91,27 +89,8 @@ function addServe(program: Command, terminal: Terminal, version: string): void {
     })
 }
 
-/** For a command that takes minutes: readers' pages come first. */
-function yieldToServer(): void {
-  try {
-    setPriority(10)
-  } catch {
-    // Not permitted: the system then shares the time evenly.
-  }
-}
-
-interface ImportCommand extends SyncOption {
-  readonly format?: ImportFormat | 'json'
-  readonly html: 'keep' | 'markdown'
-  readonly media?: string
-  readonly fetchMedia?: boolean
-  readonly oldSite?: string
-  readonly encoding?: string
-  readonly dryRun?: boolean
-}
-
 function addImport(program: Command, terminal: Terminal): void {
-  const { onStore } = actionsOf(terminal, () => import('../import/own/own-archive.ts'))
+  const { onStore } = actionsOf(terminal, () => import('./import.ts'))
   program
     .command('import')
     .description(
@@ -154,27 +133,7 @@ function addImport(program: Command, terminal: Terminal): void {
       'Markdown, Movable Type: the encoding of files that are not UTF-8, such as windows-1252 (default: they are named and left out)',
     )
     .addOption(syncOption())
-    .action(
-      onStore(({ isOwnExport }) => async (opened, path: string, options: ImportCommand) => {
-        yieldToServer()
-        const request = { ...opened, sync: options.storageSync === 'on' }
-        if (options.format === 'json' || (await isOwnExport(path))) {
-          const { importOwn } = await import('./import-own.ts')
-          return importOwn(request, path, options.dryRun === true)
-        }
-        const { runImport } = await import('./import.ts')
-        await runImport(request, {
-          path,
-          format: options.format,
-          html: options.html,
-          media: options.media,
-          fetchMedia: options.fetchMedia === true,
-          oldSite: options.oldSite,
-          encoding: options.encoding,
-          isDryRun: options.dryRun === true,
-        })
-      }),
-    )
+    .action(onStore((code) => code.runImport))
 }
 
 function addExport(program: Command, terminal: Terminal, version: string): void {
@@ -336,23 +295,17 @@ function addDoctor(program: Command, terminal: Terminal): void {
 
 function addImports(program: Command, terminal: Terminal): void {
   const imports = program.command('imports').description('lists imports, and takes one back')
-  const { onStore } = actionsOf(terminal, () => import('./imports.ts'))
+  const { onBlog } = actionsOf(terminal, () => import('./imports.ts'))
   imports
     .command('list')
     .description('the last 20 that wrote posts: id, time and file')
-    .action(onStore((code) => code.listImports))
+    .action(onBlog((code) => code.listImports))
   imports
     .command('undo')
     .description('tells what taking an import back would do; posts that were changed since stay')
     .argument('[id]', 'as the list has it (default: the last import)')
     .option('--yes', 'takes it back')
-    .action(
-      onStore(
-        (code) =>
-          (request, id: string | undefined, { yes }: { yes?: boolean }) =>
-            code.undo(request, id, yes === true),
-      ),
-    )
+    .action(onBlog((code) => code.undo))
 }
 
 function addSites(program: Command, terminal: Terminal): void {

@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { isReader, readerOf } from '../../../../buckets/sites/reader.ts'
+import { logEntry } from '../../../import/run/import-run.ts'
 import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
 import type { Subscriber, SubscriberState, SubscriberRow } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
@@ -240,6 +241,8 @@ interface SubscriberImport {
   readonly rows: number
   /** Rows that changed something; undefined: it goes on. */
   readonly changed: number | undefined
+  /** Names of the files, where nothing was written. */
+  readonly tried?: string
 }
 
 async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImport> {
@@ -255,11 +258,15 @@ async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImpo
   const unread = tables.flatMap(({ table }) => table?.unread ?? [])
   // Those who have left come first: an import that ends early must not leave them subscribed.
   const rank = ({ state }: SubscriberRow): number => Number(state === 'each' || state === 'weekly')
+  const files = tables.map(({ name }) => name).join(', ')
+  const isDryRun = c.req.query('dry-run') !== undefined
+  const entry = logEntry(blog, clock, files)
   const storing = eachBounded(
     rows.toSorted((a, b) => rank(a) - rank(b)),
     limits.storeConcurrency,
-    (row) => retryWhileBusy(clock, () => blog.subscribers.bring(row)),
-  )
+    (row) =>
+      retryWhileBusy(clock, () => blog.subscribers.bring(row, { note: entry.note, isDryRun })),
+  ).finally(() => entry.end())
   const failures: unknown[] = []
   const waited = await waitAtMost(clock, answerMsMax, storing, (error) => {
     failures.push(error)
@@ -267,7 +274,7 @@ async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImpo
   })
   if (failures.length > 0) throw failures[0]
   const changed = waited.kind === 'done' ? waited.value.filter(Boolean).length : undefined
-  return { refused, unread, rows: rows.length, changed }
+  return { refused, unread, rows: rows.length, changed, ...(isDryRun && { tried: files }) }
 }
 
 /** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */
