@@ -19,32 +19,40 @@ import { journalsIn } from '../runtime/journals.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
 import type { Search } from '../search/search.ts'
 import { limits } from '../kernel/limits.ts'
-import type { RiakKv } from '../riak/riak-kv.ts'
 import type { Blog, OtherSite } from '../store/blog/blog.ts'
 import type { Environment } from './machine/environment.ts'
-import type { Machine } from './machine/machine.ts'
 import { siteSecret } from './machine/session-secret.ts'
 import { startImports } from './server/imports.ts'
 import { startSearch, Searches } from './server/start-search.ts'
 import type { OpenSite } from './server/sites/awake-sites.ts'
 import type { SiteOpener } from './server/sites/sites.ts'
 import { letterSender, openWorkers, openSpamCheck } from './server/site-workers.ts'
-import { openBlogOn } from './store/open-store.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
+import type { Opened } from './program-options.ts'
+
+/** What all sites of a server have in common. */
+export interface ServerParts extends Opened {
+  /** The version of the program. */
+  readonly version: string
+  /** The server's own. */
+  readonly secret: string
+  readonly library: Library
+  /** How many requests the server has had. */
+  readonly asked: () => number
+  /** Opens the blog of a further site. */
+  readonly openBlog: (environment: Environment) => Promise<Blog>
+}
 
 export interface SiteOptions {
   readonly blog: Blog
   /** Its `site` is that of the blog. */
   readonly environment: Environment
-  readonly machine: Machine
-  /** The version of the program. */
-  readonly version: string
   readonly config: AppDeps['config']
   /** Where a file is kept while it is imported. */
   readonly importFolder: string
   readonly search: Search
   /** What it has to do with the other sites of the server, and with the cluster. */
-  readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'library' | 'firstApp'>
+  readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'firstApp'>
 }
 
 /** Closing it does not close the blog. */
@@ -53,8 +61,11 @@ export interface RunningSite extends OpenSite {
   readonly spamCheck: SpamCheck
 }
 
-export function openSite(options: SiteOptions): RunningSite {
-  const { blog, environment, machine, version, config, importFolder, search, more } = options
+export function openSite(
+  { machine, version, library }: ServerParts,
+  options: SiteOptions,
+): RunningSite {
+  const { blog, environment, config, importFolder, search, more } = options
   const { clock, log, pictures, downloads } = machine
   const { publicUrl: url, secret } = config
   const spamCheck = openSpamCheck(environment, machine, url)
@@ -72,6 +83,7 @@ export function openSite(options: SiteOptions): RunningSite {
     downloads,
     imports,
     ...(sender && { sendLetter: sender.send }),
+    library,
     ...more,
     spam: { check: spamCheck, mode: environment.akismetMode },
     copies: { file, version },
@@ -108,78 +120,44 @@ export async function closeAll(stops: readonly (() => unknown)[]): Promise<void>
   if (failures.length > 0) throw failures[0]
 }
 
-/** What all sites of a server have in common. */
-export interface SharedParts {
-  readonly environment: Environment
-  readonly machine: Machine
-  readonly version: string
-  readonly riak: RiakKv
-  /** The first site's own. */
-  readonly first: { readonly blog: Blog; readonly app: BlogApp }
-  /** The server's own. */
-  readonly secret: string
-  readonly library: Library
-  /** How many requests the server has had. */
-  readonly asked: () => number
-}
-
-const environmentOf = ({ environment }: SharedParts, { name, url }: OtherSite): Environment => ({
-  ...environment,
-  site: name,
-  url,
-})
-
 /** How the further sites of a server are opened and looked after. */
-export function otherSites(shared: SharedParts): SiteOpener {
-  const searches = new Searches(shared.machine.clock)
-  const open = (site: OtherSite) => openOtherSite(shared, searches, site)
+export function otherSites(server: ServerParts, firstApp: BlogApp): SiteOpener {
+  const { machine, asked } = server
+  const searches = new Searches(machine.clock)
+  /** It costs no read of the store. */
+  const open = async ({ name, url }: OtherSite): Promise<RunningSite> => {
+    const environment = { ...server.environment, site: name, url }
+    const blog = await server.openBlog(environment)
+    const secret = siteSecret(server.secret, name)
+    const site = openSite(server, {
+      blog,
+      environment,
+      config: { publicUrl: url, trustProxy: environment.trustProxy, secret },
+      importFolder: `import-${name}`,
+      search: searches.of(() => startSearch(blog, environment, machine, asked)),
+      more: { firstApp },
+    })
+    await site.app.start()
+    blog.sweeper.start()
+    blog.keeper.start()
+    return { ...site, close: () => closeAll([() => site.close(), () => blog.stop()]) }
+  }
   return {
     open,
-    visit: (site, stop) => lookAfter(shared, site, stop),
+    visit: (site, stop) => lookAfter(server, site, stop),
     async invite(site, account, by) {
       const opened = await open(site)
-      try {
-        return await inviteFirst(opened.app, account, by)
-      } finally {
-        await opened.close()
-      }
+      return inviteFirst(opened.app, account, by).finally(() => opened.close())
     },
   }
 }
 
-/** It costs no read of the store. */
-async function openOtherSite(
-  shared: SharedParts,
-  searches: Searches,
-  site: OtherSite,
-): Promise<RunningSite> {
-  const { machine, version, riak, first, secret, library, asked } = shared
-  const environment = environmentOf(shared, site)
-  const blog = await openBlogOn(riak, environment, machine, { firstBlog: first.blog })
-  const { trustProxy } = environment
-  const open = openSite({
-    blog,
-    environment,
-    machine,
-    version,
-    config: { publicUrl: site.url, trustProxy, secret: siteSecret(secret, site.name) },
-    importFolder: `import-${site.name}`,
-    search: searches.of(() => startSearch(blog, environment, machine, asked)),
-    more: { firstApp: first.app, library },
-  })
-  await open.app.start()
-  blog.sweeper.start()
-  blog.keeper.start()
-  return { ...open, close: () => closeAll([() => open.close(), () => blog.stop()]) }
-}
-
 /** What a sleeping site needs done, whoever asks for it: see `server/sites/rounds.ts`. */
-async function lookAfter(shared: SharedParts, site: OtherSite, stop: AbortSignal): Promise<void> {
-  const { machine, riak, first } = shared
-  const environment = environmentOf(shared, site)
-  const blog = await openBlogOn(riak, environment, machine, { firstBlog: first.blog })
-  const secret = siteSecret(shared.secret, site.name)
-  const { url } = site
+async function lookAfter(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
+  const { machine } = server
+  const environment = { ...server.environment, site: name, url }
+  const blog = await server.openBlog(environment)
+  const secret = siteSecret(server.secret, name)
   const spamCheck = openSpamCheck(environment, machine, url)
   const rendered = createRenderedPosts({ ...machine, blog })
   const workers = openWorkers(environment, machine, { blog, url, secret, spamCheck, rendered })

@@ -96,31 +96,29 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   const { asked } = pages
   const file = wholeFile(join(environment.dataFolder, 'sites.json'))
   const sites = new Sites({ list: blog.others, firstUrl: url, trustProxy, file, clock, log })
+  const openBlog = (of: Environment) => openBlogOn(riak, of, machine, { firstBlog: blog })
   const library = openLibrary({
     first: { name: environment.site, url },
     others: () => sites.others(),
-    open: ({ name }) =>
-      openBlogOn(riak, { ...environment, site: name }, machine, { firstBlog: blog }),
+    open: ({ name }) => openBlog({ ...environment, site: name }),
     rolesAt: (name, at) => blog.authors.sitesOf(name, at),
     ask: (each, path) => sites.ask(each, path),
     clock,
   })
-  const site = openSite({
+  const server = { environment, machine, version, secret, library, asked, openBlog }
+  const site = openSite(server, {
     blog,
     environment,
-    machine,
-    version,
     config: { publicUrl: url, trustProxy, secret, setup: setup?.offer },
     importFolder: 'import',
     search: startSearch(blog, environment, machine, asked),
-    more: { library, cluster: clusterReports(store, node?.http?.port, itsFaults), sites },
+    more: { cluster: clusterReports(store, node?.http?.port, itsFaults), sites },
   })
   stops.unshift(() => site.close())
   if (site.spamCheck.state() !== 'unset') void tellWrongKey(site.spamCheck, terminal)
-  const first = { blog, app: site.app }
-  const shared = { environment, machine, version, riak, secret, library, asked, first }
+
   stops.unshift(() => sites.close())
-  await Promise.all([site.app.start(), sites.start(site.app, otherSites(shared))])
+  await Promise.all([site.app.start(), sites.start(site.app, otherSites(server, site.app))])
   if (ending.isAsked()) return
   pages.show(sites)
   // From now on it uses all the others.

@@ -18,8 +18,8 @@ export const weekdayNames: readonly string[] = [
 
 export const dayMs = 86_400_000
 /** Formatters take long to make, and one is enough for each zone that is in use. */
-const clocksMax = 64
-const clocks = new Map<string, Intl.DateTimeFormat>()
+const formatsMax = 128
+const formats = new Map<string, Intl.DateTimeFormat>()
 
 /** @param zone - an IANA name; one that is not known here is taken for UTC: no page may fail for it. */
 export function wallMs(ms: number, zone: string): number {
@@ -38,7 +38,7 @@ const ownLetters = new Set(['UTC', 'GMT', 'CET', 'EET', 'MET', 'WET'])
 export function zoneName(typed: string): string | undefined {
   const isLetters = /^[a-z]{3}$/i.test(typed) && !ownLetters.has(typed.toUpperCase())
   if (isLetters || !/^[a-z]/i.test(typed) || !isZone(typed)) return undefined
-  const known = clockOf(typed)?.resolvedOptions().timeZone
+  const known = formatOf(typed, 'longOffset')?.resolvedOptions().timeZone
   // Others are old names of today's: Asia/Kolkata is known as Asia/Calcutta.
   return known?.toLowerCase() === typed.toLowerCase() ? known : typed
 }
@@ -72,18 +72,10 @@ export function momentIn(zone: string, written: string): string | undefined {
   return new Date(wall - (isLater ? after : before)).toISOString()
 }
 
-const letters = new Map<string, Intl.DateTimeFormat>()
-
 /** What people there put behind a time, as far as English readers know it: `UTC`, `GMT+9`, `EST`. */
 export function zoneLetters(zone: string, ms: number): string {
   if (zone === 'UTC' || !isZone(zone) || Number.isNaN(ms)) return 'UTC'
-  let format = letters.get(zone)
-  if (format === undefined) {
-    if (letters.size >= clocksMax) letters.clear()
-    format = new Intl.DateTimeFormat('en-US', { timeZone: zone, timeZoneName: 'short' })
-    letters.set(zone, format)
-  }
-  return format.formatToParts(ms).find(({ type }) => type === 'timeZoneName')?.value ?? zone
+  return zoneText(zone, 'short', ms) ?? zone
 }
 
 /** `yyyy-mm` of a moment. */
@@ -105,32 +97,27 @@ export function boundsIn(
 /** How far a zone's clocks are before UTC, ms; undefined for a zone that is not known. */
 function offsetAt(zone: string, ms: number): number | undefined {
   if (zone === 'UTC') return 0
-  const clock = clocks.get(zone) ?? clockOf(zone)
-  if (clock === undefined || Number.isNaN(ms)) return undefined
-  const parts = new Map(clock.formatToParts(ms).map(({ type, value }) => [type, value]))
-  const part = (name: Intl.DateTimeFormatPartTypes): number => Number(parts.get(name))
-  const shown = new Date(0)
-  // Not `Date.UTC`, which takes the year 79 for 1979.
-  shown.setUTCFullYear(part('year'), part('month') - 1, part('day'))
-  shown.setUTCHours(part('hour'), part('minute'), part('second'))
-  return shown.getTime() - Math.floor(ms / 1_000) * 1_000
+  const text = Number.isNaN(ms) ? undefined : zoneText(zone, 'longOffset', ms)
+  if (text === undefined) return undefined
+  // `GMT`, `GMT+05:30`; before there were zones, with seconds.
+  const [hours = 0, minutes = 0, seconds = 0] = text.match(/\d+/g)?.map(Number) ?? []
+  return (/[-−]/.test(text) ? -1_000 : 1_000) * (hours * 3_600 + minutes * 60 + seconds)
 }
 
-function clockOf(zone: string): Intl.DateTimeFormat | undefined {
+type ZoneStyle = 'short' | 'longOffset'
+
+function zoneText(zone: string, style: ZoneStyle, ms: number): string | undefined {
+  const parts = formatOf(zone, style)?.formatToParts(ms)
+  return parts?.find(({ type }) => type === 'timeZoneName')?.value
+}
+
+function formatOf(timeZone: string, timeZoneName: ZoneStyle): Intl.DateTimeFormat | undefined {
+  const key = `${timeZoneName} ${timeZone}`
   try {
-    const clock = new Intl.DateTimeFormat('en-US', {
-      timeZone: zone,
-      hourCycle: 'h23',
-      year: 'numeric',
-      month: 'numeric',
-      day: 'numeric',
-      hour: 'numeric',
-      minute: 'numeric',
-      second: 'numeric',
-    })
-    if (clocks.size >= clocksMax) clocks.clear()
-    clocks.set(zone, clock)
-    return clock
+    const format = formats.get(key) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName })
+    if (formats.size >= formatsMax) formats.clear()
+    formats.set(key, format)
+    return format
   } catch {
     return undefined
   }

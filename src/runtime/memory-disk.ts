@@ -1,10 +1,10 @@
 /**
  * An ordered store in memory, for tests and throw-away nodes. What is closed is gone.
  *
- *     blocks   [ aa … ac ] [ ad … b0 ] [ b1 … ]      each sorted, at most 512 entries, none empty
+ *     blocks   [ aa … ac ] [ ad … b0 ] [ b1 … ]      each sorted, at most 128 entries, none empty
  *
- * A scan takes the list of blocks as it is; a writer copies a block that a scan may still read before it
- * changes it. Keys are kept as latin1 strings: those compare by byte, and faster than buffers.
+ * A block is replaced, never changed, so that a scan can go on reading the list of blocks as it was.
+ * Keys are kept as latin1 strings: those compare by byte, and faster than buffers.
  */
 
 import { setImmediate } from 'node:timers/promises'
@@ -12,15 +12,13 @@ import { OperationError } from '../kernel/errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../kernel/ports.ts'
 import { latin1, noBytes } from '../kernel/bytes.ts'
 
-const blockEntriesMax = 512
+const blockEntriesMax = 128
 /** A long scan lets other work of the event loop run after so many entries. */
 const entriesBetweenPauses = 2_000
 
 interface Block {
-  /** Blocks of an older epoch may be read by a scan. */
-  readonly epoch: number
-  readonly keys: string[]
-  readonly values: Uint8Array[]
+  readonly keys: readonly string[]
+  readonly values: readonly Uint8Array[]
 }
 
 /** The first position at which `isBelow` is false: it is true for all before. */
@@ -41,8 +39,8 @@ function lowerBound(keys: readonly string[], key: string): number {
 }
 
 export class MemoryDisk implements Disk {
-  private blocks: Block[] = []
-  private epoch = 0
+  private readonly blocks: Block[] = []
+
   private isClosed = false
 
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
@@ -56,11 +54,8 @@ export class MemoryDisk implements Disk {
 
   write(changes: readonly DiskChange[]): Promise<void> {
     if (this.isClosed) return Promise.reject(closed())
-    for (const change of changes) {
-      const name = latin1(change.key)
-      if (change.kind === 'put') this.put(name, change.value)
-      else this.delete(name)
-    }
+    for (const change of changes)
+      this.set(latin1(change.key), change.kind === 'put' ? [change.value] : [])
     return Promise.resolve()
   }
 
@@ -68,7 +63,7 @@ export class MemoryDisk implements Disk {
     if (this.isClosed) throw closed()
     const { gte, lt, limit = Infinity } = range
     const snapshot = this.blocks.slice()
-    this.epoch++
+
     let count = 0
     for (const [key, value] of ascending(snapshot, latin1(gte), latin1(lt))) {
       if (count >= limit) return
@@ -99,41 +94,20 @@ export class MemoryDisk implements Disk {
     )
   }
 
-  /** The block at `index`, safe to change. */
-  private own(index: number): Block | undefined {
-    const block = this.blocks[index]
-    if (block === undefined || block.epoch === this.epoch) return block
-    const copy = { epoch: this.epoch, keys: block.keys.slice(), values: block.values.slice() }
-    this.blocks[index] = copy
-    return copy
-  }
-
-  private put(name: string, value: Uint8Array): void {
+  /** @param value - empty: the key is deleted. */
+  private set(name: string, value: readonly Uint8Array[]): void {
     const index = this.blockOf(name)
-    const block = this.own(index)
-    if (block === undefined) {
-      this.blocks = [{ epoch: this.epoch, keys: [name], values: [value] }]
-      return
-    }
-    const at = lowerBound(block.keys, name)
-    const isThere = block.keys[at] === name
-    block.keys.splice(at, isThere ? 1 : 0, name)
-    block.values.splice(at, isThere ? 1 : 0, value)
-    if (block.keys.length <= blockEntriesMax) return
+    const old = this.blocks[index] ?? { keys: [], values: [] }
+    const at = lowerBound(old.keys, name)
+    const replaced = old.keys[at] === name ? 1 : 0
+    const keys = old.keys.toSpliced(at, replaced, ...value.map(() => name))
+    const values = old.values.toSpliced(at, replaced, ...value)
     const half = blockEntriesMax / 2
-    const keys = block.keys.splice(half)
-    const values = block.values.splice(half)
-    this.blocks.splice(index + 1, 0, { epoch: this.epoch, keys, values })
-  }
-
-  private delete(name: string): void {
-    const index = this.blockOf(name)
-    const at = lowerBound(this.blocks[index]?.keys ?? [], name)
-    if (this.blocks[index]?.keys[at] !== name) return
-    const block = this.own(index)
-    block?.keys.splice(at, 1)
-    block?.values.splice(at, 1)
-    if (block?.keys.length === 0) this.blocks.splice(index, 1)
+    const upper =
+      keys.length > blockEntriesMax
+        ? [{ keys: keys.splice(half), values: values.splice(half) }]
+        : []
+    this.blocks.splice(index, 1, ...(keys.length === 0 ? [] : [{ keys, values }]), ...upper)
   }
 }
 

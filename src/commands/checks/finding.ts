@@ -1,6 +1,7 @@
 /** The result of a check, for people and for programs. */
 
 import { listed } from '../../kernel/counted.ts'
+import { limits } from '../../kernel/limits.ts'
 
 /** For `--json`: these names must not change. */
 export type CheckName =
@@ -88,4 +89,10 @@ const lineCharsMax = 160
 export function inOneLine(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim()
   return line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line
+}
+
+/** The first few of many findings, and a note on the others. @param more - says how many these are. */
+export function firstFew(findings: Findings, more: (count: number) => string): Findings {
+  const rest = findings.length - limits.checkNamedMax
+  return rest > 0 ? [...findings.slice(0, limits.checkNamedMax), note(more(rest))] : findings
 }

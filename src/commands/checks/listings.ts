@@ -10,7 +10,7 @@ import type { Blog, IndexDifference, PostEntry } from '../../store/blog/blog.ts'
 import { eachBounded, waitAtMost } from '../../kernel/async.ts'
 import type { Subject } from './check.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
-import { ago, named, note, ok, wrong, type Findings } from './finding.ts'
+import { ago, named, note, ok, wrong, type Findings, firstFew } from './finding.ts'
 
 export interface ListingFacts {
   /** Number of posts, and how many of the newest were compared. */
@@ -75,14 +75,10 @@ export function judgeListings(facts: ListingFacts): Findings {
     'ringpost index rebuild heals them at once; a running server does so within a minute, or at night'
   if (differences !== undefined) {
     if (differences.length === 0) return [ok(`${about}, all verified, no differences`)]
-    const named = differences
-      .slice(0, limits.checkNamedMax)
-      .map(({ object, kind, id, detail }) =>
-        wrong(`${object} is ${kind} for ${id}: ${detail}`, rebuild),
-      )
-    const rest = differences.length - named.length
-    if (rest === 0) return named
-    return [...named, note(`${counted(rest, 'more difference')}: ringpost index verify`)]
+    const all = differences.map(({ object, kind, id, detail }) =>
+      wrong(`${object} is ${kind} for ${id}: ${detail}`, rebuild),
+    )
+    return firstFew(all, (rest) => `${counted(rest, 'more difference')}: ringpost index verify`)
   }
   if (differing.length > 0) {
     const what = `${about}, of the newest ${looked} these differ from their posts: ${differing.join(', ')}`

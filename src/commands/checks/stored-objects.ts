@@ -1,10 +1,20 @@
 /** Judges what `walk.ts` saw: siblings, unreadable values, tombstones, quarantine. */
 
-import { counted } from '../../kernel/counted.ts'
+import { counted, listed } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Subject } from './check.ts'
 import { unchanging, walkStore, type TypeFacts } from './walk.ts'
-import { inOneLine, list, named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import {
+  inOneLine,
+  list,
+  named,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Findings,
+  firstFew,
+} from './finding.ts'
 
 /** An object with so many siblings is reported as wrong: Riak refuses it at 100. */
 const siblingsNearMax = 80
@@ -39,22 +49,17 @@ function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
     .sort((a, b) => b.count - a.count)
   const looked = facts.reduce((sum, each) => sum + each.looked, 0)
   const scope = `${counted(looked, 'object')} of ${total(facts)} looked at${isAll(facts) ? '' : ' (--all looks at all)'}`
-  const [worst] = withSiblings
-  if (worst === undefined) {
+  if (withSiblings.length === 0) {
     if (total(facts) === '0') return [ok('siblings: nothing is stored yet')]
     if (looked === 0) return [note(`siblings: ${scope}`)]
     const most = Math.max(1, ...facts.flatMap(({ siblings }) => siblings.map((each) => each.count)))
     const what = most === 1 ? 'no siblings' : `at most ${most} siblings`
     return [ok(`siblings: ${what} (${scope})`)]
   }
-  const findings = withSiblings
-    .slice(0, limits.checkNamedMax)
-    .map((each) => judgeObject(each, site))
-  const rest = withSiblings.length - findings.length
-  if (rest > 0) {
-    const what = `${counted(rest, 'more object')} with more than ${limits.siblingsNote} siblings`
-    findings.push(note(what))
-  }
+  const findings = firstFew(
+    withSiblings.map((each) => judgeObject(each, site)),
+    (rest) => `${counted(rest, 'more object')} with more than ${limits.siblingsNote} siblings`,
+  )
   return [...findings, note(`siblings: ${scope}`)]
 }
 
@@ -80,8 +85,7 @@ function judgeObject(
 
 function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
   const all = facts.flatMap(({ type, unreadable }) => unreadable.map((each) => ({ type, ...each })))
-  if (all.length === 0) return []
-  const named = all.slice(0, limits.checkNamedMax).map(({ type, key, reason }) => {
+  const findings = all.map(({ type, key, reason }) => {
     const isNewer = reason.includes('newer program')
     const advice = isNewer
       ? 'a newer Ringpost wrote it: run that version on every server (nothing is lost, and nothing is written over it)'
@@ -90,8 +94,7 @@ function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
         : 'its bytes are copied to quarantine before anything is written over it: restore it from a backup, or save it again'
     return wrong(`${type}/${site}/${key} cannot be read: ${reason}`, advice)
   })
-  const rest = all.length - named.length
-  return rest > 0 ? [...named, note(`${rest} more cannot be read`)] : named
+  return firstFew(findings, (rest) => `${rest} more cannot be read`)
 }
 
 function judgeTombstones(facts: readonly TypeFacts[], site: string): Findings {
@@ -120,13 +123,10 @@ function judgeQuarantine(facts: readonly TypeFacts[]): Findings {
 }
 
 function judgeFailures(facts: readonly TypeFacts[]): Findings {
-  const failed = facts.flatMap((each) => (each.failure === undefined ? [] : [each]))
+  const failed = facts.filter(({ failure }) => failure !== undefined)
   const [first] = failed
   if (first?.failure === undefined) return []
-  const types = list(
-    failed.map(({ type }) => type),
-    failed.length,
-  )
+  const types = listed(failed.map(({ type }) => type))
   return [wrong(`not all of ${types} could be looked at: ${inOneLine(first.failure)}`, 'see above')]
 }
 

@@ -44,9 +44,9 @@ function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
 export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
   const { c, speech } = guest
   const words = speech.admin.again
-  const signIn = (said: string): Child => (
+  const signIn = (text: string): Child => (
     <a href={loginPath('/admin')} target="_blank" rel="noopener">
-      {said}
+      {text}
     </a>
   )
   return barePage(guest, {

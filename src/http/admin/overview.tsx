@@ -11,7 +11,7 @@ import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/
 import { adminPage, type AdminVisit, openConflicts, waitingComments } from './common/admin-page.tsx'
 import { type Figure, Figures, atLeast } from './common/parts.tsx'
 import { reaches } from './common/signed-in.ts'
-import { draftName } from './editor/unfinished.tsx'
+import { draftName } from './editor/unsaved.tsx'
 import { viewsSection } from './views/views.tsx'
 
 interface Linked {

@@ -5,8 +5,6 @@
  * fields at the same time both keep their change.
  */
 
-import type { Child } from 'hono/jsx'
-
 import { languageName, languageTag, usualLanguages } from '../../kernel/languages.ts'
 import { usualZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
@@ -18,7 +16,6 @@ import {
 } from '../../store/blog/settings-text.ts'
 import { inItsWords } from '../common/frame.ts'
 import { hashTag } from '../request/headers.ts'
-import { useAdminWords } from '../words/speech.ts'
 import { fillWith } from '../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'
 import {
@@ -72,49 +69,20 @@ function zonesWith(zone: string): readonly (readonly [string, string])[] {
   return [...new Set([zone, ...usualZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
 
-function SettingsForm({ values, marks, errors }: SettingsState): Child {
+function page(visit: AdminVisit, state: SettingsState): Promise<Response> {
+  const { values, marks, errors, isSaved } = state
+  const hasErrors = errors !== undefined
+  const { menu, settings, settingsPage: words } = visit.speech.admin
   const fieldOf = fieldsIn<string>(Object.fromEntries(values), errors)
-  const { settings, settingsPage } = useAdminWords()
   const choicesFor: Partial<Record<SettingName, typeof zonesWith>> = {
     language: languagesWith,
     timeZone: zonesWith,
     comments: () => [
-      ['open', settingsPage.open],
-      ['closed', settingsPage.closed],
+      ['open', words.open],
+      ['closed', words.closed],
     ],
   }
-  return (
-    <form method="post" action={path}>
-      {settingNames.map((name) => {
-        const field = { ...settings[name], ...fieldOf(name) }
-        const choices = choicesFor[name]?.(field.value)
-        return (
-          <>
-            <input type="hidden" name={`was-${name}`} value={marks.get(name) ?? ''} />
-            {name === 'views' || name === 'webmentions' ? (
-              // Browsers send nothing for a box without its tick: the hidden field stands for that.
-              <Tick {...field} value="on" isOn={field.value === 'on'}>
-                <input type="hidden" name={name} value="off" />
-              </Tick>
-            ) : choices !== undefined ? (
-              <Select {...field} of={choices} chosen={field.value} />
-            ) : rows[name] === undefined ? (
-              <Field {...field} isRequired={name === 'title'} />
-            ) : (
-              <Area {...field} rows={rows[name]} />
-            )}
-          </>
-        )
-      })}
-      <Submit label={settingsPage.save} />
-    </form>
-  )
-}
 
-function page(visit: AdminVisit, shown: SettingsState): Promise<Response> {
-  const hasErrors = shown.errors !== undefined
-  const { speech } = visit
-  const { menu, settingsPage: words } = speech.admin
   return adminPage(visit, {
     title: menu.settings.label,
     script: visit.web.assets.pictureScript.path,
@@ -122,11 +90,32 @@ function page(visit: AdminVisit, shown: SettingsState): Promise<Response> {
     status: hasErrors ? 422 : 200,
     children: (
       <>
-        {shown.isSaved === true ? (
-          <Notice>{fillWith(words.saved, { blog: linkTo('/') })}</Notice>
-        ) : null}
+        {isSaved === true ? <Notice>{fillWith(words.saved, { blog: linkTo('/') })}</Notice> : null}
         {hasErrors ? <Notice isBad>{words.refused}</Notice> : null}
-        <SettingsForm {...shown} />
+        <form method="post" action={path}>
+          {settingNames.map((name) => {
+            const field = { ...settings[name], ...fieldOf(name) }
+            const choices = choicesFor[name]?.(field.value)
+            return (
+              <>
+                <input type="hidden" name={`was-${name}`} value={marks.get(name) ?? ''} />
+                {name === 'views' || name === 'webmentions' ? (
+                  // Browsers send nothing for a box without its tick: the hidden field stands for that.
+                  <Tick {...field} value="on" isOn={field.value === 'on'}>
+                    <input type="hidden" name={name} value="off" />
+                  </Tick>
+                ) : choices !== undefined ? (
+                  <Select {...field} of={choices} chosen={field.value} />
+                ) : rows[name] === undefined ? (
+                  <Field {...field} isRequired={name === 'title'} />
+                ) : (
+                  <Area {...field} rows={rows[name]} />
+                )}
+              </>
+            )
+          })}
+          <Submit label={words.save} />
+        </form>
       </>
     ),
   })

@@ -31,7 +31,7 @@ export async function visitorBar(
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)
   const isSame = around === lang || around.startsWith(`${lang}-`)
   const language = isSame ? '' : ` lang="${lang}" dir="${dir}"`
-  const link = (path: string, said: string): string => `<a href="${path}">${escapeHtml(said)}</a>`
+  const link = (path: string, text: string): string => `<a href="${path}">${escapeHtml(text)}</a>`
   const moderate = reaches(signedIn.role, 'editor') ? link('/admin/comments', words.comments) : ''
   return ({ post }) => {
     const edit =

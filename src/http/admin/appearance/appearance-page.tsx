@@ -259,9 +259,9 @@ export function AppearanceForm(props: {
         <h2>{words.file}</h2>
         <p>
           {fillWith(words.saveFile, {
-            save: (said) => (
+            save: (text) => (
               <a href={`${appearancePath}?file=theme`} download="theme.json">
-                {said}
+                {text}
               </a>
             ),
           })}

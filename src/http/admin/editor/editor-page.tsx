@@ -294,9 +294,9 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
       <noscript>
         <p class="notice ask">
           {fillWith(words.withoutScript, {
-            media: (said) => (
+            media: (text) => (
               <a href="/admin/media" target="_blank">
-                {said}
+                {text}
               </a>
             ),
           })}

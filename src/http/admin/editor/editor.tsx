@@ -56,8 +56,15 @@ import { Pending } from '../differences/differences.tsx'
 import { Others, readOthers } from './others.tsx'
 import { saveAnswer, openSave, outcomeOf, SaveNotice, sealSave } from './save-notice.tsx'
 import { keepTyped, readVersions } from './typed-kept.ts'
-import { readUnfinished, UnfinishedTexts } from './unfinished.tsx'
-import { newestText, readOlder, readUnsaved, Unsaved, type UnsavedProps } from './unsaved.tsx'
+import {
+  readUnfinished,
+  UnfinishedTexts,
+  newestText,
+  readOlder,
+  readUnsaved,
+  Unsaved,
+  type UnsavedProps,
+} from './unsaved.tsx'
 import { Notice, linkTo } from '../common/parts.tsx'
 
 function page(visit: AdminVisit, shown: EditorState, status = 200): Promise<Response> {

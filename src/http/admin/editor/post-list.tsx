@@ -42,7 +42,7 @@ import {
 import { KnownTags } from './editor-page.tsx'
 import { Done, ManyBar, RenameTag } from './many-posts.tsx'
 import { eachTick, shelfOf } from './post-form.ts'
-import { draftName } from './unfinished.tsx'
+import { draftName } from './unsaved.tsx'
 
 /** Unsaved texts above the list of posts. */
 const unsavedListed = 20

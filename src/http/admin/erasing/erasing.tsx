@@ -103,17 +103,6 @@ function Running({ erasure }: { erasure: RunningErasure }): Child {
   )
 }
 
-function Find({ typed }: { typed: string }): Child {
-  const { erasing: words, lists } = useAdminWords()
-  return (
-    <form method="post" action={erasingPath} class="narrow">
-      <p>{words.what}</p>
-      <Field name="who" label={words.who} value={typed} isRequired isFirst />
-      <Submit label={lists.find} does="find" />
-    </form>
-  )
-}
-
 function Confirm({
   found,
   isUnconfirmed,
@@ -210,7 +199,11 @@ async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Respo
       ))}
       {isSettled ? null : <p class="hint">{words.unsettled}</p>}
       {found === undefined ? (
-        <Find typed={outcome.typed ?? ''} />
+        <form method="post" action={erasingPath} class="narrow">
+          <p>{words.what}</p>
+          <Field name="who" label={words.who} value={outcome.typed ?? ''} isRequired isFirst />
+          <Submit label={speech.admin.lists.find} does="find" />
+        </form>
       ) : (
         <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
       )}
@@ -255,7 +248,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   const isSure = isConfirmed(field('sure'), speech)
   if (what !== 'erase' || !isSure) return find(visit, target, '', what === 'erase')
   const found = await web.blog.erasures.look(target)
-  if (found?.accounts.includes(signedIn.name) === true) return refuseOwn(visit)
+  if (found?.accounts.includes(signedIn.name) === true) return show(visit, { refusal: words.own })
   const begun = await web.blog.erasures.begin(target, signedIn.name)
   if (begun === undefined) return show(visit, { refusal: words.isGone })
   return c.redirect(`${erasingPath}?done=${begun.record.id}`, 303)
@@ -267,14 +260,9 @@ async function find(
   typed: string,
   isUnconfirmed = false,
 ): Promise<Response> {
+  const words = visit.speech.admin.erasing
   const found = target && (await visit.web.blog.erasures.look(target))
-  if (found === undefined) {
-    return show(visit, { refusal: visit.speech.admin.erasing.notFound, typed })
-  }
-  if (found.accounts.includes(visit.signedIn.name)) return refuseOwn(visit)
+  if (found === undefined) return show(visit, { refusal: words.notFound, typed })
+  if (found.accounts.includes(visit.signedIn.name)) return show(visit, { refusal: words.own })
   return show(visit, { found, isUnconfirmed })
-}
-
-function refuseOwn(visit: AdminVisit): Promise<Response> {
-  return show(visit, { refusal: visit.speech.admin.erasing.own })
 }

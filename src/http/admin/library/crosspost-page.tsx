@@ -30,6 +30,9 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
   const post = await demandOwnPost(visit)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
   const seen = await web.crossposts.post(post)
+  const { typed = typedOf(post), was = post.revision, errors } = outcome
+  const isAtHome = seen.home !== undefined
+  const fieldOf = fieldsIn(typed, errors)
   return adminPage(visit, {
     title: seen.title,
     status: outcome.errors === undefined ? 200 : 422,
@@ -40,19 +43,35 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
         </p>
         {c.req.query('done') === undefined ? null : <Notice>{words.saved}</Notice>}
         <Standing post={post} seen={seen} />
-        <Words {...outcome} post={post} seen={seen} />
+        <form method="post" action={crosspostPath(post.id)}>
+          <input type="hidden" name="was" value={was} />
+          <Field
+            {...fieldOf('title')}
+            label={words.title}
+            hint={isAtHome ? words.titleHintHome : words.titleHint}
+          />
+          <Area
+            {...fieldOf('summary')}
+            label={words.summary}
+            hint={isAtHome ? words.summaryHintHome : words.summaryHint}
+          />
+          <Field {...fieldOf('tags')} label={words.tags} hint={words.tagsHint} />
+          <p class="acts">
+            <Button class="strong" name="do" value="keep" label={words.save} />
+            {post.status === 'published' ? (
+              <Button class="danger" name="do" value="remove" label={words.remove} />
+            ) : (
+              <Button name="do" value="show" label={words.showAgain} />
+            )}
+          </p>
+        </form>
       </>
     ),
   })
 }
 
-interface Props extends FormOutcome {
-  readonly post: PostView
-  /** The post as readers see it. */
-  readonly seen: PostView
-}
-
-function Standing({ post, seen }: Props): Child {
+/** @param props.seen - the post as readers see it. */
+function Standing({ post, seen }: Record<'post' | 'seen', PostView>): Child {
   const words = useAdminWords().carried
   if (post.status !== 'published' || seen.home === undefined) {
     const site = post.carries?.site ?? ''
@@ -64,37 +83,6 @@ function Standing({ post, seen }: Props): Child {
   }
   return (
     <p>{fillWith(words.seen, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}</p>
-  )
-}
-
-function Words({ post, seen, typed = typedOf(post), was = post.revision, errors }: Props): Child {
-  const isAtHome = seen.home !== undefined
-  const words = useAdminWords().carried
-  const isShown = post.status === 'published'
-  const fieldOf = fieldsIn({ ...typed }, errors)
-  return (
-    <form method="post" action={crosspostPath(post.id)}>
-      <input type="hidden" name="was" value={was} />
-      <Field
-        {...fieldOf('title')}
-        label={words.title}
-        hint={isAtHome ? words.titleHintHome : words.titleHint}
-      />
-      <Area
-        {...fieldOf('summary')}
-        label={words.summary}
-        hint={isAtHome ? words.summaryHintHome : words.summaryHint}
-      />
-      <Field {...fieldOf('tags')} label={words.tags} hint={words.tagsHint} />
-      <p class="acts">
-        <Button class="strong" name="do" value="keep" label={words.save} />
-        {isShown ? (
-          <Button class="danger" name="do" value="remove" label={words.remove} />
-        ) : (
-          <Button name="do" value="show" label={words.showAgain} />
-        )}
-      </p>
-    </form>
   )
 }
 

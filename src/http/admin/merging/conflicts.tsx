@@ -64,19 +64,42 @@ export async function show(
   const post = await demandOwnPost(visit)
   const conflicts = await readConflicts(visit, post)
   const saves = conflicts.flatMap(({ hidden, shown, base }) => [hidden, shown, base ?? shown])
-  const settled = Number(visit.c.req.query('settled') ?? 0)
+  const count = Number(visit.c.req.query('settled') ?? 0)
+  const settled = Number.isInteger(count) && count > 0 ? count : 0
   const { kinds } = await visit.web.blog.settings()
+  const kind = kinds.find(({ name }) => name === post.type)
+  const props = { post, conflicts, choices, settled, kind, whose: await namesOf(visit, saves) }
   const { speech } = visit
   const words = speech.admin.conflicts
   return adminPage(visit, {
     title: post.title === '' ? words.title : fill(words.titleIn, { post: post.title }),
     children: (
-      <ConflictPage
-        {...{ post, conflicts, choices }}
-        whose={await namesOf(visit, saves)}
-        kind={kinds.find(({ name }) => name === post.type)}
-        settled={Number.isInteger(settled) && settled > 0 ? settled : 0}
-      />
+      <>
+        <p>
+          <a href={editorPath(post.id)}>{words.back}</a> ·{' '}
+          <a href={historyPath(post.id)}>{words.history}</a>
+        </p>
+        <Standing {...props} />
+        <Written {...props} />
+        {conflicts.length === 0 && settled === 0 ? <p class="empty">{words.nothing}</p> : null}
+        {conflicts.length === 0 ? null : (
+          <form method="post" action={conflictsPath(post.id)}>
+            <input type="hidden" name="was" value={post.revision} />
+            <p>{words.what}</p>
+            {conflicts.length <= conflictsMax ? null : (
+              <p>
+                {counted(speech, words.firstOf, conflicts.length, {
+                  shown: speech.number(conflictsMax),
+                })}
+              </p>
+            )}
+            {conflicts.slice(0, conflictsMax).map((conflict) => (
+              <Conflict {...props} conflict={conflict} choice={choices.get(conflict.id)} />
+            ))}
+            <Submit label={words.save} />
+          </form>
+        )}
+      </>
     ),
   })
 }
@@ -345,40 +368,6 @@ function Written({ conflicts, choices, post }: ConflictPageProps): Child {
           </textarea>
         </div>
       ))}
-    </>
-  )
-}
-
-function ConflictPage(props: ConflictPageProps): Child {
-  const { post, conflicts, choices, settled } = props
-  const speech = useSpeech()
-  const words = useAdminWords().conflicts
-  return (
-    <>
-      <p>
-        <a href={editorPath(post.id)}>{words.back}</a> ·{' '}
-        <a href={historyPath(post.id)}>{words.history}</a>
-      </p>
-      <Standing {...props} />
-      <Written {...props} />
-      {conflicts.length === 0 && settled === 0 ? <p class="empty">{words.nothing}</p> : null}
-      {conflicts.length === 0 ? null : (
-        <form method="post" action={conflictsPath(post.id)}>
-          <input type="hidden" name="was" value={post.revision} />
-          <p>{words.what}</p>
-          {conflicts.length <= conflictsMax ? null : (
-            <p>
-              {counted(speech, words.firstOf, conflicts.length, {
-                shown: speech.number(conflictsMax),
-              })}
-            </p>
-          )}
-          {conflicts.slice(0, conflictsMax).map((conflict) => (
-            <Conflict {...props} conflict={conflict} choice={choices.get(conflict.id)} />
-          ))}
-          <Submit label={words.save} />
-        </form>
-      )}
     </>
   )
 }

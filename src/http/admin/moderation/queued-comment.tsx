@@ -103,8 +103,8 @@ function PostLink({ post }: { post: QueuedPost | undefined }): Child {
   const words = useAdminWords().moderation
   if (post === undefined) return words.unreadPost
   if (post.status !== 'published') {
-    const said = post.status === 'deleted' ? words.deletedPost : words.unpublishedPost
-    return fill(said, { post: post.title })
+    const phrase = post.status === 'deleted' ? words.deletedPost : words.unpublishedPost
+    return fill(phrase, { post: post.title })
   }
   return (
     <a href={postPath(post)} dir="auto">
@@ -239,8 +239,8 @@ function decisionWords({ decision }: QueuedComment, names: Names): string | unde
   const words = useAdminWords().moderation
   const { status, by, at, isOfThisText } = decision
   if (by === ownNames.server) return undefined
-  const said = isOfThisText ? words.decided : words.decidedThenChanged
-  return fill(said[status], { who: byWhom(by, names, words), time: useDates().exactDate(at) })
+  const phrases = isOfThisText ? words.decided : words.decidedThenChanged
+  return fill(phrases[status], { who: byWhom(by, names, words), time: useDates().exactDate(at) })
 }
 
 /** Results of the spam check. @param hasSpamCheck - where there is none, no comment says so. */

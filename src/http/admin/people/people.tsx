@@ -75,7 +75,7 @@ function Link({ to, address, here }: NonNullable<FormOutcome['link']>): Child {
             setting: <code>RINGPOST_URL={here}</code>,
           })}
         </p>
-      )}{' '}
+      )}
     </ToCopy>
   )
 }

@@ -23,6 +23,7 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
   const { menu, sites: words } = speech.admin
   const others = await web.blog.others.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
+  const fieldOf = fieldsIn(outcome.typed ?? { name: '', url: '' }, outcome.errors)
   const hasSecret = outcome.added?.invitation !== undefined
   return adminPage(visit, {
     title: menu.sites.label,
@@ -36,7 +37,18 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
         {outcome.added === undefined ? null : <Added {...outcome.added} />}
         <p>{words.what}</p>
         {others.length === 0 ? <p class="empty">{words.none}</p> : <List others={others} />}
-        <NewSite {...outcome} />
+        <form method="post" action={path} class="narrow">
+          <h2>{words.add}</h2>
+          <Field {...fieldOf('name')} label={words.name} hint={words.nameHint} isRequired />
+          <Field
+            {...fieldOf('url')}
+            label={words.address}
+            type="url"
+            hint={words.addressHint}
+            isRequired
+          />
+          <Submit label={words.addIt} does="add" />
+        </form>
       </>
     ),
   })
@@ -75,25 +87,6 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
       </ul>
       <p class="hint">{words.hint}</p>
     </>
-  )
-}
-
-function NewSite({ errors, typed }: FormOutcome): Child {
-  const words = useAdminWords().sites
-  const fieldOf = fieldsIn(typed ?? { name: '', url: '' }, errors)
-  return (
-    <form method="post" action={path} class="narrow">
-      <h2>{words.add}</h2>
-      <Field {...fieldOf('name')} label={words.name} hint={words.nameHint} isRequired />
-      <Field
-        {...fieldOf('url')}
-        label={words.address}
-        type="url"
-        hint={words.addressHint}
-        isRequired
-      />
-      <Submit label={words.addIt} does="add" />
-    </form>
   )
 }
 
