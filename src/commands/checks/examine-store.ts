@@ -22,7 +22,7 @@ import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
 import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
-import { checkStored } from './stored-objects.ts'
+import { checkStored } from './walk.ts'
 import {
   inOneLine,
   named,

@@ -12,6 +12,7 @@ import { createHash, generateKeyPair, generateKeyPairSync, sign, type KeyObject 
 import { promisify } from 'node:util'
 import { ipBytes } from '../../kernel/ip-bytes.ts'
 import type { Random } from '../../kernel/ports.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
 
 /** PEM. */
 export interface Certificate {
@@ -38,7 +39,6 @@ interface Subject {
   readonly extensions: readonly Uint8Array[]
 }
 
-const dayMs = 86_400_000
 const daysValid = 3_650
 const authorityName = 'Ringpost test authority'
 

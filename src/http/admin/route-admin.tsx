@@ -27,7 +27,13 @@ import { readFields } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
 import { reasonWords, type AdminSpeech } from '../words/speech.ts'
 import { awayAgain, filesAgain, forbidden, signedOutAgain, wordsTyped } from './again.tsx'
-import { speechOf, isAskedByScript, type AdminVisit, type Guest } from './common/admin-page.tsx'
+import {
+  speechOf,
+  isAskedByScript,
+  type AdminVisit,
+  type Guest,
+  type AdminForm,
+} from './common/admin-page.tsx'
 import { createLoginLimit } from './common/login-limit.ts'
 import { loginPath } from './common/addresses.ts'
 import { sessionToken, demandRole, reaches } from './common/signed-in.ts'
@@ -88,6 +94,7 @@ async function visitOf(guest: Guest, route: AdminRoute): Promise<AdminVisit> {
   return { ...guest, signedIn, menu }
 }
 
+type Handler<Visit> = (visit: Visit) => Promise<Response>
 type Reply = Response | Promise<Response>
 
 /**
@@ -161,11 +168,7 @@ function show(guest: Guest, work: () => Promise<Response>): Promise<Response> {
   })
 }
 
-async function take(
-  guest: Guest,
-  route: AdminRoute,
-  post: NonNullable<AdminRoute['post']>,
-): Promise<Response> {
+async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): Promise<Response> {
   const { c } = guest
   const read = (): Promise<URLSearchParams> =>
     readFields(c.req.raw, route.formBytesMax ?? limits.formBytesMax)
@@ -181,11 +184,7 @@ async function take(
 }
 
 /** Refused files cannot be shown again in a form: they must be chosen, or sent by the script, once more. */
-function receive(
-  guest: Guest,
-  route: AdminRoute,
-  upload: NonNullable<AdminRoute['upload']>,
-): Promise<Response> {
+function receive(guest: Guest, route: AdminRoute, upload: Handler<AdminVisit>): Promise<Response> {
   const { c } = guest
   const work = async (): Promise<Response> => {
     // defence: rights-before-files

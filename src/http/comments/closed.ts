@@ -3,8 +3,7 @@
 import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
 import type { Web } from '../common/web.ts'
 import { WebError } from '../request/problem.ts'
-
-const dayMs = 86_400_000
+import { dayMs } from '../../kernel/time-zone.ts'
 
 /** undefined: the post cannot be read just now, so only the settings can close its comments. */
 type Commented = Pick<PostView, 'commentsClosed' | 'publishedAt'> | undefined

@@ -7,12 +7,12 @@
  */
 
 import { isSignedBy, signatureOf } from '../request/security.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
 
 /** Preview links of unpublished posts are valid for so many days. */
 export const previewLinkDays = 7
 
 const purpose = 'preview 1'
-const dayMs = 86_400_000
 
 export interface PreviewLink {
   readonly path: string

@@ -9,6 +9,7 @@ import type { Posts, PostView, PostAddress } from '../../store/blog/blog.ts'
 import { queryOf, pathOf } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { unique } from '../../kernel/text.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
 
 export type FoundPost =
   | { readonly kind: 'post'; readonly id: string }
@@ -17,7 +18,6 @@ export type FoundPost =
 
 /** Highest number behind a slug that is tried. */
 const namesakesMax = 9
-const dayMs = 86_400_000
 
 export async function postOfThread(
   posts: Pick<Posts, 'holder' | 'read'>,

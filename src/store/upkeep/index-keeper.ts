@@ -25,6 +25,7 @@ import {
   type StoppablePace,
 } from '../../kernel/background-pace.ts'
 import { jittered, recurring, type Recurring } from '../../kernel/async.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** How often it checks whether it is time. */
@@ -45,7 +46,6 @@ export interface KeeperOptions extends StoreCore {
   readonly heal: (pace: Pace) => Promise<number>
 }
 
-const dayMs = 86_400_000
 /** How many differences are logged; `index verify` shows all. */
 const shownMax = 5
 

@@ -8,13 +8,19 @@
  * Not here: which request is a view (`src/http/views`).
  */
 
-import { dayKey, mergeDays, viewDays } from '../../../buckets/sites/views.ts'
-import type { DayValue, Ranking, Tally } from '../../../buckets/sites/views.ts'
+import {
+  dayKey,
+  mergeDays,
+  viewDays,
+  type DayValue,
+  type Ranking,
+  type Tally,
+} from '../../../buckets/sites/views.ts'
 import { atATime, eachBounded, jittered, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Journal, Journals, Timer } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
-import { wallMs } from '../../kernel/time-zone.ts'
+import { wallMs, dayMs } from '../../kernel/time-zone.ts'
 import { freshId } from '../../kernel/ulid.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -34,8 +40,6 @@ const referrersMax = 100
 const rankedDayBytesMax = 262_144
 /** Days that wait in memory while the store is away. */
 const waitingDaysMax = 31
-
-const dayMs = 86_400_000
 
 /** A tally that is being counted. */
 interface OpenTally {

@@ -1,18 +1,26 @@
-/** Shows what differs between two texts, or between the other fields of two versions of a post, with `<del>` and `<ins>`. */
+/** Shows what differs between two texts, or between the other fields of two versions of a post, with `<del>` and `<ins>`; and names the fields. */
 
 import type { Child } from 'hono/jsx'
 
 import { differences, type Piece, type Stretch } from '../../../../buckets/text/differences.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { useAdminWords, counted, useSpeech, type AdminSpeech } from '../../words/speech.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
-import { isFlag, postFieldNames } from '../../../../buckets/post-fields.ts'
+import {
+  isFlag,
+  postFieldNames,
+  isTextField,
+  textFields,
+  type TextFieldName,
+} from '../../../../buckets/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
 import { relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/tags.ts'
 import { useDates } from '../../common/dates.ts'
-import { fieldTitle, type ChangedName } from './words.ts'
 import { NoticeLine } from '../common/parts.tsx'
+import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
+import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import { type AdminWords, fill } from '../../words/words.ts'
 
 /** Lines shown before and after a change. */
 const contextLines = 3
@@ -239,4 +247,47 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
       ))}
     </dl>
   )
+}
+
+/** Fields that may differ, also those that not every post has. */
+type ChangedName = PostFieldName | 'relations' | 'data'
+/** A field that is missing here lacks its phrases in `locales/en.json`. */
+type Names = Readonly<Record<Exclude<ChangedName, TextFieldName>, string>>
+
+/** A field that has no phrase yet is called as where it is declared. */
+export function textFieldWords(
+  name: TextFieldName,
+  admin: AdminWords,
+): { readonly label: string; readonly hint: string } {
+  const known: Readonly<Record<string, AdminWords['textFields']['summary']>> = admin.textFields
+  return known[name] ?? textFields[name]
+}
+
+function named(names: Names, name: ChangedName): string {
+  if (!isTextField(name)) return names[name]
+  return (names as Readonly<Record<string, string>>)[name] ?? textFields[name].label
+}
+
+/** Above what is in the field. */
+function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
+  return named(differences.titles, name)
+}
+
+/** "the title". @param kind - of the post, where the blog has it. */
+export function conflictName(
+  { field, part }: ConflictPlace,
+  kind: Kind | undefined,
+  { differences }: AdminWords,
+): string {
+  const name = nameInData(part)
+  if (name === undefined) return named(differences.fields, field)
+  return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
+}
+
+/** "the title and the text". */
+export function fieldsListed(
+  { list, admin }: Pick<AdminSpeech, 'list' | 'admin'>,
+  fields: readonly ChangedName[],
+): string {
+  return list(fields.map((field) => named(admin.differences.fields, field)))
 }

@@ -28,7 +28,7 @@ import {
 } from '../common/field.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import { reaches } from '../common/signed-in.ts'
-import { textFieldWords } from '../differences/words.ts'
+import { textFieldWords } from '../differences/differences.tsx'
 import { dataName, eachTick, type Typed, type TypedName, typedNames } from './post-form.ts'
 import { barProps, LastAct, WritingBar } from './writing-bar.tsx'
 

@@ -40,9 +40,8 @@ import { differences } from '../../../../buckets/text/differences.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import { useDates } from '../../common/dates.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
-import { Pieces, Pending } from '../differences/differences.tsx'
+import { Pieces, Pending, conflictName } from '../differences/differences.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/parts.tsx'
-import { conflictName } from '../differences/words.ts'
 import { Submit } from '../common/field.tsx'
 
 /** Reads the open conflicts, in the order of the text. */

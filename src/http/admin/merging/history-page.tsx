@@ -16,8 +16,7 @@ import {
 } from '../common/addresses.ts'
 import { Pages, SavedAt, Svg, NoticeLine } from '../common/parts.tsx'
 import type { Names } from '../common/names.ts'
-import { Pending } from '../differences/differences.tsx'
-import { fieldsListed } from '../differences/words.ts'
+import { Pending, fieldsListed } from '../differences/differences.tsx'
 
 /*
  * Computes how the history of a post is drawn: newest first, one revision a row, with a line from each down to those it was
