@@ -38,7 +38,7 @@ const postsMax = 500
 const referrersMax = 100
 /** A day that restarts have made larger than this takes only totals. */
 const rankedDayBytesMax = 262_144
-/** Days that wait in memory while the store is away. */
+/** Days that wait while the store is away. */
 const waitingDaysMax = 31
 
 /** A tally that is being counted. */
@@ -157,7 +157,8 @@ export function openViews(
     const day = dayAt(wallMs(nowMs, timeZone))
     if (current?.day === day) return current
     current = opened(day, { id: freshId(clock, random), total: 0, posts: [], referrers: [] })
-    keepOnly([...unstored(), current].slice(-waitingDaysMax))
+    const firstDay = dayAt(nowMs - waitingDaysMax * dayMs)
+    keepOnly([...unstored().filter((open) => open.day > firstDay), current])
     return current
   }
 
