@@ -27,8 +27,8 @@ import type { StoreCore } from '../objects/core.ts'
 
 /** A view waits this long at most for its put. */
 const storeAfterMs = 10_000
-/** So many views a second are in the journal before their page is sent. A write for each would cost 3 % at full load … */
-const singleWritesMax = 1_000
+/** So many views a second are in the journal before their page is sent. A write for each would cost a busy server over 3 % … */
+const singleWritesMax = 100
 /** … so further ones wait this long, and are written together. */
 const writeAfterMs = 10
 /** A server that stops waits this long for its last put. */
