@@ -16,7 +16,7 @@ import type { Terminal } from '../terminal/terminal.ts'
 import { systemCode } from '../kernel/errors.ts'
 
 export interface ImportRun {
-  /** By which the list of imports knows it. */
+  /** The list of imports knows the run by this name. */
   readonly name: string
   readonly isDryRun: boolean
 }

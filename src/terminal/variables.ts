@@ -30,7 +30,7 @@ export const port: z.ZodType<number, string> = wholeNumber(
 
 const logLevels = ['debug', 'info', 'warn', 'error'] as const
 
-/** Those of an embedded node. */
+/** The variables of an embedded node. */
 export const nodeVariables: {
   readonly RINGPOST_DATA: z.ZodDefault<z.ZodString>
   readonly RINGPOST_PB_PORT: z.ZodDefault<typeof port>

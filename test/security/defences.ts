@@ -73,7 +73,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'session-cookie': {
     against: 'A session stolen by a script or sent along from another site',
     by: 'HttpOnly, SameSite',
-    without: 'return `${name}=${value}; Path=${path}; Max-Age=${seconds}${secure}`',
+    without: 'const rules = `Path=${path}; Max-Age=${seconds}${secure}`',
     test: 'test/unit/http/admin/login.test.ts',
   },
   'session-cookie-by-https': {

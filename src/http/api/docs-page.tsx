@@ -3,48 +3,38 @@
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
-import { barePage } from '../admin/common/admin-page.tsx'
+import { englishPage } from '../admin/common/admin-page.tsx'
 import type { Web } from '../common/web.ts'
 import type { Env } from '../request/env.ts'
 import type { ApiDocument, JsonSchema, OperationDocument, ContentDocument } from './openapi.ts'
-import { speechTo } from '../words/speech.ts'
 
-export async function docsPage(
-  web: Web,
-  c: Context<Env>,
-  document: ApiDocument,
-): Promise<Response> {
-  // It is English for everybody.
-  const speech = await speechTo([], 'UTC')
-  return barePage(
-    { web, c, speech },
-    {
-      title: 'The API of this blog',
-      headers: { 'cache-control': 'public, max-age=300' },
-      children: (
-        <div class="docs">
-          <Beginning document={document} />
-          {document.tags.map(({ name }) => (
-            <Group name={name} document={document} />
-          ))}
-          <h2 id="bodies">What is sent and answered</h2>
-          {Object.entries(document.components.schemas).map(([name, schema]) => (
-            <section class="body" id={bodyId(name)}>
-              <h3>{name}</h3>
-              <p>
-                <Text>{schema['description']}</Text>
-              </p>
-              <ul class="fields">
-                {fieldsOf(schema).map((field) => (
-                  <Item {...field} />
-                ))}
-              </ul>
-            </section>
-          ))}
-        </div>
-      ),
-    },
-  )
+export function docsPage(web: Web, c: Context<Env>, document: ApiDocument): Promise<Response> {
+  return englishPage(web, c, {
+    title: 'The API of this blog',
+    headers: { 'cache-control': 'public, max-age=300' },
+    children: (
+      <div class="docs">
+        <Beginning document={document} />
+        {document.tags.map(({ name }) => (
+          <Group name={name} document={document} />
+        ))}
+        <h2 id="bodies">What is sent and answered</h2>
+        {Object.entries(document.components.schemas).map(([name, schema]) => (
+          <section class="body" id={bodyId(name)}>
+            <h3>{name}</h3>
+            <p>
+              <Text>{schema['description']}</Text>
+            </p>
+            <ul class="fields">
+              {fieldsOf(schema).map((field) => (
+                <Item {...field} />
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+    ),
+  })
 }
 
 function Beginning({ document }: { readonly document: ApiDocument }): Child {

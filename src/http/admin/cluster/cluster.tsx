@@ -16,7 +16,7 @@ import { groupBy } from '../../../kernel/group-by.ts'
 interface RingShare {
   readonly node: string
   readonly count: number
-  /** Its colour. */
+  /** The colour of the node. */
   readonly hue: string
 }
 

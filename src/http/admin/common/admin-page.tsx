@@ -185,6 +185,11 @@ export function barePage(
   return web.pages.once(c, { status, headers: { ...headers, ...own }, body, dependsOn: [] })
 }
 
+/** A page that is English for everybody. */
+export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): Promise<Response> {
+  return barePage({ web, c, speech: await speechTo([], 'UTC') }, page)
+}
+
 /** Phrases for `assets/words.js`, which has the English ones of readers' pages. */
 function wordsOfScript(
   { script, scriptWords = [] }: AdminPage,

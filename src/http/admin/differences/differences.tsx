@@ -17,7 +17,6 @@ import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema
 import { relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/tags.ts'
 import { useDates } from '../../common/dates.ts'
-import { NoticeLine } from '../common/parts.tsx'
 import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
@@ -176,10 +175,11 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
 /** Notice above a post while replicas disagree, or a part of the store is away. */
 export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
   const { spreading, pending } = useAdminWords().differences
+  if (post.isSpreading !== true && !post.isPending) return null
   return (
-    <NoticeLine>
-      {post.isSpreading === true ? spreading : post.isPending ? pending : undefined}
-    </NoticeLine>
+    <p class="notice ask" role="status">
+      {post.isSpreading === true ? spreading : pending}
+    </p>
   )
 }
 

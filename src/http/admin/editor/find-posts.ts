@@ -146,7 +146,7 @@ export interface ListView {
   readonly shelf: (typeof shelves)[number] | 'all'
   readonly find: string
   readonly kind: PostKind | undefined
-  /** Its key. */
+  /** The key of the tag. */
   readonly tag: string | undefined
   /** A byline, or the name of the account that began the post. */
   readonly author: string | undefined

@@ -25,7 +25,7 @@ const openPostsMax = 1_000
 interface Writers {
   /** Display names of those who have it open now. */
   readonly now: readonly string[]
-  /** Those who typed here earlier and have not saved it. */
+  /** Display names of those who typed here earlier and have not saved it. */
   readonly before: readonly string[]
 }
 
@@ -41,7 +41,7 @@ function presenceIn(web: Web, postId: string): Map<string, number> {
   return there
 }
 
-/** Those with unsaved changes are left out where they cannot be read. */
+/** Writers with unsaved changes are left out where they cannot be read. */
 export async function readOthers(visit: AdminVisit, id: string): Promise<Writers> {
   const { web, signedIn } = visit
   const drafts = (await web.blog.drafts.others(id, signedIn.name).catch(ignoreStoreError)) ?? []

@@ -19,7 +19,7 @@ export interface ArrivingFile {
 export interface ArrivingForm extends ArrivingFile {
   /** The fields before the first file. */
   readonly fields: ReadonlyMap<string, string>
-  /** Those behind the first, each once the one before it has been read. */
+  /** The files behind the first, each once the one before it has been read. */
   readonly others: AsyncIterable<ArrivingFile>
 }
 

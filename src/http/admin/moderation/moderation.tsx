@@ -160,7 +160,7 @@ function ModerationPage(props: ModerationPageProps): Child {
     <>
       {isWithin ? null : <Outcome {...props} />}
       {refusal === undefined ? null : <Refused why={refusal} />}
-      {isSettled ? null : <Notice>{words.unsettled}</Notice>}
+      {isSettled ? null : <Notice isNeutral>{words.unsettled}</Notice>}
       <Tabs
         label={words.lists}
         tabs={listsWithin(statuses, view.status, { counts, isSettled }).map((status) => {

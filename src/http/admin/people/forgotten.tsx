@@ -52,7 +52,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   }
 }
 
-/** Those that somebody can sign in to, and that have an address. @param typed - a name, or a mail address. */
+/** Accounts that somebody can sign in to, and that have an address. @param typed - a name, or a mail address. */
 async function accountsCalled({ blog }: Web, typed: string): Promise<readonly AuthorView[]> {
   const accounts = typed.includes('@')
     ? (await blog.authors.list()).filter(({ email }) => mailKey(email) === mailKey(typed))

@@ -27,7 +27,7 @@ const unreadMax = 20
 /** The newest posts of which the page says whether they were mailed. */
 const postsMax = 5
 
-/** Those of one state, or the one with the address that was typed. */
+/** The subscribers of one state, or the one with the address that was typed. */
 async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: number) {
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
