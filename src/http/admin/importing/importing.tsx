@@ -121,6 +121,10 @@ const closed = /^posts that take no comments, as in the old blog: (\d+)$/
 
 const missingIn = (lines: readonly string[]): number => noteCount(lines, missing)
 
+/** An export of Ringpost also brings settings and subscribers, which only the report counts. */
+const isMoreThanPosts = (lines: readonly string[]): boolean =>
+  countsIn(lines) === undefined || lines.some((line) => line.startsWith('an export of '))
+
 function State({ last }: { last: ImportState }): Child {
   const { state, file, lines } = last
   const isUnderWay = state === 'arriving' || state === 'running'
@@ -136,7 +140,7 @@ function State({ last }: { last: ImportState }): Child {
         <details
           open={
             state === 'failed' ||
-            (last.dryRun !== undefined && countsIn(lines) === undefined && last.isUndo !== true) ||
+            (last.dryRun !== undefined && isMoreThanPosts(lines) && last.isUndo !== true) ||
             missingIn(lines) > 0
           }
         >
