@@ -11,9 +11,10 @@ import { join, resolve, sep } from 'node:path'
 
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError, chunksOf, type ArchiveReader } from './archive.ts'
-import { isSafeName, manifestName } from './format.ts'
+import { isSafeName, manifestName, readManifest, type ReadManifest } from './format.ts'
 import { openZip, type ZipReader } from './zip-reader.ts'
 import { systemCode } from '../kernel/errors.ts'
+import { readSmallFile } from './lines.ts'
 
 /** @throws ArchiveError; the system's error where there is nothing at this path. */
 export async function openArchive(path: string): Promise<ArchiveReader> {
@@ -51,17 +52,24 @@ function absent(error: unknown): undefined {
   throw error
 }
 
+/** An export begins at the top of a zip, or in the one folder that was packed with it. */
 function zippedReader(zip: ZipReader): ArchiveReader {
-  const folder = exportFolder(zip) ?? ''
-  return { strange: zip.strange, read: (name) => zip.read(folder + name), close: () => zip.close() }
+  const folders = zip.files
+    .filter(({ name }) => name.endsWith(manifestName))
+    .map(({ name }) => name.slice(0, -manifestName.length))
+    .filter((folder) => /^(?:[^/]+\/)?$/.test(folder) && folder !== '__MACOSX/')
+  const [folder = ''] = folders.length === 1 ? folders : []
+  return { ...zip, read: (name) => zip.read(folder + name) }
 }
 
-/** Where an export begins in a zip: `''`, or a folder packed with it. @returns undefined where there is none. */
-export function exportFolder({ files }: ZipReader): string | undefined {
-  const manifests = files.filter(({ name }) => name.endsWith(manifestName))
-  if (manifests.some(({ name }) => name === manifestName)) return ''
-  const folders = manifests
-    .map(({ name }) => name.slice(0, -manifestName.length))
-    .filter((folder) => /^[^/]+\/$/.test(folder) && folder !== '__MACOSX/')
-  return folders.length === 1 ? folders[0] : undefined
+/** Reads the manifest of an archive. @throws ArchiveError */
+export async function manifestIn(archive: ArchiveReader): Promise<ReadManifest> {
+  const chunks = await archive.read(manifestName)
+  return chunks === undefined ? { kind: 'other' } : readManifest(await readSmallFile(chunks))
+}
+
+/** Reads the manifest of a folder or zip. @throws as `openArchive` does. */
+export async function manifestAt(path: string): Promise<ReadManifest> {
+  const archive = await openArchive(path)
+  return manifestIn(archive).finally(() => archive.close())
 }

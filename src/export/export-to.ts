@@ -37,7 +37,7 @@ import {
 } from './format.ts'
 import type { ExportCounts, Layout, Manifest } from './format.ts'
 import { sleep, peekable, type Peekable } from '../kernel/async.ts'
-import { blocksOf } from './lines.ts'
+import { blocksOf, hashed } from './lines.ts'
 import { showIndex } from './index-page.ts'
 import { openWorkspace } from './workspace.ts'
 
@@ -171,13 +171,7 @@ class ExportRun {
   async #write(name: string, chunks: Chunks, isPacked = false): Promise<string> {
     assert(isSafeName(name), 'an export names no file that a system could not keep')
     const hash = new Sha256()
-    const hashed = async function* (): AsyncGenerator<Uint8Array> {
-      for await (const chunk of chunks) {
-        hash.update(chunk)
-        yield chunk
-      }
-    }
-    await this.#writer.add(name, hashed(), isPacked)
+    await this.#writer.add(name, hashed(chunks, hash), isPacked)
     return hash.digest()
   }
 

@@ -109,7 +109,7 @@ export function readManifest(text: string): ReadManifest {
   return { kind: 'refused', reason: `its manifest is damaged (${where}: ${issue?.message ?? ''})` }
 }
 
-/** With a line feed. The value is written as in the store. */
+/** A record's line, with its line feed. The value is written as in the store. */
 export function recordLine({ key, type, json }: Copy): string {
   return `{"key":${JSON.stringify(key)},"type":"${type}","value":${json}}\n`
 }

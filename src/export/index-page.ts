@@ -24,19 +24,19 @@ import type { DataValue, PostData, TypedFields } from '../../buckets/post-fields
 import { readRelation, relationLine, relationSet } from '../../buckets/relations.ts'
 import type { PostView } from '../store/blog/blog.ts'
 
-export type ShownPost = PostFields & {
+export type ExportedPost = PostFields & {
   readonly id: string
   readonly revision: string
   readonly updatedAt?: string
   readonly conflicts?: PostView['conflicts']
 }
 
-/** From `posts/<name>/index.md`. */
+/** The way from `posts/<name>/index.md` to the media. */
 const wayToMedia = '../../media/'
 const linkToMedia = beginningOfAddress('/')
 const linkFromFile = beginningOfAddress('\\.\\./\\.\\./')
 
-export function showIndex(post: ShownPost): string {
+export function showIndex(post: ExportedPost): string {
   const { title, body, slug, status, kind, type, publishedAt, ...further } = typedFieldsOf(post)
   const { data, author, tags: _keys, tagNames: tags, aliases, relations, ...others } = further
   const conflicts = (post.conflicts ?? []).map(({ field, hidden }) => ({ field, hidden }))
@@ -132,7 +132,7 @@ export function readIndex(text: string): ReadIndex | string {
 }
 
 /** The fields that somebody has changed in a file. @param base - the post as exported. */
-export function changedFields(read: ReadIndex, base: ShownPost): Partial<PostFields> {
+export function changedFields(read: ReadIndex, base: ExportedPost): Partial<PostFields> {
   const written = readIndex(showIndex(base))
   if (typeof written === 'string') return {}
   const names = Object.keys(read.fields) as readonly (keyof ReadIndex['fields'])[]

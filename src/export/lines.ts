@@ -2,6 +2,7 @@
 
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError } from './archive.ts'
+import type { Sha256 } from '../kernel/sha256.ts'
 
 /** The longest record: an object of the largest size in base64. */
 const exportLineCharsMax = 4_194_304
@@ -25,14 +26,10 @@ export async function* blocksOf(
   if (chars > 0) yield encoder.encode(held.join(''))
 }
 
-export interface ReadLine {
-  /** From 1. */
-  readonly number: number
-  readonly text: string
-}
-
-/** Splits into lines, without their line feeds. @throws ArchiveError for a line that is too long, or not UTF-8. */
-export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<ReadLine> {
+/** Splits into lines, without their line feeds; the first has the number 1. @throws ArchiveError for a line that is too long, or not UTF-8. */
+export async function* linesOf(
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<{ number: number; text: string }> {
   const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
   let number = 0
   let rest = ''
@@ -40,21 +37,20 @@ export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerato
     if (text.length <= exportLineCharsMax) return text
     throw new ArchiveError(`line ${number + 1} is longer than any that an export writes`)
   }
+  const decode = (chunk?: Uint8Array): string => {
+    try {
+      return decoder.decode(chunk, { stream: chunk !== undefined })
+    } catch {
+      throw new ArchiveError(`what follows line ${number} is no UTF-8`)
+    }
+  }
   for await (const chunk of chunks) {
-    const pieces = (rest + decode(decoder, chunk, number)).split('\n')
+    const pieces = (rest + decode(chunk)).split('\n')
     rest = checked(pieces.pop() ?? '')
     for (const piece of pieces) yield { number: ++number, text: checked(piece) }
   }
-  rest += decode(decoder, undefined, number)
+  rest += decode()
   if (rest !== '') yield { number: ++number, text: checked(rest) }
-}
-
-function decode(decoder: TextDecoder, chunk: Uint8Array | undefined, lines: number): string {
-  try {
-    return chunk === undefined ? decoder.decode() : decoder.decode(chunk, { stream: true })
-  } catch {
-    throw new ArchiveError(`what follows line ${lines} is no UTF-8`)
-  }
 }
 
 /** Reads a small file. @throws ArchiveError where it is too large. */
@@ -75,4 +71,15 @@ export async function bytesOf(
     parts.push(chunk)
   }
   return Buffer.concat(parts, length)
+}
+
+/** Passes chunks on, and adds them to a hash. */
+export async function* hashed(
+  chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
+  hash: Sha256,
+): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    hash.update(chunk)
+    yield chunk
+  }
 }

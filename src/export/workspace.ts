@@ -15,16 +15,14 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
 
 import { ArchiveError } from './archive.ts'
-import { openArchive } from './archive-reader.ts'
-import { manifestName, readManifest, type Manifest } from './format.ts'
-import { readSmallFile } from './lines.ts'
+import { manifestAt } from './archive-reader.ts'
 import { ignoreMissing } from '../kernel/errors.ts'
 import { parsedJson } from '../kernel/json.ts'
 
 export interface Workspace {
   /** Path to write the export to; does not exist yet. */
   readonly whole: string
-  /** For temporary files. */
+  /** A folder for temporary files. */
   readonly folder: string
   /** Moves the complete export to the destination. */
   publish(): Promise<void>
@@ -78,7 +76,8 @@ async function clearAway(
 ): Promise<void> {
   const names = await readdir(folder).catch(ignoreMissing)
   if (names === undefined) return
-  const owner = await readFile(join(folder, 'owner.json'), 'utf8').then(parseOwner, () => undefined)
+  const mark = await readFile(join(folder, 'owner.json'), 'utf8').catch(() => '')
+  const owner = ownerSchema.safeParse(parsedJson(mark)).data?.pid
   if (names.length > 0 && !names.includes('owner.json')) {
     throw new PlaceTakenError(
       `${folder} is in the way, and no export has left it: move it elsewhere`,
@@ -99,35 +98,16 @@ async function isToReplace(target: string, place: string, replace: boolean): Pro
   const facts = await stat(target).catch(ignoreMissing)
   if (facts === undefined) return false
   if (facts.isDirectory() && (await readdir(target)).length === 0) return true
-  const there = await exportAt(target)
-  if (there === undefined) {
+  const there = await manifestAt(target).catch((error: unknown) => {
+    if (!(error instanceof ArchiveError)) throw error
+  })
+  if (there?.kind !== 'manifest') {
     throw new PlaceTakenError(`${place} is there and is no export: name another place`)
   }
   if (!replace) {
     throw new PlaceTakenError(
-      `${place} is an export of ${there.begunAt}: name another place, or replace it by --replace`,
+      `${place} is an export of ${there.manifest.begunAt}: name another place, or replace it by --replace`,
     )
   }
   return true
-}
-
-async function exportAt(target: string): Promise<Manifest | undefined> {
-  try {
-    const archive = await openArchive(target)
-    try {
-      const chunks = await archive.read(manifestName)
-      if (chunks === undefined) return undefined
-      const read = readManifest(await readSmallFile(chunks))
-      return read.kind === 'manifest' ? read.manifest : undefined
-    } finally {
-      await archive.close()
-    }
-  } catch (error) {
-    if (error instanceof ArchiveError) return undefined
-    throw error
-  }
-}
-
-function parseOwner(text: string): number | undefined {
-  return ownerSchema.safeParse(parsedJson(text)).data?.pid
 }

@@ -36,7 +36,7 @@ export interface ZipEntry {
 }
 
 export interface ZipReader extends ArchiveReader {
-  /** From the zip's directory. */
+  /** What the zip's directory lists. */
   readonly files: readonly ZipEntry[]
 }
 

@@ -16,7 +16,7 @@ import { xmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
-import { unpackedAlone, isZipName, openFolder, type UnpackedFile } from './source/zip-folder.ts'
+import { unpackedAlone, isZipName, openFolder } from './source/zip-folder.ts'
 
 export { readSubscribers, subscriberColumns, subscriberLine } from './csv/subscriber-csv.ts'
 
@@ -68,19 +68,35 @@ const movableType = /^\s*(?:[A-Z][A-Z ]*:[^\n]*\n)+-----[ \t]*\n(?:BODY|EXTENDED
 
 /** @throws SourceError where the path is nothing to import. */
 export async function openImport(path: string, options: SourceOptions): Promise<OpenedImport> {
-  let alone: UnpackedFile | undefined
+  const opened: (Pick<ImportSource, 'close'> | undefined)[] = []
+  const close = async (): Promise<void> => {
+    for (const each of opened.toReversed()) await each?.close?.()
+  }
   try {
-    alone = isZipName(path) ? await unpackedAlone(path) : undefined
-    const opened = await openFile(alone?.path ?? path, options)
-    return {
-      ...opened,
-      close: async () => {
-        await opened.close()
-        await alone?.close()
-      },
+    const alone = isZipName(path) ? await unpackedAlone(path) : undefined
+    opened.push(alone)
+    const file = alone?.path ?? path
+    const format = options.format ?? (await formatOf(file))
+    if (format === 'disqus') {
+      const { importDisqus } = await import('./disqus/disqus-run.ts')
+      const files = await xmlFiles(file)
+      return {
+        readsIn: 'bytes',
+        brings: 'comments',
+        run: (run) => importDisqus(file, files, run),
+        close,
+      }
     }
+    const { fetchMedia } = options
+    const fetched =
+      fetchMedia === 'tell' ? fetchNothing : fetchMedia && (await openFetchedMedia(fetchMedia))
+    opened.push(fetched)
+    const open = await formats[format]()
+    const source = await open(file, { ...options, fetched, oldSite: siteAddress(options.oldSite) })
+    opened.push(source)
+    return { readsIn: source.readsIn, brings: 'posts', run: (run) => importAll(source, run), close }
   } catch (error) {
-    await alone?.close()
+    await close()
     if (error instanceof SourceError) throw error
     if (error instanceof ArchiveError) {
       throw new SourceError(`cannot import ${path}: ${error.message}`, { cause: error })
@@ -89,30 +105,6 @@ export async function openImport(path: string, options: SourceOptions): Promise<
     const why =
       code === 'ENOENT' ? 'there is no such file or folder' : `it cannot be read (${code})`
     throw new SourceError(`cannot import ${path}: ${why}`, { cause: error })
-  }
-}
-
-async function openFile(path: string, options: SourceOptions): Promise<OpenedImport> {
-  const format = options.format ?? (await formatOf(path))
-  if (format === 'disqus') return openDisqus(path)
-  const { fetchMedia } = options
-  const fetched =
-    fetchMedia === 'tell' ? fetchNothing : fetchMedia && (await openFetchedMedia(fetchMedia))
-  try {
-    const open = await formats[format]()
-    const source = await open(path, { ...options, fetched, oldSite: siteAddress(options.oldSite) })
-    return {
-      readsIn: source.readsIn,
-      brings: 'posts',
-      run: (run) => importAll(source, run),
-      close: async () => {
-        await source.close?.()
-        await fetched?.close()
-      },
-    }
-  } catch (error) {
-    await fetched?.close()
-    throw error
   }
 }
 
@@ -139,17 +131,6 @@ function siteAddress(text: string | undefined): string | undefined {
   const address = parseUrl(/^https?:\/\//i.test(text) ? text : `https://${text}`)
   if (address !== undefined) return address.href
   throw new SourceError(`"${text.slice(0, 200)}" is no address of a site, such as blog.example`)
-}
-
-async function openDisqus(path: string): Promise<OpenedImport> {
-  const { importDisqus } = await import('./disqus/disqus-run.ts')
-  const files = await xmlFiles(path)
-  return {
-    readsIn: 'bytes',
-    brings: 'comments',
-    run: (run) => importDisqus(path, files, run),
-    close: () => Promise.resolve(),
-  }
 }
 
 async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<ImportSource> {
@@ -202,7 +183,7 @@ function databaseIn(path: string, isThere: boolean): 'database' {
   )
 }
 
-/** @param isPart - of a zip, or of a folder of XML files. */
+/** @param isPart - the bytes are from a zip, or from a folder of XML files. */
 function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportFormat {
   const beginning = decoderOf(bytes).decode(bytes)
   if (/<disqus[\s>]/i.test(beginning)) return 'disqus'
@@ -324,7 +305,7 @@ const unread: readonly (readonly [beginning: RegExp, text: string])[] = [
   ],
 ]
 
-/** @param beginning - of a file that is none of the formats that are read. */
+/** @param beginning - the first text of a file that is none of the formats that are read. */
 function adviceFor(beginning: string): string | undefined {
   return unread.find(([pattern]) => pattern.test(beginning.replace(/^\uFEFF/, '')))?.[1]
 }

@@ -34,7 +34,7 @@ export interface IndexState {
 
 export interface FoundIds {
   readonly ids: readonly string[]
-  /** For each of them, where its text was shown lately. */
+  /** The excerpts of those whose texts were shown lately. */
   readonly excerpts: readonly (VersionExcerpt | undefined)[]
   readonly total: number
   /** No post has all words of the query; these have some of them. */
@@ -134,43 +134,25 @@ export class SearchEngine {
 
   /** @param answer - called once, before this returns; for a `put` or `save` while the index is rewritten, later. */
   handle(request: EngineRequest, answer: (value: EngineReply) => void): void {
-    switch (request.kind) {
-      case 'load':
-        answer(this.#load(request.bytes))
-        break
-      case 'put':
-        this.#afterRewriting(() => answer(this.#put(request.posts)))
-        break
-      case 'unknown':
-        answer(this.#unknown(request.changes))
-        break
-      case 'find':
-        answer(this.#find(request))
-        break
-      case 'excerpts': {
-        const query = new PreparedQuery(request.sought)
-        answer(request.texts.map((each) => excerptFrom(this.#keep(each), query)))
-        break
-      }
-      case 'save': {
-        const { markMs, isWhole } = request
-        this.#afterRewriting(() => {
-          answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole }))
-        })
-        break
-      }
+    if (request.kind === 'load') answer(this.#load(request.bytes))
+    else if (request.kind === 'unknown') answer(this.#unknown(request.changes))
+    else if (request.kind === 'find') answer(this.#find(request))
+    else if (request.kind === 'excerpts') answer(this.#excerpts(request))
+    else if (this.#rewriting !== undefined) this.#waiting.push(() => this.handle(request, answer))
+    else if (request.kind === 'put') answer(this.#put(request.posts))
+    else {
+      const { markMs, isWhole } = request
+      answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole }))
     }
   }
 
-  #keep({ id, version, title, text }: ExcerptSource): CachedText {
-    const kept = { version, title, text: new PreparedText(text) }
-    this.#texts.set(id, kept)
-    return kept
-  }
-
-  #afterRewriting(work: () => void): void {
-    if (this.#rewriting === undefined) work()
-    else this.#waiting.push(work)
+  #excerpts({ sought, texts }: Exchange['excerpts']['request']): readonly VersionExcerpt[] {
+    const query = new PreparedQuery(sought)
+    return texts.map(({ id, version, title, text }) => {
+      const cached = { version, title, text: new PreparedText(text) }
+      this.#texts.set(id, cached)
+      return excerptFrom(cached, query)
+    })
   }
 
   /** Does a step of the long work. */
@@ -182,7 +164,7 @@ export class SearchEngine {
       this.#index = step.value
       this.#rewriting = undefined
       // One of them may begin the next rewriting: then the others wait for that.
-      for (const waiting of this.#waiting.splice(0)) this.#afterRewriting(waiting)
+      for (const waiting of this.#waiting.splice(0)) waiting()
     }
   }
 
@@ -226,8 +208,8 @@ export class SearchEngine {
     return {
       ids,
       excerpts: ids.map((id) => {
-        const kept = this.#texts.get(id)
-        return kept && excerptFrom(kept, prepared)
+        const cached = this.#texts.get(id)
+        return cached && excerptFrom(cached, prepared)
       }),
       total,
       isLoose,

@@ -21,27 +21,23 @@ export function searchPost({ post, changedMs, isErased }: PostNews): SearchPost 
     shownFromMs,
     title: isShown ? post.title : '',
     tags: isShown ? post.tags : [],
-    text: isShown ? searchedText(post).slice(0, searchTextCharsMax) : '',
+    text: isShown ? searchedText(post) : '',
     ...(isErased === undefined ? {} : { isErased }),
   }
 }
 
 export function excerptSource(post: PostView): ExcerptSource {
-  const text = searchedText(post).slice(0, searchTextCharsMax)
+  const text = searchedText(post)
   return { id: post.id, version: versionOf(post.revision), title: post.title, text }
 }
 
 /** The text that is searched, and from which excerpts are taken. */
-function searchedText({
-  summary,
-  body,
-  data = {},
-}: Pick<PostView, 'summary' | 'body' | 'data'>): string {
+function searchedText({ summary, body, data = {} }: PostView): string {
   // Only texts are taken from the fields of its kind: nobody searches for numbers and the like alone.
   const fields = Object.values(data)
     .flat()
     .filter((value) => typeof value === 'string')
-  return [summary, body, ...fields].filter((text) => text !== '').join('\n\n')
+  return [summary, body, ...fields].filter(Boolean).join('\n\n').slice(0, searchTextCharsMax)
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */

@@ -126,15 +126,11 @@ export function startSearchThread(
     tellOver(reason)
   }
 
-  function giveUp(reason: string): void {
-    finish(reason)
-    void thread.terminate()
-  }
-
   function expire(id: number): void {
     take(id)?.reject(new SearchAwayError('BLOG_TIMEOUT', 'The search takes too long just now.'))
-    const isSilent = clock.monotonicMs() - heardAtMs >= searchSilenceMsMax
-    if (isSilent) giveUp(`nothing was heard of it for ${searchSilenceMsMax} ms`)
+    if (clock.monotonicMs() - heardAtMs < searchSilenceMsMax) return
+    finish(`nothing was heard of it for ${searchSilenceMsMax} ms`)
+    void thread.terminate()
   }
 
   thread.onMessage((message) => {
@@ -150,9 +146,7 @@ export function startSearchThread(
 
   return {
     over,
-    hasEnded() {
-      return isOver
-    },
+    hasEnded: () => isOver,
     ask(kind, request, signal) {
       if (isOver) return Promise.reject(away('it has ended'))
       const isQuestion = questions.has(kind)
@@ -205,9 +199,8 @@ function isFind({ request }: Waiting): boolean {
   return request.asked.kind === 'find'
 }
 
-function unwanted(): SearchAwayError {
-  return new SearchAwayError('BLOG_UNAVAILABLE', 'Nobody waits for this search any longer.')
-}
+const unwanted = (): SearchAwayError =>
+  new SearchAwayError('BLOG_UNAVAILABLE', 'Nobody waits for this search any longer.')
 
 function away(reason: string): SearchAwayError {
   return new SearchAwayError('BLOG_UNAVAILABLE', `The search is starting again (${reason}).`)

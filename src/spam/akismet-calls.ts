@@ -27,7 +27,7 @@ import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import type { Submission } from './spam-check.ts'
 
-/** For reports to Akismet, for which nobody waits. */
+/** The time limit of reports to Akismet, for which nobody waits. */
 const akismetReportMs = 10_000
 /** Akismet's answers are short; a longer one is invalid. */
 const akismetAnswerBytesMax = 16_384

@@ -21,7 +21,7 @@ import type { Clock } from '../kernel/ports.ts'
 import type { Blog, CommentInput } from '../store/blog/blog.ts'
 import type { SpamCheck, Verdict } from './spam-check.ts'
 
-/** For the address, the browser and the referrer of a commenter. */
+/** The limit for the address, the browser and the referrer of a commenter. */
 export const visitorCharsMax = 500
 
 export interface CommentSender extends CommentVisitor {

@@ -54,7 +54,7 @@ export function createReportWorker(options: {
     return true
   }
 
-  /** Also counts waiting reports while none can be sent, for the metrics. */
+  /** Sends what is due. It also counts waiting reports while none can be sent, for the metrics. */
   const sendDue = async (): Promise<void> => {
     for (;;) {
       const { due, isMore } = await reports.waiting()

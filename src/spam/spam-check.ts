@@ -16,7 +16,7 @@ export interface Submission extends Omit<CommentText, 'clock'>, CommentVisitor {
   readonly isEdit: boolean
   /** Language of the blog. */
   readonly language?: string | undefined
-  /** For a report: the service's answer when the comment was checked; absent: it gave none. */
+  /** A report has the service's answer when the comment was checked; absent: it gave none. */
   readonly said?: 'true' | 'false'
 }
 

@@ -22,7 +22,7 @@ export async function* graphText(
 
 export type GraphTable = 'nodes' | 'relations'
 
-/** As lines of two tables: all nodes come first. */
+/** Gives the lines of two tables: all nodes come first. */
 export async function* graphTables(
   source: GraphSource,
 ): AsyncGenerator<{ readonly table: GraphTable; readonly line: string }> {

@@ -81,14 +81,14 @@ const columnName = (cell: string): string =>
 /** Spreadsheets would compute a cell that begins so; an apostrophe before it keeps it text. */
 const formula = /^'*[=+\-@]/
 
-/** Also from `Ana <ana@example.org>` and `mailto:ana@example.org`. */
+/** Reads a mail address, also from `Ana <ana@example.org>` and `mailto:ana@example.org`. */
 function addressIn(cell: string): string | undefined {
   const bare = (/<([^<>]+)>\s*$/.exec(cell)?.[1] ?? cell).trim().replace(/^mailto:/i, '')
   const address = formula.test(bare) ? bare.replace(/^'/, '') : bare
   return isPlainMailAddress(address) ? address : undefined
 }
 
-/** Only dates that begin with the year: 01/02/2024 may be either of two days. Without a zone they are UTC. */
+/** Reads only dates that begin with the year: 01/02/2024 may be either of two days. Without a zone they are UTC. */
 function createdMsIn(cell: string): number | undefined {
   const [, day, time = '00:00', zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?([+-]\d\d:?\d\d)?)?/.exec(cell) ?? []

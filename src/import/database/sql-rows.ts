@@ -50,7 +50,7 @@ export class SqlRows {
 
   /**
    * @param wanted - the columns of a table that are needed; undefined: its rows are passed over.
-   * @param columns - of tables that another file has created. Those of this file are added.
+   * @param columns - the columns of tables that another file has created. Those of this file are added.
    */
   constructor(
     wanted: (table: string) => ReadonlySet<string> | undefined,

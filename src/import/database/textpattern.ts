@@ -81,7 +81,7 @@ function feedIdOf(article: Article, site: string, blog: string): string {
   return uid === '' || blog === '' ? '' : `tag:${site},${article.feed_time}:${blog}/${uid}`
 }
 
-/** Without the tags that only its templates fill. */
+/** Removes the tags that only Textpattern's templates fill. */
 const plainHtml = (html: string): string => asWordPressHtml(html.replace(/<\/?txp:[^<>]*>/g, ''))
 
 /** It names one by its number or address. */

@@ -11,21 +11,23 @@
  * help.disqus.com/en/articles/1717222-custom-xml-import-format.
  */
 
-import type { SourceListener, SourceComment } from '../source/import-source.ts'
+import { SourceError, type SourceListener, type SourceComment } from '../source/import-source.ts'
 import { treesOf, type XmlFile } from '../source/xml-files.ts'
-import { elementsIn, type XmlPart, type XmlElement } from '../source/xml-records.ts'
+import { elementsIn, fileFaults, type XmlPart, type XmlElement } from '../source/xml-records.ts'
 import { decodeUri } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
-import { printable } from '../text/plain-text.ts'
+import { printable, cut } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
 import { readWxr, type WxrItem } from '../wordpress/wxr-source.ts'
 import type { OldComment } from '../old-blog/old-post.ts'
 import { oldCommentOf } from '../wordpress/wordpress-post.ts'
 import { DomUtils } from 'htmlparser2'
-import { isText } from '../html/html-tree.ts'
+import { isText, plainLine } from '../html/html-tree.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { ThreadPage } from './thread-posts.ts'
 
 /** A thread or comment of a Disqus export. */
 const disqusRecordCharsMax = 4_194_304
@@ -149,18 +151,11 @@ function* recordsOfItem({
 
 /* Converts a comment of a Disqus export. IP addresses of visitors are not imported. */
 
-export interface CommentContext {
-  readonly postId: string
-  /** User names in mentions → names that readers see. */
-  readonly names: ReadonlyMap<string, string>
-  /** ISO 8601 UTC, for a comment without a date. */
-  readonly threadDate: string
-}
-
-/** @returns undefined for a comment without words. @param note - receives what was left out or changed. */
+/** @param threadDate - for a comment without a date. @returns undefined for a comment without words. @param note - receives what was left out or changed. */
 export function readComment(
   { id = '', parent = '', email = '', website = '', ...record }: DisqusComment,
-  { postId, names, threadDate }: CommentContext,
+  { postId, threadDate }: Record<'postId' | 'threadDate', string>,
+  names: Survey['names'],
   note: (note: Note) => void,
 ): SourceComment | undefined {
   const notes: Note[] = []
@@ -211,4 +206,95 @@ function withNames(html: string, names: ReadonlyMap<string, string>): string {
     /@([\w.-]{1,100}):(?:disqus|twitter|facebook|google)\b/g,
     (_, name: string) => `@${(names.get(name) ?? name).replace(/[&<>]/g, inHtml)}`,
   )
+}
+
+/* The first pass over a Disqus export: threads with their number of comments, and names of users. */
+
+/** Commenters whose names are remembered for mentions. */
+const disqusNamesMax = 100_000
+
+export interface SurveyedThread extends ThreadPage {
+  readonly title: string
+  /** ISO 8601 UTC. */
+  readonly date: string
+  /** The thread was deleted at Disqus. */
+  readonly isGone: boolean
+  /** Number of comments to import. */
+  comments: number
+}
+
+export interface Survey {
+  /** Keyed by each id under which comments refer to them. */
+  readonly threads: ReadonlyMap<string, SurveyedThread>
+  /** User names in mentions → names that readers see. */
+  readonly names: ReadonlyMap<string, string>
+  readonly comments: number
+}
+
+/** @throws SourceError where the file contains nothing of a Disqus export. */
+export async function survey(
+  path: string,
+  files: readonly XmlFile[],
+  listener: SourceListener,
+): Promise<Survey> {
+  const threads = new Map<string, SurveyedThread>()
+  const names = new Map<string, string>()
+  let records = 0
+  let comments = 0
+  for await (const part of recordsOf(files, listener)) {
+    if (part.kind === 'fault') {
+      listener.noted(path, fileFaults[part.fault])
+      continue
+    }
+    records += 1
+    if (part.kind === 'broken') {
+      listener.failed(part.name === '' ? 'a comment' : `comment ${part.name}`, part.reason)
+    } else if (part.kind === 'thread') {
+      const thread = threadOf(part)
+      // Other programs that write this format refer to a thread by the site's own id.
+      const ids = part.identifier === '' ? [part.number] : [part.number, `own:${part.identifier}`]
+      for (const name of ids) if (!threads.has(name)) threads.set(name, thread)
+    } else if (part.isInTrash === true) {
+      listener.noted(commentName(part), deleted)
+    } else {
+      const thread = threads.get(part.thread)
+      if (thread === undefined)
+        listener.failed(commentName(part), 'the export does not say on which page it stands')
+      else if (thread.isGone) listener.noted(commentName(part), inDeletedThread)
+      else {
+        thread.comments += 1
+        comments += 1
+        if (part.username === '' || names.size >= disqusNamesMax) continue
+        names.set(kept(part.username), kept(plainLine(part.author) || part.username))
+      }
+    }
+  }
+  if (records === 0)
+    throw new SourceError(`${path} is no export of Disqus: nothing of one is in it`)
+  return { threads, names, comments }
+}
+
+const deleted = { kind: 'left out: comments that were deleted at Disqus', text: 'it was left out' }
+
+const inDeletedThread = {
+  kind: 'left out: comments of threads that were deleted at Disqus',
+  text: 'it was left out',
+}
+
+export const commentName = ({ id = '' }: DisqusComment): string => `comment ${id}`
+
+function threadOf(record: DisqusThread): SurveyedThread {
+  return {
+    title: cut(plainLine(record.title), 100),
+    link: kept(record.link),
+    identifier: kept(record.identifier),
+    date: readDate(record.createdAt)?.iso ?? new Date(0).toISOString(),
+    isGone: record.isDeleted,
+    comments: 0,
+  }
+}
+
+/** Copies the text: in V8 a substring keeps the whole text in memory. */
+function kept(text: string): string {
+  return Buffer.from(text.slice(0, limits.urlCharsMax)).toString()
 }

@@ -13,15 +13,14 @@
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, CommentView, Posts } from '../../store/blog/blog.ts'
-import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { eachBounded, retryWhileBusy, batchesOf } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
-import { CountedNotes, type Note } from '../text/notes.ts'
-import { ImportStoppedError, type ImportOptions, type ImportReport } from '../run/import-run.ts'
+import { Tally, type ImportOptions, type ImportReport } from '../run/import-run.ts'
 import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { XmlFile } from '../source/xml-files.ts'
-import { readComment, recordsOf } from './disqus-reader.ts'
-import { commentName, survey, type Survey, type SurveyedThread } from './disqus-survey.ts'
+import { readComment, recordsOf, commentName, survey } from './disqus-reader.ts'
+import type { Survey, SurveyedThread } from './disqus-reader.ts'
 import { oldPath, postOfThread, type FoundPost } from './thread-posts.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
@@ -41,21 +40,19 @@ export function importDisqus(
 /** Comments of one post stored together: its thread is written once for them. */
 const commentsAtOnce = 500
 
+type HeldComment = { readonly postId: string; readonly comment: SourceComment }
+
 class DisqusRun {
   readonly #path: string
   readonly #files: readonly XmlFile[]
   readonly #options: ImportOptions
   readonly #entry: LogEntry
-  readonly #noted = new CountedNotes()
-  readonly #counts = { created: 0, updated: 0, unchanged: 0, failed: 0 }
-  /** The current batch, by post. */
-  #held = new Map<string, SourceComment[]>()
-  #heldComments = 0
-  #heldChars = 0
+  readonly #tally: Tally
   /** Derived ids of comments → ids of their duplicates in the blog. */
   readonly #twins = new Map<string, string>()
 
   constructor(path: string, files: readonly XmlFile[], options: ImportOptions) {
+    this.#tally = new Tally(options.listener)
     this.#path = path
     this.#files = files
     this.#options = options
@@ -63,28 +60,17 @@ class DisqusRun {
   }
 
   async toEnd(): Promise<ImportReport> {
-    const surveyed = await survey(this.#path, this.#files, {
-      failed: (origin, reason) => this.#fail(1, origin, reason),
-      noted: (origin, note) => this.#note(origin, note),
-      read: (done, total) => this.#options.listener.read(done, total),
-    })
-    const total = surveyed.comments + this.#counts.failed
+    const surveyed = await survey(this.#path, this.#files, this.#tally)
+    const total = surveyed.comments + this.#tally.counts.failed
     this.#options.listener.found(total)
     try {
       await this.#importComments(surveyed, await this.#findPosts(surveyed))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      const { created, unchanged, failed } = this.#counts
-      throw new ImportStoppedError(this.#report(), total - created - unchanged - failed, error)
+      throw this.#tally.stopped(total, error)
     }
     await this.#entry.end()
-    return this.#report()
-  }
-
-  #report(): ImportReport {
-    const ofPosts = { datesFromPath: 0, datesFromFile: 0, files: 0, conflicts: 0 }
-    const ofComments = { commentsCreated: 0, commentsUnchanged: 0, commentsRefused: 0 }
-    return { ...this.#counts, ...ofPosts, ...ofComments, noted: this.#noted.kinds() }
+    return this.#tally.report()
   }
 
   #ask<T>(ask: () => Promise<T>): Promise<T> {
@@ -100,13 +86,14 @@ class DisqusRun {
     }
     const wanted = [...new Set(threads.values())].filter(({ comments }) => comments > 0)
     const found = new Map<SurveyedThread, string>()
-    const posted = await eachBounded(wanted, limits.storeConcurrency, async (thread) => ({
-      thread,
-      post: await postOfThread(asked, thread),
-    }))
-    for (const { thread, post } of posted) {
+    const results = await eachBounded(
+      wanted,
+      limits.storeConcurrency,
+      async (thread) => [thread, await postOfThread(asked, thread)] as const,
+    )
+    for (const [thread, post] of results) {
       if (post.kind === 'post') found.set(thread, post.id)
-      else this.#fail(thread.comments, threadName(thread), reasonOf(post, thread))
+      else this.#tally.failed(threadName(thread), reasonOf(post, thread), thread.comments)
     }
     return found
   }
@@ -115,46 +102,42 @@ class DisqusRun {
     { threads, names }: Survey,
     posts: ReadonlyMap<SurveyedThread, string>,
   ): Promise<void> {
+    const held: HeldComment[] = []
+    let chars = 0
     for await (const part of recordsOf(this.#files)) {
       if (part.kind !== 'comment' || part.isInTrash === true) continue
       const thread = threads.get(part.thread)
       const postId = thread && posts.get(thread)
       if (thread === undefined || postId === undefined) continue
       const origin = commentName(part)
-      const comment = readComment(part, { postId, names, threadDate: thread.date }, (note) => {
-        this.#note(origin, note)
+      const comment = readComment(part, { postId, threadDate: thread.date }, names, (note) => {
+        this.#tally.noted(origin, note)
       })
       if (comment === undefined) {
-        this.#note(origin, { kind: 'left out: comments without words', text: 'it was left out' })
+        this.#tally.noted(origin, {
+          kind: 'left out: comments without words',
+          text: 'it was left out',
+        })
         continue
       }
-      this.#hold(postId, comment)
-      const isFull =
-        this.#heldComments >= disqusHeldCommentsMax || this.#heldChars >= disqusHeldCharsMax
-      if (isFull) await this.#flush()
+      held.push({ postId, comment })
+      chars += comment.body.length
+      if (held.length < disqusHeldCommentsMax && chars < disqusHeldCharsMax) continue
+      await this.#flush(held.splice(0))
+      chars = 0
     }
-    await this.#flush()
+    await this.#flush(held)
   }
 
-  #hold(postId: string, comment: SourceComment): void {
-    const held = this.#held.get(postId)
-    if (held === undefined) this.#held.set(postId, [comment])
-    else held.push(comment)
-    this.#heldComments += 1
-    this.#heldChars += comment.body.length
-  }
-
-  async #flush(): Promise<void> {
-    const held = [...this.#held]
-    this.#held = new Map()
-    this.#heldComments = 0
-    this.#heldChars = 0
-    await eachBounded(held, limits.storeConcurrency, async ([postId, comments]) => {
+  async #flush(held: readonly HeldComment[]): Promise<void> {
+    const byPost = [...groupBy(held, ({ postId }) => postId)]
+    await eachBounded(byPost, limits.storeConcurrency, async ([postId, own]) => {
+      const comments = own.map(({ comment }) => comment)
       try {
         await this.#importToPost(postId, comments)
       } catch (error) {
         if (!isAboutOnePost(error)) throw error
-        this.#fail(comments.length, `comments of post ${postId}`, error.message)
+        this.#tally.failed(`comments of post ${postId}`, error.message, comments.length)
       }
     })
   }
@@ -169,12 +152,16 @@ class DisqusRun {
       if (twin === undefined) fresh.push(comment)
       else if (twin !== comment.id) this.#twins.set(comment.id, twin)
     }
-    this.#counts.unchanged += comments.length - fresh.length
-    for (let at = 0; at < fresh.length; at += commentsAtOnce) {
-      const batch = fresh.slice(at, at + commentsAtOnce).map((comment) => this.#answering(comment))
-      if (isDryRun) this.#counts.created += batch.length
+    this.#tally.counts.unchanged += comments.length - fresh.length
+    for (const part of batchesOf(fresh, commentsAtOnce)) {
+      // The comment that one answers may be in the blog under another id.
+      const batch = part.map((each) => ({
+        ...each,
+        parent: this.#twins.get(each.parent ?? '') ?? each.parent,
+      }))
+      if (isDryRun) this.#tally.counts.created += batch.length
       else await this.#store(postId, batch)
-      listener.done(this.#counts)
+      listener.done(this.#tally.counts)
     }
   }
 
@@ -183,26 +170,10 @@ class DisqusRun {
     const { created, unchanged, refused } = await this.#ask(() =>
       blog.comments.bring(postId, comments, this.#entry.note),
     )
-    this.#counts.created += created
-    this.#counts.unchanged += unchanged
-    for (const { id, reason } of refused) this.#fail(1, `comment ${id} of post ${postId}`, reason)
-  }
-
-  /** The comment that it answers may be in the blog under another id. */
-  #answering(comment: SourceComment): SourceComment {
-    const twin = this.#twins.get(comment.parent ?? '')
-    return twin === undefined ? comment : { ...comment, parent: twin }
-  }
-
-  #fail(comments: number, origin: string, reason: string): void {
-    this.#counts.failed += comments
-    this.#options.listener.failed(origin, reason)
-    this.#options.listener.done(this.#counts)
-  }
-
-  #note(origin: string, note: Note): void {
-    this.#noted.add(origin, note)
-    this.#options.listener.noted(origin, note)
+    this.#tally.counts.created += created
+    this.#tally.counts.unchanged += unchanged
+    for (const { id, reason } of refused)
+      this.#tally.failed(`comment ${id} of post ${postId}`, reason, 1)
   }
 }
 
@@ -238,7 +209,7 @@ const ownWordsCharsMin = 20
 /**
  * Recognises comments under other ids: a Disqus that was synchronised with WordPress exports the same ones.
  *
- * @param comments - of one post; at least one, oldest first.
+ * @param comments - those of one post; at least one, oldest first.
  */
 async function commentsThere(
   { ofPost, cursorAt }: Pick<Blog['comments'], 'ofPost' | 'cursorAt'>,
@@ -277,7 +248,7 @@ function sayingOf({ createdAt, body }: Pick<CommentView, 'createdAt' | 'body'>):
   return `${createdAt.slice(0, 19)} ${lettersOf(body)}`
 }
 
-/** Without punctuation and markup, which differ between both exports. */
+/** Removes punctuation and markup, which differ between both exports. */
 function lettersOf(body: string): string {
   return body.replace(/[^\p{L}\p{N}]+/gu, '')
 }

@@ -98,7 +98,7 @@ function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
   return { kind: 'post', post }
 }
 
-/** Without the link to the whole text; of `[…]` the dots stay. */
+/** Removes the link to the whole text, and the brackets of `[…]`. */
 function excerptOf(summary: string, address: string): string {
   const own = withoutAdditions(summary, address)
   const last =
@@ -110,7 +110,7 @@ function excerptOf(summary: string, address: string): string {
 const counting = /<img\b(?=[^<>]*\swidth="?[01]\b)(?=[^<>]*\sheight="?[01]\b)[^<>]*>/gi
 const lastParagraph = /<p\b[^<>]*>(?:(?!<\/?p\b)[^])*<\/p>\s*$/i
 
-/** Without pictures that count readers, and the last line of WordPress: "The post … appeared first on …". */
+/** Removes pictures that count readers, and the last line of WordPress: "The post … appeared first on …". */
 function withoutAdditions(html: string, address: string): string {
   const own = html
     .replace(counting, '')
@@ -185,7 +185,7 @@ const formats = {
   feed: { around: ['feed'], records: ['entry'] },
 } as const
 
-/** @param beginning - of the file. */
+/** @param beginning - the file's first text. */
 function entriesOfXml(
   files: readonly XmlFile[],
   beginning: string,

@@ -15,11 +15,11 @@ import { upperFirst } from '../../kernel/text.ts'
 export interface Addresses {
   /** Empty where neither front matter nor file name gives one: then it is made of the title. */
   readonly slug: string
-  /** From front matter. It still gets a number where another post has it. */
+  /** Front matter gives the slug. It still gets a number where another post has it. */
   readonly isStated: boolean
   /** Front matter states the whole old address. */
   readonly isWhole: boolean
-  /** Without leading and trailing slash, sorted, unique. */
+  /** Old paths without a slash at either end, sorted, unique. */
   readonly aliases: readonly string[]
 }
 
@@ -76,7 +76,7 @@ export function titleOfFile(path: string): string {
   return /\p{Lu}/u.test(words) ? words : upperFirst(words)
 }
 
-/** Without its date and ending; `index.md` and `README.md` have the name of their folder. */
+/** The name without its date and ending; `index.md` and `README.md` have the name of their folder. */
 function nameOfFile(path: string): string {
   const parts = path.split('/')
   const name = withoutEnding(parts.pop() ?? '')

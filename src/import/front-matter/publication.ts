@@ -46,7 +46,7 @@ const hiding: readonly (readonly [kind: string, value: RegExp, names: readonly s
 const passwords = ['password', 'passwd', 'passphrase', 'postpassword']
 const ends = ['expirydate', 'unpublishdate', 'expires', 'expireson', 'expiresat', 'expirationdate']
 const states = ['status', 'visibility', 'poststatus', 'state', 'access', 'privacy']
-/** In folders and states, as people call them in their languages. */
+/** What people call drafts in folders and states, in their languages. */
 const draftWords =
   'drafts?|wip|unfinished|entwurf|entw(?:ü|ue)rfe|brouillons?|borrador(?:es)?|rascunhos?|bozz[ae]|concepten|utkast|' +
   'udkast|kladder?|luonno(?:s|kset)|szkice?|robocze|koncepty?|piszkozat(?:ok)?|vázlat(?:ok)?|taslak(?:lar)?|(?:bản )?nháp|' +
@@ -58,7 +58,7 @@ const draftState = new RegExp(
 const notPublic =
   /^(?:private|hidden|protected|password|members?(?:[- ]only)?|paid|premium|internal|secret|trash(?:ed)?|deleted|removed|archived?|inactive|disabled|offline|idea|todo|(?:in |under |needs )?review|in[- ]progress|future|scheduled|embargoed)$/i
 
-/** Also `draft-63a1d329ebacaba8a3b2e619.md`, as Hashnode calls them. */
+/** A folder of drafts, or Hashnode's `draft-63a1d329ebacaba8a3b2e619.md`. */
 const draftPath = new RegExp(
   `(?:^|/)(?:[_.]?(?:${draftWords})/|unfinished[-_ ][^/]*/|draft-[\\da-f]{24}\\.md$)`,
   'iu',

@@ -17,14 +17,14 @@ export interface Piece {
   readonly text: string
 }
 
-/** For newsletters only, or the beginning of a part for members. */
+/** These cards are for newsletters only, or begin a part for members. */
 const leftOut = new Set(['email', 'email-cta', 'paywall'])
 
 /** @param text - gives a field as a text. @returns HTML. */
 type Card = (text: (name: string) => string, payload: JsonObject) => string
 
 const paragraph = (inner: string): string => elementHtml('p', inner)
-/** For HTML that Ghost keeps also where it has no words. */
+/** An element, unless it would have no words: Ghost keeps empty tags. */
 const ifWords = (name: string, html: string): string =>
   plainLine(html) === '' ? '' : elementHtml(name, html)
 const caption = (html: string): string => paragraph(ifWords('em', html.trim()))

@@ -23,7 +23,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 
 export interface GhostPost {
   readonly fields: JsonObject
-  /** From `posts_meta`: texts for its picture. */
+  /** Its row of `posts_meta`, with texts for its picture. */
   readonly meta: JsonObject
   /** Sorted as in the editor. */
   readonly tags: readonly JsonObject[]
@@ -197,7 +197,7 @@ function filesIn(folder: SourceFolder, roots: readonly string[]): GhostFiles['fi
   }
 }
 
-/** For a resized picture (`images/size/w600/2024/05/a.png`) first the path of the original. */
+/** The paths of a file; for a resized picture (`images/size/w600/2024/05/a.png`) the original's comes first. */
 function sizesOf(inner: string): readonly string[] {
   const whole = inner.replace(/^images\/size\/w\d+(?:h\d+)?\/(?:format\/\w+\/)?/, 'images/')
   return [...new Set([whole, inner])]

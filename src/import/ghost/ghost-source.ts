@@ -11,7 +11,14 @@ import type {
 } from '../source/import-source.ts'
 import { filesOf, resolveFiles, type FormatOptions, type OldSite } from '../source/resolve-files.ts'
 import { InlineFiles } from '../text/inline-files.ts'
-import { plainHost, withNewLinks, pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
+import {
+  plainHost,
+  withNewLinks,
+  pathOf,
+  slugOfTitle,
+  uniqueSlugs,
+  postPath,
+} from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { behindPassword, ghostDate, isPage, originOf, readGhostPost } from './ghost-post.ts'
@@ -44,9 +51,10 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       const redirects = redirectsOf(json, yaml, (note) => listener.noted('redirects', note))
       const permalinks = permalinksOf(routes, settings.get('permalinks'))
       const isClosed = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
-      const shown = isClosed ? all.map(closed) : all
+      const shown = isClosed
+        ? all.map((post) => ({ ...post, fields: { ...post.fields, visibility: behindPassword } }))
+        : all
       const planned = await place(shown, permalinks, redirects, listener, importedSlug)
-      const paths = pathsOf(planned)
       const timeZone = zoneNamed(settings.get('timezone') ?? settings.get('active_timezone'))
       const tags = new TagAddresses()
       for (const { post } of planned) {
@@ -58,15 +66,10 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
         total: planned.length,
         ...(isChosen ? { timeZone } : {}),
         tagAddresses: tags.found,
-        posts: () => posts(planned, paths, files, options),
+        posts: () => posts(planned, files, options),
       }
     },
   }
-}
-
-/** A post of a site behind a password. */
-function closed(post: GhostPost): GhostPost {
-  return { ...post, fields: { ...post.fields, visibility: behindPassword } }
 }
 
 /** Ids and slugs are assigned in the order of the export, so that every run gives the same ones. */
@@ -111,23 +114,12 @@ async function place(
 const dateOf = ({ fields }: GhostPost): string =>
   ghostDate(fields['published_at']) ?? ghostDate(fields['created_at']) ?? ''
 
-/** Old paths → new paths. */
-function pathsOf(planned: readonly PlannedPost[]): ReadonlyMap<string, string> {
-  const paths = new Map<string, string>()
-  for (const { post, placed } of planned) {
-    const path = `/${isPage(post) ? 'pages' : 'posts'}/${encodeURIComponent(placed.slug)}`
-    for (const alias of placed.aliases) if (!paths.has(alias)) paths.set(alias, path)
-  }
-  return paths
-}
-
 /** Each version of Ghost has another field for the text. */
 const textFields = ['lexical', 'mobiledoc', 'html', 'markdown']
 
 // oxlint-disable-next-line typescript/require-await -- texts are at hand; the run takes its time
 async function* posts(
   planned: readonly PlannedPost[],
-  paths: ReadonlyMap<string, string>,
   files: GhostFiles,
   options: FormatOptions,
 ): AsyncGenerator<SourceItem, void, undefined> {
@@ -137,6 +129,14 @@ async function* posts(
     fetched: options.fetched,
     address: options.oldSite ?? '',
   }
+  // Where two posts had one address, the older keeps it.
+  const paths = new Map(
+    planned
+      .toReversed()
+      .flatMap(({ post, placed: { slug, aliases } }) =>
+        aliases.map((alias) => [alias, postPath(isPage(post) ? 'page' : 'post', slug)]),
+      ),
+  )
   const host = parseUrl(options.oldSite ?? '')?.host
   const hosts = new Set(host === undefined ? [] : [plainHost(host)])
   for (const { post, placed } of planned) {

@@ -28,26 +28,24 @@ const formats: readonly (readonly [bit: number, name: string])[] = [
 /** Bounds the recursion. */
 const depthMax = 200
 
-interface Reading {
-  readonly notes: Note[]
-  isTooDeep: boolean
-}
+/** Ends the reading of a text that is nested too deeply. */
+class TooDeep extends Error {}
 
 /** @returns undefined where it is no Lexical document, or nested too deeply. */
 export function readLexical(json: string, notes: Note[]): readonly Piece[] | undefined {
   const root = objectOf(objectOf(parsedJson(json))['root'])
   if (!Array.isArray(root['children'])) return undefined
-  const reading: Reading = { notes, isTooDeep: false }
-  const pieces = blocks(listOf(root['children']), reading, 0)
-  return reading.isTooDeep ? undefined : pieces
+  try {
+    return blocks(listOf(root['children']), notes, 0)
+  } catch (error) {
+    if (error instanceof TooDeep) return undefined
+    throw error
+  }
 }
 
 /** Text and links between blocks become paragraphs. */
-function blocks(nodes: readonly unknown[], reading: Reading, depth: number): readonly Piece[] {
-  if (depth > depthMax) {
-    reading.isTooDeep = true
-    return []
-  }
+function blocks(nodes: readonly unknown[], notes: Note[], depth: number): readonly Piece[] {
+  if (depth > depthMax) throw new TooDeep()
   const pieces: Piece[] = []
   let line = ''
   const end = (): void => {
@@ -55,32 +53,32 @@ function blocks(nodes: readonly unknown[], reading: Reading, depth: number): rea
     line = ''
   }
   for (const node of nodes) {
-    const words = inline(node, reading, depth)
+    const words = inline(node, notes, depth)
     if (words !== undefined) line += words
     else {
       end()
-      pieces.push(...block(objectOf(node), reading, depth))
+      pieces.push(...block(objectOf(node), notes, depth))
     }
   }
   end()
   return pieces
 }
 
-function block(node: JsonObject, reading: Reading, depth: number): readonly Piece[] {
+function block(node: JsonObject, notes: Note[], depth: number): readonly Piece[] {
   const type = stringOf(node['type'])
   const children = listOf(node['children'])
   const wrap = (name: string): readonly Piece[] => [
-    { kind: 'html', text: `<${name}>${inside(children, reading, depth + 1)}</${name}>` },
+    { kind: 'html', text: `<${name}>${inside(children, notes, depth + 1)}</${name}>` },
   ]
   const plain = type.replace(/^extended-/, '')
   if (plain === 'paragraph') return children.length === 0 ? [] : wrap('p')
   if (plain === 'heading') return wrap(/^h[1-6]$/.exec(stringOf(node['tag']))?.[0] ?? 'h2')
   if (plain === 'quote' || plain === 'aside') return wrap('blockquote')
-  if (plain === 'list') return [{ kind: 'html', text: list(node, reading, depth + 1) }]
-  if (isCard(type)) return readCard(type, node, reading.notes)
+  if (plain === 'list') return [{ kind: 'html', text: list(node, notes, depth + 1) }]
+  if (isCard(type)) return readCard(type, node, notes)
   return children.length > 0
-    ? blocks(children, reading, depth + 1)
-    : readCard(type, withoutShape(node), reading.notes)
+    ? blocks(children, notes, depth + 1)
+    : readCard(type, withoutShape(node), notes)
 }
 
 /** Fields that every node has. */
@@ -90,7 +88,7 @@ function withoutShape(node: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(node).filter(([name]) => !shape.has(name)))
 }
 
-function list(node: JsonObject, reading: Reading, depth: number): string {
+function list(node: JsonObject, notes: Note[], depth: number): string {
   const isNumbered = node['listType'] === 'number' || node['tag'] === 'ol'
   const start = numberOf(node['start'])
   const from = isNumbered && Number.isInteger(start) && start > 1 ? ` start="${start}"` : ''
@@ -106,7 +104,7 @@ function list(node: JsonObject, reading: Reading, depth: number): string {
       typeof checked === 'boolean'
         ? `<input type="checkbox" disabled${checked ? ' checked' : ''}> `
         : ''
-    const words = inside(type === 'listitem' ? inner : [child], reading, depth + 1)
+    const words = inside(type === 'listitem' ? inner : [child], notes, depth + 1)
     if (isOfList && items.endsWith('</li>')) items = `${items.slice(0, -5)}${words}</li>`
     else items += `<li>${box}${words}</li>`
   }
@@ -114,18 +112,15 @@ function list(node: JsonObject, reading: Reading, depth: number): string {
 }
 
 /** The content of a block as HTML. */
-function inside(nodes: readonly unknown[], reading: Reading, depth: number): string {
-  if (depth > depthMax) {
-    reading.isTooDeep = true
-    return ''
-  }
+function inside(nodes: readonly unknown[], notes: Note[], depth: number): string {
+  if (depth > depthMax) throw new TooDeep()
   return nodes
     .map((node) => {
-      const words = inline(node, reading, depth)
+      const words = inline(node, notes, depth)
       if (words !== undefined) return words
       const found = objectOf(node)
-      if (found['type'] === 'list') return list(found, reading, depth + 1)
-      return block(found, reading, depth + 1)
+      if (found['type'] === 'list') return list(found, notes, depth + 1)
+      return block(found, notes, depth + 1)
         .map(({ kind, text }) => (kind === 'markdown' ? escapeText(text) : text))
         .join('')
     })
@@ -133,7 +128,7 @@ function inside(nodes: readonly unknown[], reading: Reading, depth: number): str
 }
 
 /** @returns undefined for a block. */
-function inline(node: unknown, reading: Reading, depth: number): string | undefined {
+function inline(node: unknown, notes: Note[], depth: number): string | undefined {
   if (!isJsonObject(node)) return ''
   switch (stringOf(node['type'])) {
     case 'text':
@@ -147,7 +142,7 @@ function inline(node: unknown, reading: Reading, depth: number): string | undefi
     case 'link':
     case 'autolink':
     case 'at-link': {
-      const words = inside(listOf(node['children']), reading, depth + 1)
+      const words = inside(listOf(node['children']), notes, depth + 1)
       const address = stringOf(node['url'])
       if (address === '') return words
       const title = stringOf(node['title'])

@@ -20,7 +20,7 @@ const blockTag = new RegExp(`<(/?)(${blockNames.replaceAll(' ', '|')})(?=[\\s/>]
 /** Their content is not changed. */
 const untouched = new Set('pre script style p table iframe object video audio'.split(' '))
 
-const ofLines = /^(?:li|t[dh]|d[dt]|h[1-6]|figcaption|caption|legend|summary)$/
+const oneLineElement = /^(?:li|t[dh]|d[dt]|h[1-6]|figcaption|caption|legend|summary)$/
 
 export function autop(written: string): string {
   // Line feeds within a tag are blanks.
@@ -45,7 +45,7 @@ export function autop(written: string): string {
       continue
     }
     parts.push(paragraphs(text.slice(at, tag.index), isInLine))
-    isInLine = slash === '' && ofLines.test(name)
+    isInLine = slash === '' && oneLineElement.test(name)
     if (slash === '' && untouched.has(name) && !whole.endsWith('/>')) {
       within = { name, depth: 1, start: tag.index }
     } else parts.push(whole)

@@ -92,7 +92,7 @@ const isSpace = (sign: string | undefined): boolean => sign === undefined || /\s
 /** Asterisks beside it can open or close. Renderers test one UTF-16 unit, so an emoji does not count as a symbol. */
 const isEdge = (sign: string | undefined): boolean =>
   isSpace(sign) || (sign?.length === 1 && isPunctuation(sign))
-/** Also the characters that stand for the beginning of a picture or of code (`escape-markdown.ts`). */
+/** Punctuation includes the characters that stand for the beginning of a picture or of code (`escape-markdown.ts`). */
 const isPunctuation = (sign: string | undefined): boolean =>
   sign !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(sign)
 

@@ -2,17 +2,17 @@
 
 import { replaceEnclosed } from '../text/enclosed.ts'
 
-/** For text between tags. */
+/** Escapes text between tags. */
 export function escapeText(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;')
 }
 
-/** For the value of an attribute in double quotes. */
+/** Escapes the value of an attribute in double quotes. */
 export function escapeAttribute(value: string): string {
   return escapeText(value).replace(/"/g, '&quot;')
 }
 
-/** Without an address only the words; without words the address stands for them. */
+/** A link. Without an address it is only its words; without words it shows the address. */
 export const linkHtml = (address: string, words: string = ''): string =>
   address === ''
     ? escapeText(words)

@@ -21,7 +21,7 @@ const addressBegins = '\u0007'
 const addressEnds = '\u000e'
 const plainAddress = /^(?:https?|ftp):\/\/[\w.~/?=&%#:@+,;!$'()-]*[\w/=&%#~+-]/i
 
-/** As `escapeMarkdown`, for a part of a line that `resolveSigns` completes. */
+/** Escapes a part of a line that `resolveSigns` completes. */
 export function escapeLine(text: string): string {
   const withSigns = (found: string): string => {
     const [plain = ''] = plainAddress.exec(found) ?? []

@@ -339,7 +339,7 @@ function preformatted(node: HtmlElement): string {
   return code.trim() === '' ? '' : codeBlock(code, languageOf(node))
 }
 
-/** As set by WordPress, its plugins, Prism and highlight.js. */
+/** The language of code, as set by WordPress, its plugins, Prism and highlight.js. */
 function languageOf(pre: HtmlElement): string {
   const code = pre.children.flatMap((child) => asElement(child, 'code') ?? []).slice(0, 1)
   const names = [pre, ...code].flatMap((node) => [
@@ -396,7 +396,7 @@ function isListBlock(block: string): boolean {
   return /^(?:[-*] |\d+[.)] )/.test(block)
 }
 
-/** @param first - prefix of the first line. @param rest - of all others. */
+/** @param first - prefix of the first line. @param rest - that of all others. */
 function prefixed(text: string, first: string, rest: string): string {
   if (text === '') return ''
   return text

@@ -38,18 +38,17 @@ export function readHtml(html: string): readonly HtmlNode[] | undefined {
   const parser = new Parser(tree, { decodeEntities: true, recognizeSelfClosing: true })
   for (let at = 0; at < html.length; at += charsAtOnce) {
     parser.write(html.slice(at, at + charsAtOnce))
-    if (tree.depth > depthMax) return undefined
+    if (tree.isTooDeep) return undefined
   }
   parser.end()
-  const { children } = tree.root
-  return isTooDeep(children) ? undefined : children
+  return tree.isTooDeep ? undefined : tree.root.children
 }
 
 class CountedTree extends DomHandler {
-  depth = 0
+  isTooDeep = false
 
   override onopentag(tag: string, attributes: Record<string, string>): void {
-    this.depth += 1
+    this.isTooDeep ||= this.tagStack.length > depthMax
     const classes = attributes['class'] ?? ''
     const isUnseen =
       unseen.test(classes) && !this.tagStack.some((each) => asElement(each, 'a', 'button'))
@@ -61,20 +60,6 @@ class CountedTree extends DomHandler {
       name === 'img' && late !== undefined && /^(?:data:|$)/.test(attributes['src'] ?? '')
     super.onopentag(name, isLate ? { ...attributes, src: late } : attributes)
   }
-
-  override onclosetag(): void {
-    this.depth -= 1
-    super.onclosetag()
-  }
-}
-
-function isTooDeep(nodes: readonly HtmlNode[]): boolean {
-  let level: readonly HtmlNode[] = nodes
-  for (let depth = 0; level.length > 0; depth += 1) {
-    if (depth > depthMax) return true
-    level = level.flatMap(childrenOf)
-  }
-  return false
 }
 
 export function isElement(node: HtmlNode): node is HtmlElement {
@@ -111,17 +96,6 @@ export function withAllBelow(nodes: readonly HtmlNode[]): readonly HtmlElement[]
   return nodes.flatMap((node) => (isElement(node) ? [node, ...withAllBelow(childrenOf(node))] : []))
 }
 
-/** The text of a tree unchanged, with a line feed for `<br>`. */
-export function rawText(nodes: readonly HtmlNode[]): string {
-  return nodes
-    .map((node) => {
-      if (isText(node)) return node.data
-      if (!isElement(node)) return ''
-      return node.name === 'br' ? '\n' : rawText(childrenOf(node))
-    })
-    .join('')
-}
-
 /** Anything but blanks. */
 export function hasContent(node: HtmlNode): boolean {
   return isElement(node) || rawText([node]).trim() !== ''
@@ -130,22 +104,25 @@ export function hasContent(node: HtmlNode): boolean {
 /** HTML as one line of plain text, for titles, summaries and names. */
 export function plainLine(html: string): string {
   if (!/[<&]/.test(html)) return html.replace(/\s+/g, ' ').trim()
-  const nodes = readHtml(html)
-  return (nodes === undefined ? '' : spaced(nodes)).replace(/\s+/g, ' ').trim()
+  const parts = readHtml(html)?.map(spaced) ?? []
+  return parts.join('').replace(/\s+/g, ' ').trim()
 }
 
-/** As `rawText`, with a blank between blocks, and without invisible elements. */
-function spaced(nodes: readonly HtmlNode[]): string {
-  return nodes
-    .map((node) => {
-      if (isText(node)) return node.data
-      if (!isElement(node) || notText.has(node.name)) return ''
-      const inner = spaced(childrenOf(node))
-      return /^(?:p|div|br|li|h[1-6]|tr|td|th|dt|dd|blockquote|pre|figcaption)$/.test(node.name)
-        ? ` ${inner} `
-        : inner
-    })
-    .join('')
+/** The text of a tree unchanged, with a line feed for `<br>`. */
+export function rawText(nodes: readonly HtmlNode[]): string {
+  const text = (node: HtmlNode): string =>
+    isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(childrenOf(node))
+  return nodes.map(text).join('')
+}
+
+/** The text of a node, with a blank between blocks, and without invisible elements. */
+function spaced(node: HtmlNode): string {
+  if (isText(node)) return node.data
+  if (!isElement(node) || notText.has(node.name)) return ''
+  const inner = node.children.map(spaced).join('')
+  return /^(?:p|div|br|li|h[1-6]|tr|td|th|dt|dd|blockquote|pre|figcaption)$/.test(node.name)
+    ? ` ${inner} `
+    : inner
 }
 
 /** Classes and styles of the old theme mean nothing here. */

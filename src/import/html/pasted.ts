@@ -21,7 +21,7 @@ import {
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
-/** For HTML that an app sends, which needs no tidying. */
+/** HTML that an app sends needs no tidying. */
 export { htmlToMarkdown } from './html-to-markdown.ts'
 
 /**

@@ -8,7 +8,7 @@
 import { replaceEnclosed } from '../text/enclosed.ts'
 import type { Range } from '../text/fences.ts'
 
-/** @param code - of Markdown: it stays. @returns the same without `noscript`, and without pictures of signs. */
+/** @param code - ranges of code in Markdown, which stay. @returns the same without `noscript`, and without pictures of signs. */
 export function withShownInstead(text: string, code: readonly Range[] = []): string {
   if (!/<noscript|<img\b[^<>]{0,4000}(?:emoji|smil)/i.test(text)) return text
   const bounds = [0, ...code.flat(), text.length]

@@ -25,7 +25,7 @@ export interface PostAddresses {
 
 const textFolders = ['', 'content/', '_posts/', 'source/_posts/', 'src/', 'src/content/', 'docs/']
 
-/** @param addresses - of each post the path of its file and its new address. */
+/** @param addresses - the path of each post's file, and its new address. */
 export function postAddresses(
   addresses: Iterable<readonly [path: string, address: string, title?: string]>,
 ): PostAddresses {
@@ -45,7 +45,7 @@ export function postAddresses(
   return { byPath, byName, titles }
 }
 
-/** @param path - of the text. @param notes - receives links that lead to no post. */
+/** @param path - the text's own path. @param notes - receives links that lead to no post. */
 export function linkedToPosts(
   text: string,
   path: string,

@@ -22,7 +22,7 @@ const includedWords =
   /\{\{< *include +([^\s<>]{1,300}) *>\}\}|\{%-? *include_relative +([^\s%]{1,300}) *-?%\}|<!-- *@include: *([^\s>]{1,300}) *-->|^[ \t]*--8<-- +"([^"\n]{1,300})"|\{\{#include +([^\s}]{1,300})\}\}|<([A-Z]\w{0,99})\b[^<>]{0,300}\/>/gm
 const partial = /^import +(\w+) +from +['"]([^'"\n]+\.mdx?)['"]/gm
 
-/** @param path - of the text. Files that are included by others are not looked into. */
+/** @param path - the text's own path. Files that are included by others are not looked into. */
 export async function withIncludedFiles(
   folder: SourceFolder,
   path: string,

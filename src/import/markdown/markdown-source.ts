@@ -14,7 +14,7 @@ import type {
 } from '../source/import-source.ts'
 import { resolveFiles } from '../source/resolve-files.ts'
 import { InlineFiles } from '../text/inline-files.ts'
-import { pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
+import { pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
 import { linkedToPosts, postAddresses } from './file-links.ts'
 import {
   database,
@@ -212,10 +212,7 @@ async function* inOrder(
   planned: readonly PlannedPost[],
 ): AsyncGenerator<SourceItem, void, undefined> {
   const addresses = postAddresses(
-    planned.map(
-      ({ path, slug, kind, title }) =>
-        [path, `/${kind}s/${encodeURIComponent(slug)}`, title] as const,
-    ),
+    planned.map(({ path, slug, kind, title }) => [path, postPath(kind, slug), title]),
   )
   for (const { path, slug, read: held } of planned) {
     const read = held ?? (await readPost(folder, { path }))

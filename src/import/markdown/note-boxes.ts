@@ -49,7 +49,7 @@ interface Box {
 }
 
 interface Open extends Box {
-  /** As written, for a box without an end. */
+  /** Its first line as written, which stays if the box has no end. */
   readonly line: string
   /** Blanks before its first line. */
   readonly indent: string

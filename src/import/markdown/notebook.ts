@@ -23,7 +23,7 @@ const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
 export interface Cell {
-  /** Without its options; undefined: readers saw only what it made. */
+  /** The code without its options; undefined: readers saw only what it made. */
   readonly code: string | undefined
   readonly hasOutput: boolean
 }
@@ -89,7 +89,7 @@ export const isNotebook = (path: string): boolean => /\.ipynb$/i.test(path)
 /** Colours of a terminal. */
 const colour = /\x1b\[[\d;]*m/g
 
-/** @param range - of cells, as for `slice`. @returns undefined for a file that is no notebook. */
+/** @param range - the cells to take, as for `slice`. @returns undefined for a file that is no notebook. */
 export function markdownOfNotebook(
   json: string,
   range: readonly [from?: number, to?: number | undefined] = [],

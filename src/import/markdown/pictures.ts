@@ -20,7 +20,7 @@ const rootFolders = ['static/', 'public/', 'source/', 'src/', 'content/', 'asset
 const shortNames = /^(?:[~@]\/|@(?=assets\/|images\/))/
 
 /**
- * @param path - of the text, relative to the folder.
+ * @param path - the text's path, relative to the folder.
  * @param isVault - notes of Obsidian name a picture without the folders that it is in, or with the last ones.
  * @returns undefined for what lies elsewhere.
  */

@@ -10,7 +10,7 @@ import { limits } from '../../kernel/limits.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import { decoderOf, notUtf8 } from '../source/decode-text.ts'
-import { firstBytes } from '../source/xml-files.ts'
+import { firstBytes, progressOf } from '../source/xml-files.ts'
 import type { XmlPart } from '../source/xml-records.ts'
 import { clockDate, withPlainBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
@@ -43,12 +43,11 @@ async function* records(
   zone: string,
   listener: SourceListener | undefined,
 ): AsyncGenerator<XmlPart<OldRecord>> {
-  const { size } = await stat(path)
+  const progress = progressOf([{ byteLength: (await stat(path)).size }], listener)
   const decoder = new TextDecoder(encoding)
   let lines: string[] = []
   let chars = 0
   let rest = ''
-  let bytes = 0
   const entry = function* (): Generator<XmlPart<OldRecord>> {
     const isEmpty = lines.every((line) => line.trim() === '')
     if (chars > charsMax) {
@@ -72,8 +71,7 @@ async function* records(
         if (chars <= charsMax) lines.push(line.trimEnd() === '-----' ? '-----' : line)
       }
     }
-    bytes += part.byteLength
-    listener?.read(bytes, size)
+    progress(part)
   }
   lines.push(rest)
   yield* entry()

@@ -23,9 +23,9 @@ export type OldStatus =
 
 /** A moment as the source writes it. Each form has what the others may lack. */
 export interface OldDate {
-  /** Without a zone: `2013-03-11 15:00:00`. */
+  /** UTC, written without a zone: `2013-03-11 15:00:00`. */
   readonly utc?: string
-  /** With its offset: `Mon, 11 Mar 2013 15:00:00 +0000`. */
+  /** A time with its offset: `Mon, 11 Mar 2013 15:00:00 +0000`. */
   readonly zoned?: string
   /** What a clock at the author's place showed, without a zone. */
   readonly local?: string
@@ -153,7 +153,7 @@ export function clockDate(written: string | undefined, zone: string): OldDate {
   return iso === undefined || moment === undefined ? {} : { local: plain(iso), utc: plain(moment) }
 }
 
-/** @param seconds - since 1970. @param zone - of the site. */
+/** @param seconds - since 1970. @param zone - the site's. */
 export function unixDate(seconds: string, zone: string): OldDate {
   const ms = Number(seconds) * 1_000
   if (seconds === '' || !(Math.abs(ms) < 8e15)) return {}

@@ -4,7 +4,7 @@ import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import { cut } from '../text/plain-text.ts'
-import { plainHost, queryOf, pathOf, slugOfTitle, uniqueSlugs } from '../text/slugs.ts'
+import { plainHost, queryOf, pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
 import { slugify, slugOfName } from '../../../buckets/slug-text.ts'
 import { plainLine } from '../html/html-tree.ts'
 import type { Picture, OldFile, OldPost, OldRecord } from './old-post.ts'
@@ -92,7 +92,7 @@ export class PostPlan {
     const wanted = statedSlug(post) || (await slugOfTitle(plainLine(post.title), id, importedSlug))
     const slug = this.#ownSlug(wanted || id.toLowerCase())
     if (id !== stated.id || slug !== stated.slug) this.renamed.set(place, { id, slug })
-    const path = `/${post.type === 'page' ? 'pages' : 'posts'}/${encodeURIComponent(slug)}`
+    const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
     for (const alias of aliasesOf(post)) {
       if (!this.paths.has(alias)) this.paths.set(alias, path)
     }

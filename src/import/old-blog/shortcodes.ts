@@ -40,7 +40,7 @@ const embedShortcode =
   /\[embed(?:\s[^[\]]{0,2000})?\]\s{0,99}(https?:\/\/[^\s[\]<]{1,2000})\s{0,99}\[\/embed\]/g
 const filmShortcode =
   /\[(?:youtube|vimeo|youtu|tweet|twitter|instagram|soundcloud|dailymotion|tiktok|gist|googlemaps)[ =]{1,9}["']?(https?:\/\/[^\s\]"']{1,2000})["']?[^[\]]{0,2000}\]/g
-/** Only the number, or the name, that the film has at its service. */
+/** A shortcode with only the number, or the name, that the film has at its service. */
 const filmOfId =
   /\[(youtube|vimeo|dailymotion|wpvideo|videopress)\s{1,9}(?:(?:clip_)?id=)?["']?([\w-]{5,20})["']?(?:\s[^[\]]{0,2000})?\]/g
 const attributePattern = /([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s'"\]]+))/g

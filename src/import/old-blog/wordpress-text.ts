@@ -160,7 +160,7 @@ function codeIn(html: string): readonly Range[] {
   return ranges
 }
 
-/** @param json - of the block editor; empty where there are none. */
+/** @param json - the block editor's footnotes; empty where there are none. */
 function footnotesHtml(json: string, notes: Note[]): string {
   if (json === '' || json === '[]') return ''
   const items = listOf(parsedJson(json)).flatMap((each) => {

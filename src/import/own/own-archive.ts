@@ -6,16 +6,15 @@
 
 import { stat } from 'node:fs/promises'
 import { ArchiveError, type ArchiveReader } from '../../export/archive.ts'
-import { exportFolder, openArchive } from '../../export/archive-reader.ts'
-import { manifestName, readManifest, readSumLine, sumsName } from '../../export/format.ts'
-import type { Manifest } from '../../export/format.ts'
-import { linesOf, readSmallFile } from '../../export/lines.ts'
+import { openArchive, manifestIn, manifestAt } from '../../export/archive-reader.ts'
+import { readSumLine, sumsName, type Manifest } from '../../export/format.ts'
+import { linesOf, hashed } from '../../export/lines.ts'
 import { openZip } from '../../export/zip-reader.ts'
 import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Sha256 } from '../../kernel/sha256.ts'
 
-export interface OwnArchive {
+export interface OwnArchive extends ArchiveReader {
   readonly manifest: Manifest
   /** What is missing or changed, in sentences. */
   readonly damage: readonly string[]
@@ -23,77 +22,46 @@ export interface OwnArchive {
   readonly records: readonly string[]
   /** Names of `index.md` files that somebody has edited. */
   readonly edited: readonly string[]
-  read(name: string): Promise<AsyncIterable<Uint8Array> | undefined>
-  close(): Promise<void>
 }
 
 /**
- * @param path - of a folder, or a zip.
+ * @param path - a folder, or a zip.
  * @returns undefined where there is no export of ringpost.
  * @throws ArchiveError for an export that this version cannot read; the system's error where there is no file.
  */
 export async function openOwnArchive(path: string): Promise<OwnArchive | undefined> {
   const archive = await openArchive(path)
   try {
-    const manifest = await manifestOf(archive)
-    if (manifest === undefined) {
-      await archive.close()
-      return undefined
-    }
-    const checked = await checkSums(archive, manifest)
-    return {
-      manifest,
-      ...checked,
-      read: (name) => archive.read(name),
-      close: () => archive.close(),
+    const read = await manifestIn(archive)
+    if (read.kind === 'refused') throw new ArchiveError(read.reason)
+    if (read.kind === 'manifest') {
+      return { ...archive, manifest: read.manifest, ...(await checkSums(archive, read.manifest)) }
     }
   } catch (error) {
     await archive.close()
     throw error
   }
+  await archive.close()
+  return undefined
 }
 
 /** Whether there is an export of ringpost. A zip that cannot be opened counts as one, so that the error says why. */
 export async function isOwnExport(path: string): Promise<boolean> {
   try {
-    if (/\.zip$/i.test(path)) return !(await isOtherZip(path))
-    const archive = await openArchive(path)
-    try {
-      const chunks = await archive.read(manifestName)
-      return chunks !== undefined && readManifest(await readSmallFile(chunks)).kind !== 'other'
-    } finally {
-      await archive.close()
+    if (/\.zip$/i.test(path)) {
+      const zip = (await stat(path)).isFile()
+        ? await openZip(path).catch(() => undefined)
+        : undefined
+      await zip?.close()
+      const names = zip?.files.map(({ name }) => name) ?? []
+      if (names.length === 0 || names.some((name) => name.endsWith('.ndjson'))) return true
     }
+    // Web apps have a file of this name as well.
+    return (await manifestAt(path)).kind !== 'other'
   } catch {
     // Opening it as another format reports the error.
     return false
   }
-}
-
-/** Whether a zip is from elsewhere: there are files in it, and none of an export of ringpost. */
-async function isOtherZip(path: string): Promise<boolean> {
-  const facts = await stat(path)
-  if (!facts.isFile()) return false
-  const zip = await openZip(path).catch(() => undefined)
-  if (zip === undefined) return false
-  try {
-    if (zip.files.length === 0 || zip.files.some(({ name }) => name.endsWith('.ndjson')))
-      return false
-    const folder = exportFolder(zip)
-    // Web apps have a file of this name as well.
-    const manifest = folder === undefined ? undefined : await zip.read(folder + manifestName)
-    return manifest === undefined || readManifest(await readSmallFile(manifest)).kind === 'other'
-  } finally {
-    await zip.close()
-  }
-}
-
-async function manifestOf(archive: ArchiveReader): Promise<Manifest | undefined> {
-  const chunks = await archive.read(manifestName)
-  if (chunks === undefined) return undefined
-  const read = readManifest(await readSmallFile(chunks))
-  if (read.kind === 'refused') throw new ArchiveError(read.reason)
-  return read.kind === 'manifest' ? read.manifest : undefined
 }
 
 /** Media are not read here, as each is verified when it is imported. */
@@ -113,13 +81,7 @@ async function checkSums(
   const sums = await archive.read(sumsName)
   if (sums === undefined) throw new ArchiveError(`its ${sumsName} is missing`)
   const hash = new Sha256()
-  const hashed = async function* (): AsyncGenerator<Uint8Array> {
-    for await (const chunk of sums) {
-      hash.update(chunk)
-      yield chunk
-    }
-  }
-  for await (const { number, text } of linesOf(hashed())) {
+  for await (const { number, text } of linesOf(hashed(sums, hash))) {
     const sum = readSumLine(text)
     if (sum === undefined) {
       tell(`${sumsName}, line ${number}: it names no file of an export`)

@@ -145,7 +145,8 @@ class OwnRun {
       for await (const { number, text } of linesOf(chunks)) {
         const copy = readRecord(text)
         if (typeof copy === 'string') {
-          this.#fail(`${name}, line ${number}`, copy)
+          this.#broken += 1
+          this.#listener.failed(`${name}, line ${number}`, copy)
           continue
         }
         // The revisions of a post stand right before it.
@@ -190,8 +191,7 @@ class OwnRun {
       const outcome = await this.#bring(copy)
       this.#counts[kindOf(copy)][outcome] += 1
     } catch (error) {
-      if (isAboutOne(error)) this.#fail(copyName(copy), reasonOf(error), copy)
-      else this.#stoppedBy ??= error instanceof Error ? error : new Error(String(error))
+      this.#fail(`${copy.type}/${copy.key}`, error, this.#counts[kindOf(copy)])
     }
     if (copy.type === 'posts') {
       const { created, updated, unchanged, failed } = this.#counts.posts
@@ -224,17 +224,17 @@ class OwnRun {
       const bring = (): Promise<BroughtAs> => saveEditedPage(this.#blog, this.#entry, text)
       this.#edited[this.#isDryRun ? 'updated' : await retryWhileBusy(this.#clock, bring)] += 1
     } catch (error) {
-      if (isAboutOne(error)) {
-        this.#edited.failed += 1
-        this.#listener.failed(name, reasonOf(error))
-      } else this.#stoppedBy = error instanceof Error ? error : new Error(String(error))
+      this.#fail(name, error, this.#edited)
     }
   }
 
-  #fail(what: string, reason: string, copy?: Copy): void {
-    if (copy === undefined) this.#broken += 1
-    else this.#counts[kindOf(copy)].failed += 1
-    this.#listener.failed(what, reason)
+  /** An error that is not about this record alone ends the run. */
+  #fail(what: string, error: unknown, counts: { failed: number }): void {
+    if (error instanceof ArchiveError || isAboutOnePost(error)) {
+      counts.failed += 1
+      const issues = error instanceof InvalidInputError ? error.issues : [error]
+      this.#listener.failed(what, issues.map(({ message }) => message).join('; '))
+    } else this.#stoppedBy ??= error instanceof Error ? error : new Error(String(error))
   }
 
   /** Compares the number of records with the manifest. */
@@ -253,25 +253,11 @@ function none(): { -readonly [K in keyof ImportCounts]: number } {
   return { created: 0, updated: 0, unchanged: 0, failed: 0 }
 }
 
-function copyName(copy: Copy): string {
-  return `${copy.type}/${copy.key}`
-}
-
-function isAboutOne(error: unknown): error is Error {
-  return error instanceof ArchiveError || isAboutOnePost(error)
-}
-
-function reasonOf(error: Error): string {
-  return error instanceof InvalidInputError
-    ? error.issues.map(({ message }) => message).join('; ')
-    : error.message
-}
-
 /**
  * Saves the changes that somebody made in a file of a Markdown export. The exported revision is the parent, and only
  * changed fields are saved, so that edits made in the blog since are merged.
  *
- * @param text - of `index.md`. @throws ArchiveError where it cannot be read; InvalidInputError; OperationError.
+ * @param text - an `index.md`. @throws ArchiveError where it cannot be read; InvalidInputError; OperationError.
  */
 async function saveEditedPage(
   { posts, copies }: Blog,

@@ -24,7 +24,7 @@ export interface Text extends References {
   /** The level of headings that stand first: 1, or 2 below a title of its own. */
   readonly firstLevel: number
   readonly depth: number
-  /** As `counter`, for the notes themselves. */
+  /** Counts the notes themselves, as `counter` counts their marks. */
   readonly definitions: { notes: number }
 }
 

@@ -18,7 +18,7 @@ import {
   type FlagName,
   type PostFields,
 } from '../../../buckets/post-fields.ts'
-import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
+import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
@@ -61,15 +61,9 @@ export interface ImportReport extends ImportCounts {
   readonly noted: readonly CountedKind[]
 }
 
-export interface ImportListener {
-  /** Progress of the first pass. */
-  read(done: number, total: number): void
+export interface ImportListener extends SourceListener {
   /** Before the first post is stored: how many there are, with those that have failed already. */
   found(posts: number): void
-  /** Something did not become a post; at most once each. */
-  failed(origin: string, reason: string): void
-  /** The post was stored, and the user should know something about it. */
-  noted(origin: string, note: Note): void
   done(counts: ImportCounts): void
   /** So many comments are stored so far: those of one post may take minutes. */
   commented?(comments: number): void
@@ -114,23 +108,12 @@ const flagNotes: Readonly<Record<FlagName, Note>> = {
   pinned: { kind: 'sticky or featured posts, which are pinned', text: 'it is pinned' },
   unlisted: { kind: 'posts that only their link opens', text: 'no list or feed has it' },
 }
-type Counts = { -readonly [Name in Exclude<keyof ImportReport, 'noted'>]: ImportReport[Name] }
 
-/** @throws ImportStoppedError, or SourceError of the source. */
-export async function importAll(
-  source: ImportSource,
-  options: ImportOptions,
-): Promise<ImportReport> {
-  return new Run(options).toEnd(source)
-}
-
-class Run {
-  readonly #blog: Blog
-  readonly #target: ImportTarget
+/** Collects the report of a run, and tells its listener. */
+export class Tally implements SourceListener {
   readonly #listener: ImportListener
-  readonly #clock: Clock
-  readonly #noted = new CountedNotes()
-  readonly #counts: Counts = {
+  readonly #notes = new CountedNotes()
+  readonly counts: { -readonly [Name in Exclude<keyof ImportReport, 'noted'>]: number } = {
     created: 0,
     updated: 0,
     unchanged: 0,
@@ -143,6 +126,52 @@ class Run {
     commentsUnchanged: 0,
     commentsRefused: 0,
   }
+
+  constructor(listener: ImportListener) {
+    this.#listener = listener
+  }
+
+  read(done: number, total: number): void {
+    this.#listener.read(done, total)
+  }
+
+  failed(origin: string, reason: string, count = 1): void {
+    this.counts.failed += count
+    this.#listener.failed(origin, reason)
+    this.#listener.done(this.counts)
+  }
+
+  noted(origin: string, note: Note): void {
+    this.#notes.add(origin, note)
+    this.#listener.noted(origin, note)
+  }
+
+  report(): ImportReport {
+    return { ...this.counts, noted: this.#notes.kinds() }
+  }
+
+  /** @param total - how many there were to import. */
+  stopped(total: number, cause: StoreError): ImportStoppedError {
+    const { created, updated, unchanged, failed } = this.counts
+    return new ImportStoppedError(
+      this.report(),
+      total - created - updated - unchanged - failed,
+      cause,
+    )
+  }
+}
+
+/** @throws ImportStoppedError, or SourceError of the source. */
+export function importAll(source: ImportSource, options: ImportOptions): Promise<ImportReport> {
+  return new Run(options).toEnd(source)
+}
+
+class Run {
+  readonly #blog: Blog
+  readonly #target: ImportTarget
+  readonly #listener: ImportListener
+  readonly #clock: Clock
+  readonly #tally: Tally
   #stoppedBy: StoreError | undefined
   /** Posts that are saved and not listed yet. */
   #unlisted = 0
@@ -153,78 +182,52 @@ class Run {
     this.#blog = blog
     this.#listener = listener
     this.#clock = clock
+    this.#tally = new Tally(listener)
     this.#target = isDryRun
       ? dryTarget(blog)
       : storeTarget(blog, clock, name, () => this.#stoppedBy !== undefined)
   }
 
   async toEnd(source: ImportSource): Promise<ImportReport> {
-    const listener: SourceListener = {
-      failed: (origin, reason) => this.#fail(origin, reason),
-      noted: (origin, note) => this.#note(origin, note),
-      read: (done, total) => this.#listener.read(done, total),
-    }
-    const plan = await source.plan(listener, {
+    // Where the store is away, the first post that is saved reports it.
+    const settings = await this.#blog.settings().catch(ignoreStoreError)
+    const plan = await source.plan(this.#tally, {
       nowMs: this.#clock.nowMs(),
-      timeZone: await this.#ofBlog('UTC', async () => (await this.#blog.settings()).timeZone),
-      importedSlug: (id) =>
-        this.#ofBlog(
-          undefined,
-          async () => (await lastImported(this.#blog.posts, id))?.fields.slug,
-        ),
+      timeZone: settings?.timeZone ?? 'UTC',
+      importedSlug: async (id) =>
+        (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
     })
     this.#isFetching = source.isFetching === true
     this.#listener.found(plan.total)
-    await this.#useZone(plan.timeZone)
+    // The blog takes the site's time zone, so that posts keep the days that readers saw.
+    const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)
+    if (zone !== undefined) await this.#target.timeZone(zone).catch(this.#stop)
     await this.#leadToTags(plan.tagAddresses ?? new Map())
     const posts = plan.posts()
     // All workers take posts from one generator.
     await Promise.all(Array.from({ length: postsAtOnce }, () => this.#work(posts)))
     await this.#listing
-    const report = { ...this.#counts, noted: this.#noted.kinds() }
     if (this.#stoppedBy === undefined) {
       await this.#target.end()
-      return report
+      return this.#tally.report()
     }
     await this.#list()
-    const seen = report.created + report.updated + report.unchanged + report.failed
-    throw new ImportStoppedError(report, plan.total - seen, this.#stoppedBy)
+    throw this.#tally.stopped(plan.total, this.#stoppedBy)
   }
 
-  /** @param otherwise - where the store is away: the first post that is saved reports it. */
-  async #ofBlog<T>(otherwise: T, ask: () => Promise<T>): Promise<T> {
-    try {
-      return await ask()
-    } catch (error) {
-      if (!(error instanceof StoreError)) throw error
-      return otherwise
-    }
-  }
-
-  /** The blog takes the site's time zone, so that posts keep the days that readers saw. */
-  async #useZone(named: string | undefined): Promise<void> {
-    const zone = named === undefined ? undefined : zoneName(named)
-    if (zone === undefined) return
-    try {
-      await this.#target.timeZone(zone)
-    } catch (error) {
-      if (!(error instanceof StoreError)) throw error
-      this.#stoppedBy ??= error
-    }
+  /** An error of the store ends the run. */
+  readonly #stop = (error: unknown): void => {
+    if (!(error instanceof StoreError)) throw error
+    this.#stoppedBy ??= error
   }
 
   async #leadToTags(addresses: ReadonlyMap<string, string>): Promise<void> {
     if (addresses.size > limits.tagAddressesMax) {
       const text = `${addresses.size - limits.tagAddressesMax} of them lead nowhere`
-      this.#note('tags', { kind: 'old addresses of tags beyond the limit', text })
+      this.#tally.noted('tags', { kind: 'old addresses of tags beyond the limit', text })
     }
     if (addresses.size === 0 || this.#stoppedBy !== undefined) return
-    try {
-      await this.#target.tags(addresses)
-    } catch (error) {
-      if (!(error instanceof StoreError)) throw error
-      this.#stoppedBy ??= error
-    }
+    await this.#target.tags(addresses).catch(this.#stop)
   }
 
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
@@ -233,18 +236,13 @@ class Run {
       try {
         await this.#importItem(item)
       } catch (error) {
-        if (error instanceof SourceError) {
-          this.#fail(item.post.origin, error.message)
-          continue
-        }
-        if (!(error instanceof StoreError)) throw error
-        if (!isAboutOnePost(error)) {
-          this.#stoppedBy ??= error
+        if (!(error instanceof SourceError) && !isAboutOnePost(error)) {
+          this.#stop(error)
           return
         }
-        this.#fail(item.post.origin, reasonOf(error))
+        this.#tally.failed(item.post.origin, reasonOf(error))
       }
-      this.#listener.done(this.#counts)
+      this.#listener.done(this.#tally.counts)
       this.#unlisted += 1
       if (this.#unlisted >= postsListedTogether) this.#listing ??= this.#list()
       while (this.#unlisted >= 2 * postsListedTogether) await (this.#listing ??= this.#list())
@@ -254,12 +252,7 @@ class Run {
   /** Never rejects: a store error ends the run. */
   async #list(): Promise<void> {
     this.#unlisted = 0
-    try {
-      await this.#target.list()
-    } catch (error) {
-      if (!(error instanceof StoreError)) throw error
-      this.#stoppedBy ??= error
-    }
+    await this.#target.list().catch(this.#stop)
     this.#listing = undefined
   }
 
@@ -269,22 +262,22 @@ class Run {
     const resolved = await item.resolveFiles(there)
     const wanted = wantedOf(post, resolved.body)
     const stored = await this.#target.files(resolved.files)
-    this.#counts.files += stored
+    this.#tally.counts.files += stored
     const { outcome, isConflict } = await this.#target.post(post, wanted)
     const comments = item.comments?.()
     if (comments !== undefined) await this.#importComments(post, comments)
     // Counted after its comments: a post that fails there counts as failed only.
-    this.#counts[outcome] += 1
+    this.#tally.counts[outcome] += 1
     if (outcome === 'unchanged') return
-    if (post.dateSource === 'path') this.#counts.datesFromPath += 1
-    if (post.dateSource === 'mtime') this.#counts.datesFromFile += 1
-    for (const note of [...post.notes, ...resolved.notes]) this.#note(post.origin, note)
+    if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
+    if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1
+    for (const note of [...post.notes, ...resolved.notes]) this.#tally.noted(post.origin, note)
     for (const flag of flagNames)
-      if (wanted[flag] === true) this.#note(post.origin, flagNotes[flag])
+      if (wanted[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
     if (!isConflict) return
-    this.#counts.conflicts += 1
+    this.#tally.counts.conflicts += 1
     const text = 'the blog and the file changed the same place: a conflict'
-    this.#note(post.origin, { kind: 'conflicts for an author to look at', text })
+    this.#tally.noted(post.origin, { kind: 'conflicts for an author to look at', text })
   }
 
   async #importComments(
@@ -295,13 +288,15 @@ class Run {
     const flush = async (): Promise<void> => {
       const { created, unchanged, refused } = await this.#target.comments(post.id, batch)
       batch = []
-      this.#counts.commentsCreated += created
-      this.#counts.commentsUnchanged += unchanged
-      this.#counts.commentsRefused += refused.length
-      this.#listener.commented?.(this.#counts.commentsCreated + this.#counts.commentsUnchanged)
+      this.#tally.counts.commentsCreated += created
+      this.#tally.counts.commentsUnchanged += unchanged
+      this.#tally.counts.commentsRefused += refused.length
+      this.#listener.commented?.(
+        this.#tally.counts.commentsCreated + this.#tally.counts.commentsUnchanged,
+      )
       for (const { id, reason } of refused) {
         const text = `comment ${id}: ${reason}`
-        this.#note(post.origin, { kind: 'comments that the store does not take', text })
+        this.#tally.noted(post.origin, { kind: 'comments that the store does not take', text })
       }
     }
     for await (const comment of comments) {
@@ -310,25 +305,14 @@ class Run {
     }
     if (batch.length > 0) await flush()
   }
-
-  #fail(origin: string, reason: string): void {
-    this.#counts.failed += 1
-    this.#listener.failed(origin, reason)
-    this.#listener.done(this.#counts)
-  }
-
-  #note(origin: string, note: Note): void {
-    this.#noted.add(origin, note)
-    this.#listener.noted(origin, note)
-  }
 }
 
 /** The fields as the store keeps them, for comparing with the stored post. */
 function wantedOf(post: SourcePost, body: string): PostFields {
   const revisedAt = revisedAtOf(post)
   // Pages take no comments here, and are not on the home page.
-  const ofPage = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
-  const fields = { ...fieldsOf(post), ...ofPage, body }
+  const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
+  const fields = { ...fieldsOf(post), ...pageFlags, body }
   return normaliseFields(
     checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
   )
@@ -340,7 +324,7 @@ function revisedAtOf({ revisedAt, status, publishedAt }: SourcePost): string | u
   return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt
 }
 
-function reasonOf(error: StoreError): string {
+function reasonOf(error: Error): string {
   return error instanceof InvalidInputError
     ? error.issues.map((issue) => `${issue.field}: ${issue.message}`).join('; ')
     : error.message

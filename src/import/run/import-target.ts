@@ -124,7 +124,7 @@ export function outcomeOver({ fields }: Imported): 'created' | 'updated' {
 /** Revisions per read. */
 const revisionsAtOnce = 100
 
-/** As `lastImported`. @throws InvalidInputError where there is none: the post must stay as it is. */
+/** Finds the newest revision by an import. @throws InvalidInputError where there is none: the post must stay as it is. */
 export async function demandImported(posts: Posts, id: string): Promise<Imported> {
   const last = await lastImported(posts, id)
   if (last !== undefined) return last

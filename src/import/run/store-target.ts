@@ -7,7 +7,7 @@
  */
 
 import { flagsOf, type PostFields } from '../../../buckets/post-fields.ts'
-import { StoreError } from '../../kernel/errors.ts'
+import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, PostView } from '../../store/blog/blog.ts'
@@ -111,13 +111,8 @@ function openRun({ importRuns }: Blog, entry: LogEntry, retried: Retried): Run {
     isAfterDeath,
     begin: () => (begun ??= begin()),
     async end() {
-      try {
-        await retried(() => importRuns.end())
-        await entry.end()
-      } catch (error) {
-        // All posts are stored: the sweeper or the next run lists the rest.
-        if (!(error instanceof StoreError)) throw error
-      }
+      // All posts are stored: the sweeper or the next run lists the rest.
+      await retried(() => importRuns.end()).then(() => entry.end(), ignoreStoreError)
     },
   }
 }
@@ -165,23 +160,15 @@ async function update(
   const isAsImported = known?.revision === last.revisionId
   const { revisedAt } = post
   await run.begin()
-  const saved = await retried(() =>
-    // The store would keep what is absent: the old spelling of the tags, a pin.
-    blog.posts.save(
-      post.id,
-      {
-        tagNames: [],
-        ...flagsOf({}),
-        ...changes,
-        ...(isAsImported && revisedAt !== undefined ? { revisedAt } : {}),
-      },
-      {
-        ifMatch: [last.revisionId],
-        mode: 'replace',
-        by: ownNames.importer,
-      },
-    ),
-  )
+  // The store would keep what is absent: the old spelling of the tags, a pin.
+  const fields = {
+    tagNames: [],
+    ...flagsOf({}),
+    ...changes,
+    ...(isAsImported && revisedAt !== undefined && { revisedAt }),
+  }
+  const how = { ifMatch: [last.revisionId], mode: 'replace', by: ownNames.importer } as const
+  const saved = await retried(() => blog.posts.save(post.id, fields, how))
   return {
     outcome: saved?.changed === true ? outcomeOver(last) : 'unchanged',
     isConflict: saved?.merge === 'conflict',

@@ -77,7 +77,7 @@ async function linkingNote({ files, readData }: SiteFolder): Promise<DataFile | 
   return undefined
 }
 
-/** For vaults and sites of which the author chooses the notes that are shown. */
+/** Hides a note unless it is marked as public, in vaults and sites whose author chooses them. */
 export function onlyIfChosen(head: HeadTable): HeadTable {
   return withReason(head, isPublicNote(head) ? undefined : 'it does not say "publish: true"')
 }

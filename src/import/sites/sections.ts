@@ -46,7 +46,7 @@ export interface SectionOptions {
    * @param path - relative to the content folder. @param file - relative to the imported folder.
    */
   readonly inherited?: (path: string, language: string | undefined, file: string) => HeadTable
-  /** Without a slash at its beginning. */
+  /** The old address, without a slash at its beginning. */
   readonly address: (place: SectionPlace, facts: AddressFacts) => string | undefined
 }
 
@@ -147,7 +147,7 @@ export interface Languages {
 }
 
 export interface TextLanguage {
-  /** Without the language suffix or folder. */
+  /** The path without the language's suffix or folder. */
   readonly path: string
   /** Undefined: the default one. */
   readonly language: string | undefined
@@ -167,7 +167,7 @@ export function languageOf(path: string, { known, first }: Languages): TextLangu
   return { path: rest.join('/'), language: language === first ? undefined : language }
 }
 
-/** Without a configuration: language suffixes of files that exist without a suffix as well. */
+/** Where no configuration names the languages, they are the suffixes of files that exist without a suffix as well. */
 export function languagesSeen(paths: readonly string[]): ReadonlySet<string> {
   const all = new Set(paths)
   const seen = new Set<string>()

@@ -38,7 +38,7 @@ export interface ClassifiedText {
 /** What an old address is made of. */
 export interface AddressFacts {
   readonly title: string
-  /** From front matter; empty where it gives none. */
+  /** The slug that front matter gives; may be empty. */
   readonly slug: string
   /** Local date and time, ISO 8601 without a zone; undefined: no date. */
   readonly written: string | undefined
@@ -67,7 +67,7 @@ export interface Site {
   readonly hasWikiLinks?: boolean
   /** An Obsidian vault: notes link to each other by name. */
   readonly isVault?: boolean
-  /** For texts whose front matter is of another kind. @returns undefined for one with the usual kind, or none. */
+  /** Reads front matter of another kind. @returns undefined for one with the usual kind, or none. */
   readonly readHead?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined

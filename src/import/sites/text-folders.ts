@@ -59,7 +59,7 @@ export const textFolders: readonly OpenSite[] = programs.map(
   (program) => (folder) => openProgram(program, folder),
 )
 
-/** Only where the texts have a folder: a package may be documented in its own. */
+/** Such a site has its texts in a folder: a package may be documented in its own. */
 export async function openOwnProgram(folder: SiteFolder): Promise<Site | undefined> {
   const hasFolders = folder.files.some(({ path }) => path.includes('/'))
   return hasFolders ? openProgram(ownProgram, folder) : undefined
@@ -99,7 +99,7 @@ const aboutSources =
 const isOfBlog = (path: string): boolean =>
   path.split('/').slice(0, -1).slice(0, 2).some(isBlogFolder)
 
-/** @param patterns - of Quarto: `posts/**`, `!drafts/`; `*.qmd` are those of all folders. */
+/** @param patterns - Quarto's: `posts/**`, `!drafts/`; `*.qmd` are those of all folders. */
 function isRendered(path: string, patterns: readonly string[]): boolean {
   const isIn = (pattern: string): boolean => {
     const whole = pattern.endsWith('/') ? `${pattern}**` : pattern

@@ -48,26 +48,16 @@ export async function commitTimes(root: string): Promise<ReadonlyMap<string, Com
   git.on('error', () => undefined)
   const times = new Map<string, CommitTimes>()
   let atMs = 0
-  for await (const word of words(git.stdout)) {
-    if (word.startsWith('\x01')) {
-      atMs = Number(word.slice(1)) * 1_000
-      continue
+  let rest = ''
+  for await (const chunk of git.stdout.setEncoding('utf8')) {
+    // Each part ends with a zero byte, and may begin with a line feed.
+    const parts = (rest + String(chunk)).split('\0')
+    rest = parts.pop() ?? ''
+    for (const word of parts.map((part) => part.replace(/^\n/, ''))) {
+      if (word.startsWith('\x01')) atMs = Number(word.slice(1)) * 1_000
+      // The newest commit comes first.
+      else times.set(word, { firstMs: atMs, lastMs: times.get(word)?.lastMs ?? atMs })
     }
-    // Newest first.
-    const lastMs = times.get(word)?.lastMs ?? atMs
-    if (word !== '') times.set(word, { firstMs: atMs, lastMs })
   }
   return times
-}
-
-/** Splits at zero bytes; line feeds before a part are dropped. */
-async function* words(chunks: AsyncIterable<unknown>): AsyncGenerator<string, void, undefined> {
-  const decoder = new TextDecoder()
-  let rest = ''
-  for await (const chunk of chunks) {
-    const parts = (rest + decoder.decode(chunk as Uint8Array, { stream: true })).split('\0')
-    rest = parts.pop() ?? ''
-    for (const part of parts) yield part.replace(/^\n/, '')
-  }
-  yield rest.replace(/^\n/, '')
 }

@@ -34,7 +34,7 @@ export interface FetchedMedia {
   close(): Promise<void>
 }
 
-/** For dry runs: reports each file, and downloads none. */
+/** A dry run reports each file, and downloads none. */
 export const fetchNothing: FetchedMedia = {
   fetch: (address, notes) => {
     notes.push({ kind: 'files of the old site that would be fetched', text: address.slice(0, 200) })

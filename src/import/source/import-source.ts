@@ -25,7 +25,7 @@ export interface SourcePost extends TextFields, Flags {
   readonly title: string
   /** Markdown, LF line ends. */
   readonly body: string
-  /** From `importTags`: keys, and the tags as the source writes them. */
+  /** `importTags` gives keys, and the tags as the source writes them. */
   readonly tags: readonly string[]
   readonly tagNames?: readonly string[]
   /** Unique within the run. */
@@ -79,7 +79,7 @@ export interface SourceItem {
    * @param there - the text of the post in the blog: files that it shows already are not fetched again.
    */
   resolveFiles(there?: string): Promise<TextWithFiles>
-  /** In any order. Absent: the format has no comments. */
+  /** Gives them in any order. Absent: the format has no comments. */
   comments?(): AsyncIterable<SourceComment> | Iterable<SourceComment>
 }
 

@@ -78,7 +78,7 @@ const commitWords = /\bgit (?:last modified|created)\b/i
 
 /**
  * @param path - a folder, or one Markdown file.
- * @param codePage - of texts that are not UTF-8; undefined: they are reported as unreadable.
+ * @param codePage - the encoding of texts that are not UTF-8; undefined: they are reported as unreadable.
  * @throws the system's error where there is neither.
  */
 export async function openSourceFolder(path: string, codePage?: string): Promise<SourceFolder> {
@@ -205,7 +205,7 @@ export function tooLarge(bytes: number): ReadText {
   return { kind: 'odd', reason: `${(bytes / 1_048_576).toFixed(1)} MiB is too large for a post` }
 }
 
-/** @param size - of the file, as far as is known. @returns undefined for more than `textBytesMax`. */
+/** @param size - the file's size, as far as is known. @returns undefined for more than `textBytesMax`. */
 function wholeOf(file: number, size: number): Uint8Array | undefined {
   // One byte more than there should be. A large buffer for each file keeps the collector busy.
   const bytes = Buffer.allocUnsafe(size + 1)
@@ -251,7 +251,17 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
   return {
     name,
     byteLength,
-    hash: async () => (seen = await hashOf(target, byteLength).catch(gone)),
+    async hash() {
+      const hash = new Sha256()
+      // It reads no further: a file may grow faster than it is read.
+      const chunks = byteLength === 0 ? [] : createReadStream(target, { end: byteLength - 1 })
+      try {
+        for await (const chunk of chunks) hash.update(chunk as Uint8Array)
+      } catch (error) {
+        gone(error)
+      }
+      return (seen = hash.digest())
+    },
     async bytes() {
       // A file that has grown is not read: its size was checked before.
       const { size } = await lstat(target).catch(gone)
@@ -261,17 +271,6 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
       return bytes
     },
   }
-}
-
-/** @param length - reads no further: a file may grow faster than it is read. */
-async function hashOf(file: string, length: number): Promise<string> {
-  const hash = new Sha256()
-  if (length > 0) {
-    for await (const chunk of createReadStream(file, { end: length - 1 })) {
-      hash.update(chunk as Uint8Array)
-    }
-  }
-  return hash.digest()
 }
 
 /** The code alone, as the message would repeat the path. */

@@ -3,7 +3,7 @@
 import { compareText } from '../../kernel/text.ts'
 import { isPicture } from '../text/links.ts'
 
-/** As Jekyll, Hugo, Hexo and Pelican call Markdown, and what becomes Markdown: reStructuredText and notebooks. */
+/** The endings of Markdown in Jekyll, Hugo, Hexo and Pelican, and of what becomes Markdown: reStructuredText and notebooks. */
 const markdownEnding =
   'mdx?|markdown|markdn|mkdn?|mkdown|mdown|mdwn|mdtxt|mdtext|mdn|text|rmd|rmarkdown|qmd|re?st|ipynb'
 /** Posts only with front matter: otherwise they are templates, or files for programs. `lr` is Lektor's. */
@@ -72,7 +72,7 @@ export interface Listed {
   readonly pictures: ReadonlyMap<string, string>
 }
 
-/** @param name - of a file or folder, without its path. */
+/** @param name - a file's or folder's name, without its path. */
 export function isLeftOut(name: string): boolean {
   // Jekyll, Eleventy and Quarto make `_site` of the texts.
   return name.startsWith('.') || name === 'node_modules' || name === '_site'

@@ -59,7 +59,7 @@ export async function* treesOf<T>(
 
 /** @returns a function to call with each piece of the files that was read. */
 export function progressOf(
-  files: readonly XmlFile[],
+  files: readonly Pick<XmlFile, 'byteLength'>[],
   listener: SourceListener | undefined,
 ): (piece: Uint8Array) => void {
   const size = files.reduce((sum, { byteLength }) => sum + byteLength, 0)
@@ -70,7 +70,7 @@ export function progressOf(
 /**
  * Sorted by name, as WordPress numbers them.
  *
- * @param ending - of the files that are taken from a zip.
+ * @param ending - selects the files of a folder or zip.
  * @throws SourceError; the system's error where there is no file.
  */
 export async function xmlFiles(

@@ -183,7 +183,7 @@ async function openParts(path: string): Promise<ZipReader> {
   }
 }
 
-/** Without what macOS adds to a zip. */
+/** The files of a zip, without what macOS adds. */
 function ownFiles({ files }: ZipReader): ZipReader['files'] {
   return files.filter(({ name }) => !name.startsWith('__MACOSX/'))
 }

@@ -31,7 +31,7 @@ export interface Dialect {
   readonly isKramdown?: boolean
 }
 
-/** Also in quotations and lists. */
+/** A heading, also in quotations and lists. */
 const heading = /^((?: {0,3}(?:>|[-*+] ))* {0,3})(#{1,6})([ \t]*)([^#\s!].*?)(#*)[ \t]*$/gm
 const tightHeading = /^(?: {0,3}(?:>|[-*+] ))* {0,3}#{2,6}[^#\s]/m
 const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/

@@ -65,7 +65,7 @@ export function withDestinations(
 export const targetsOf = (text: string): ReadonlySet<string> =>
   new Set(destinationsOf(text).map(({ target }) => target))
 
-/** A link as Markdown, whatever its words and target are; a picture with `!` before it. @param title - of a picture, its caption. */
+/** A link as Markdown, whatever its words and target are; a picture with `!` before it. @param title - a picture's caption. */
 export function markdownLink(words: string, target: string, title = ''): string {
   const titled = title === '' ? '' : ` "${title.replace(/\s+/g, ' ').replace(/["\\]/g, '\\$&')}"`
   return `[${words.replace(/[[\]\\]/g, '\\$&')}](<${target.replace(/[<>\n]/g, '')}>${titled})`

@@ -6,6 +6,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Note } from './notes.ts'
 import { replaceOutside, codeRanges } from './fences.ts'
 import { withDestinations } from './links.ts'
+import type { PostKind } from '../../../buckets/post-fields.ts'
 
 /**
  * The slug of a post whose source gives it no address. One that was imported under `slugOfName` of its title keeps
@@ -20,11 +21,11 @@ export async function slugOfTitle(
   importedSlug: (id: string) => Promise<string | undefined>,
 ): Promise<string> {
   const slug = slugify(title)
-  const ofName = slugOfName(title)
-  if (slug === ofName) return slug
+  const asName = slugOfName(title)
+  if (slug === asName) return slug
   const there = (await importedSlug(id)) ?? ''
-  const isOfName = there.startsWith(ofName) && /^(?:-\d+)?$/.test(there.slice(ofName.length))
-  return isOfName ? ofName : slug
+  const isOfName = there.startsWith(asName) && /^(?:-\d+)?$/.test(there.slice(asName.length))
+  return isOfName ? asName : slug
 }
 
 /**
@@ -129,3 +130,7 @@ function newPath(target: string, { hosts, paths, files }: MovedAddresses): strin
 export function plainHost(host: string): string {
   return host.toLowerCase().replace(/^www\./, '')
 }
+
+/** The address of a post in this blog. */
+export const postPath = (kind: PostKind, slug: string): string =>
+  `/${kind}s/${encodeURIComponent(slug)}`

@@ -101,7 +101,7 @@ function endOf(text: string, start: number, name: string): number | undefined {
   return undefined
 }
 
-/** Without the indentation that all lines have. */
+/** Removes the indentation that all lines have. */
 function asMarkdown(inner: string): string {
   const widths = Array.from(inner.matchAll(/\n([ \t]*)(?=\S)/g), ([, blanks = '']) => blanks.length)
   const width = Math.min(...widths.slice(0, 1_000), 80)
@@ -114,7 +114,7 @@ function asMarkdown(inner: string): string {
   )
 }
 
-/** Without any indentation, which means nothing in HTML. */
+/** Removes all indentation, which means nothing in HTML. */
 function asHtml(inner: string): string {
   let isCode = false
   return inner

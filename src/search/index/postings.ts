@@ -22,7 +22,7 @@ export const inText = 4
 export interface Posting {
   readonly fields: number
   readonly times: number
-  /** From 1 on; successive words have successive places. */
+  /** Places begin at 1; successive words have successive places. */
   readonly places: readonly number[]
 }
 

@@ -34,7 +34,7 @@ export interface SearchPost {
   readonly tags: readonly string[]
   /** Markdown, already shortened to `searchTextCharsMax`. */
   readonly text: string
-  /** Also its words must leave the index. */
+  /** The post was erased: its words must leave the index. */
   readonly isErased?: true
 }
 

@@ -53,7 +53,7 @@ export interface QueryWord {
 
 const stemWeight = 0.8
 const beginningWeight = 0.75
-/** For 0, 1 and 2 typing errors. */
+/** The weights of 0, 1 and 2 typing errors. */
 const typoWeights = [1, 0.5, 0.3] as const
 /** If no more posts than this have a word, they may have the same misspelling. */
 const rareMax = 2

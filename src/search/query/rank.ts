@@ -126,7 +126,7 @@ function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hi
   return { documents, scores }
 }
 
-/** For parts of one word, such as `node` and `js`, the mean of their scores. */
+/** Parts of one word, such as `node` and `js`, get the mean of their scores. */
 function hitsOfAll(index: SearchIndex, all: Alternative, nowMs: number): Hits {
   const each = all.map((choices) => hitsOf(index, choices, nowMs))
   const [first] = each

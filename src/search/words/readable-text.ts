@@ -25,7 +25,7 @@ const noteLink = /<sup(?:\s[^<>]{0,200})?>\[[^[\]\n]{0,20}\]\(#[^()\n]{0,200}\)<
 const attributes = /^ ?\{:[^{}\n]{0,500}\} ?$/gm
 const headingAttributes = /^( ?#{1,6} [^{\n]{0,1000}) \{[:#.][^{}\n]{0,500}\} ?$/gm
 const rule = /^[ :|-]{3,}$/gm
-/** Also GitHub's `> [!NOTE]`. */
+/** Marks at the beginning of a line, also GitHub's `> [!NOTE]`. */
 const lineMark = /^ ?(?:#{1,6} |(?:> ?)+(?:\[!\w{1,20}\](?!\())?|[-*+] (?:\[[ xX]\] )?)/gm
 const emphasis =
   /(?<![\p{L}\p{N}])[*_]{1,3}(?=[\p{L}\p{N}"“'(`])|(?<=[\p{L}\p{N}.,!?)"”'`])[*_]{1,3}(?![\p{L}\p{N}])/gu

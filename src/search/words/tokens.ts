@@ -21,7 +21,7 @@ export interface Token {
   readonly parts: readonly string[]
   /** All parts together, e.g. `nodejs`; undefined where there is one part. */
   readonly joined: string | undefined
-  /** With its sign, e.g. `c++`, `$bigcms`. */
+  /** The word with its sign, e.g. `c++`, `$bigcms`. */
   readonly signed: string | undefined
   /** A pair of letters, or the last letter, of a script without spaces. */
   readonly isDense: boolean

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { defaultFields } from '../../../buckets/post-fields.ts'
 import { changedFields, readIndex, showIndex } from '../../../src/export/index-page.ts'
-import type { ShownPost } from '../../../src/export/index-page.ts'
+import type { ExportedPost } from '../../../src/export/index-page.ts'
 
 const post = {
   ...defaultFields,
@@ -14,7 +14,7 @@ const post = {
 }
 
 /** What a save of the file changes. */
-const changedIn = (text: string, of: ShownPost = post) => {
+const changedIn = (text: string, of: ExportedPost = post) => {
   const read = readIndex(text)
   if (typeof read === 'string') throw new Error(read)
   return changedFields(read, of)
