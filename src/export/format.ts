@@ -31,13 +31,9 @@ export const recordsName = 'blog.ndjson'
 
 export type Layout = 'json' | 'markdown'
 
-export interface ExportCounts {
-  readonly posts: number
-  readonly revisions: number
-  readonly drafts: number
-  readonly comments: number
-  readonly media: number
-}
+export type ExportCounts = Readonly<
+  Record<'posts' | 'revisions' | 'drafts' | 'comments' | 'media', number>
+>
 
 export interface Manifest {
   readonly ringpostExport: number

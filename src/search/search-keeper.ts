@@ -88,7 +88,7 @@ export class SearchKeeper {
   #wake: (() => void) | undefined
   /** Whether a changed post ends it, too. */
   #isListening = false
-  #unsubscribe: (() => void) | undefined
+  #unsubscribers: (() => void)[] = []
 
   constructor(deps: KeeperDeps) {
     this.#deps = deps
@@ -123,23 +123,20 @@ export class SearchKeeper {
     if (this.#running !== undefined || this.#isStopping) return
     this.#pace = restingPace(this.#deps.clock, this.#deps.asked)
     const { walk, changes } = this.#deps.blog
-    const listening = [
+    this.#unsubscribers = [
       walk.onSeen((news) => this.#hear(news)),
       changes.onMany(() => {
         this.#isBehind = true
         if (this.#isListening) this.#wake?.()
       }),
     ]
-    this.#unsubscribe = () => {
-      for (const end of listening) end()
-    }
     this.#running = this.#run()
   }
 
   /** Saves the index if it has changed. Idempotent. */
   async stop(): Promise<void> {
     this.#isStopping = true
-    this.#unsubscribe?.()
+    for (const unsubscribe of this.#unsubscribers.splice(0)) unsubscribe()
     this.#pace?.stop()
     this.#wake?.()
     await this.#running

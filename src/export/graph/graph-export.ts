@@ -1,9 +1,17 @@
 /** The relations of a blog as texts for graph databases and tools, piece by piece. */
 
-import { graphItems, type GraphSource, type NodeItem, type RelationItem } from './graph-items.ts'
 import { upperFirst } from '../../kernel/text.ts'
-
-export type { GraphSource } from './graph-items.ts'
+import { isListed } from '../../../buckets/post-fields.ts'
+import {
+  allRelationsOf,
+  kindOfTarget,
+  slugOfTarget,
+  targetKey,
+} from '../../../buckets/relations.ts'
+import type { Relation, TargetKind } from '../../../buckets/relations.ts'
+import { tagName } from '../../../buckets/tags.ts'
+import { batchesOf } from '../../kernel/async.ts'
+import type { Blog, PostView } from '../../store/blog/blog.ts'
 
 export type GraphFormat = 'cypher' | 'graphml' | 'csv'
 
@@ -142,22 +150,17 @@ function graphmlRelation({ from, to, type, properties }: RelationItem): string {
   return `<edge ${ends}>${data({ type, ...columnsOf(properties) })}</edge>\n`
 }
 
-interface Columns {
-  readonly place?: number
-  readonly language?: string
-  readonly note?: string
-  /** All others, as JSON. */
-  readonly properties?: string
-}
+/** `properties`: all others, as JSON. */
+type Columns = Record<'place' | 'language' | 'note' | 'properties', string | number | undefined>
 
 function columnsOf(properties: RelationItem['properties'] = {}): Columns {
   const { place, language, note, ...others } = properties
   const rest = typeof place === 'string' ? { ...others, place } : others
   return {
-    ...(typeof place === 'number' ? { place } : {}),
-    ...(language === undefined ? {} : { language: String(language) }),
-    ...(note === undefined ? {} : { note: String(note) }),
-    ...(Object.keys(rest).length === 0 ? {} : { properties: JSON.stringify(rest) }),
+    place: typeof place === 'number' ? place : undefined,
+    language: language?.toString(),
+    note: note?.toString(),
+    properties: Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest),
   }
 }
 
@@ -169,15 +172,122 @@ function data(values: Readonly<Record<string, string | number | undefined>>): st
     .join('')
 }
 
-const signs: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-}
-
 function escaped(text: string): string {
   return text
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd')
-    .replace(/[&<>"]/g, (sign) => signs[sign] ?? sign)
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;')
+}
+
+/*
+ * All published posts, what they are related to, and how: for graph databases.
+ *
+ *     first pass:  posts ─▶ nodes of posts, tags, people, pages elsewhere
+ *     second pass: posts ─▶ relations, now that each address is known to lead to a post or to none
+ *
+ * Held in memory: ids and addresses, some 100 bytes a post.
+ */
+
+export interface NodeItem {
+  readonly id: string
+  readonly kind: TargetKind
+  readonly title: string
+  /** Only posts have it; ISO 8601 UTC. */
+  readonly publishedAt?: string
+  /** The whole address of its page; absent: it has none. */
+  readonly url?: string
+}
+
+export interface RelationItem extends Relation {
+  readonly from: string
+}
+
+export type GraphItem = { readonly node: NodeItem } | { readonly relation: RelationItem }
+
+export interface GraphSource {
+  readonly blog: Pick<Blog, 'walk'>
+  readonly nowMs: number
+  /** The blog's address, without a slash at its end. */
+  readonly url: string
+  /** Called with the id of a post that cannot be read now. */
+  readonly missing: (id: string) => void
+}
+
+async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem> {
+  const ids = new Set<string>()
+  const bySlug = new Map<string, string>()
+  const others = new Map<string, NodeItem>()
+  for await (const post of publishedPosts(source, source.missing)) {
+    ids.add(post.id)
+    for (const slug of post.formerSlugs ?? []) if (!bySlug.has(slug)) bySlug.set(slug, post.id)
+    for (const slug of [post.slug, post.id.toLowerCase()]) bySlug.set(slug, post.id)
+    for (const { to } of relationsOfPost(source, post)) {
+      if (!others.has(to)) others.set(to, nodeOfTarget(source, to, post))
+    }
+    yield { node: nodeOfPost(source, post) }
+  }
+  const idOf = (to: string): string => {
+    const id = bySlug.get(slugOfTarget(to) ?? '')
+    return id === undefined ? to : `post:${id}`
+  }
+  for (const node of others.values()) if (idOf(node.id) === node.id) yield { node }
+  for await (const post of publishedPosts(source, () => undefined)) {
+    // Published since the first pass, or met a second time.
+    if (!ids.delete(post.id)) continue
+    for (const relation of relationsOfPost(source, post)) {
+      const { type, to, properties } = relation
+      // One that appeared since the first pass has no node.
+      if (!others.has(to)) continue
+      const item = { from: `post:${post.id}`, type, to: idOf(to) }
+      yield { relation: properties === undefined ? item : { ...item, properties } }
+    }
+  }
+}
+
+/** A post that is saved meanwhile may come twice. */
+async function* publishedPosts(
+  { blog, nowMs }: GraphSource,
+  missing: (id: string) => void,
+): AsyncGenerator<PostView> {
+  const seen = new Set<string>()
+  for await (const page of blog.walk.changedSince(0)) {
+    const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
+    for (const id of ids) seen.add(id)
+    // Some at a time: a page of whole texts may be a gigabyte.
+    for (const part of batchesOf(ids, postsAtOnce)) {
+      const found = await blog.walk.look(part)
+      for (const id of part) {
+        const news = found.get(id)
+        if (news === undefined) missing(id)
+        else if (news.isErased !== true && isListed(news.post, nowMs)) yield news.post
+      }
+    }
+  }
+}
+
+const postsAtOnce = 32
+
+function relationsOfPost({ url }: GraphSource, post: PostView): readonly Relation[] {
+  const own = new URL(url).host
+  return allRelationsOf(post, (host) => host === own)
+}
+
+function nodeOfPost({ url }: GraphSource, post: PostView): NodeItem {
+  const { id, kind, slug, title, publishedAt } = post
+  const page = `${url}/${kind}s/${encodeURIComponent(slug)}`
+  const node = { id: `post:${id}`, kind: 'post', title, url: page } as const
+  return publishedAt === null ? node : { ...node, publishedAt }
+}
+
+/** @param by - a post that names it, which knows how tags and people are written. */
+function nodeOfTarget({ url }: GraphSource, to: string, by: PostView): NodeItem {
+  const kind = kindOfTarget(to)
+  if (kind === 'web') return { id: to, kind, title: to, url: to }
+  const name = to.slice(kind.length + 1)
+  const page = `${url}/tags/${encodeURIComponent(name)}`
+  if (kind === 'tag') return { id: to, kind, title: tagName(by, name), url: page }
+  const isAuthor = kind === 'person' && targetKey(`person:${by.author}`) === to
+  return { id: to, kind, title: isAuthor ? by.author : name.replaceAll('-', ' ') }
 }

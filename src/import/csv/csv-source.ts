@@ -77,7 +77,9 @@ function fromWix(cells: Map<string, string>): void {
   if (rich !== undefined) cells.set('body', rich)
   if (cells.delete('rich content') && cells.get('tags')?.startsWith('[') === true)
     cells.delete('tags')
-  cells.set('cover_image', withWixPictures(cells.get('cover_image') ?? ''))
+  // `wix:image://v1/a1b2~mv2.jpg/see.jpg#originWidth=6016`
+  const [, id] = /^wix:image:\/\/v1\/([^/]+)\//.exec(cells.get('cover_image') ?? '') ?? []
+  if (id !== undefined) cells.set('cover_image', wixFile(id))
 }
 
 /** The names of the columns, as front matter has them. */
@@ -149,12 +151,11 @@ function htmlOfRicos(json: string): string | undefined {
   return Array.isArray(nodes) && nodes.length > 0 ? inside(nodes, 0) : undefined
 }
 
-const inside = (nodes: unknown, depth: number): string =>
-  depth > depthMax
-    ? ''
-    : listOf(nodes)
-        .map((node) => htmlOf(objectOf(node), depth + 1))
-        .join('')
+function inside(nodes: unknown, depth: number): string {
+  const parts =
+    depth > depthMax ? [] : listOf(nodes).map((node) => htmlOf(objectOf(node), depth + 1))
+  return parts.join('')
+}
 
 function htmlOf(node: JsonObject, depth: number): string {
   const type = stringOf(node['type'])
@@ -229,8 +230,4 @@ function addressOf(file: unknown): string {
 }
 
 const wixFile = (id: string): string =>
-  id === '' ? '' : `https://static.wixstatic.com/${id.includes('video') ? 'video' : 'media'}/${id}`
-
-/** `wix:image://v1/a1b2~mv2.jpg/see.jpg#originWidth=6016` */
-const withWixPictures = (cell: string): string =>
-  cell.replace(/^wix:image:\/\/v1\/([^/]+)\/.*$/s, (_whole, id: string) => wixFile(id))
+  id && `https://static.wixstatic.com/${id.includes('video') ? 'video' : 'media'}/${id}`

@@ -19,7 +19,7 @@ import { drupal } from './drupal.ts'
 import { joomla } from './joomla.ts'
 import type { Program } from './program.ts'
 import { serendipity } from './serendipity.ts'
-import { SqlRows, type SqlRow } from './sql-rows.ts'
+import { SqlRows, type SqlRow, type RowOfTable } from './sql-rows.ts'
 import { textpattern } from './textpattern.ts'
 import { typecho } from './typecho.ts'
 import { wordpress } from './wordpress.ts'
@@ -117,15 +117,22 @@ async function copyOf(
   const columns = new Map<string, readonly string[]>()
   for (const file of files) {
     const rows = new SqlRows((table) => wanted.get(named.exec(table)?.[2] ?? ''), columns)
-    let letters: CopyText | undefined
+    let letters: { readonly decoder: TextDecoder | undefined } | undefined
+    const take = ({ table, row }: RowOfTable): void => {
+      const isLatin1 = letters?.decoder === undefined
+      keep(
+        table,
+        isLatin1 ? new Map(Array.from(row, ([name, value]) => [name, fromLatin1(value)])) : row,
+      )
+    }
     for await (const chunk of file.chunks(() => (isWhole = false))) {
-      letters ??= copyText(chunk)
-      for (const { table, row } of rows.write(letters.decode(chunk))) {
-        if (row.size > 0) keep(table, letters.rowOf(row))
-      }
+      letters ??= { decoder: decoderOfCopy(chunk) }
+      const text =
+        letters.decoder?.decode(chunk, { stream: true }) ?? Buffer.from(chunk).toString('latin1')
+      for (const each of rows.write(text)) if (each.row.size > 0) take(each)
       progress(chunk)
     }
-    for (const { table, row } of rows.end()) keep(table, letters?.rowOf(row) ?? row)
+    for (const each of rows.end()) take(each)
     isWhole &&= rows.isWhole
     isNameless ||= rows.isNameless
   }
@@ -152,10 +159,17 @@ function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: s
   return found.sort((a, b) => b.count - a.count)
 }
 
-interface CopyText {
-  decode(chunk: Uint8Array): string
-  /** What a row of the decoded text says. */
-  rowOf(row: SqlRow): SqlRow
+/**
+ * The letters of a copy of a database, which mostly names its encoding at the beginning: `SET NAMES utf8mb4`.
+ *
+ * @returns undefined for `latin1`, whose values are decoded one by one (`fromLatin1`).
+ */
+function decoderOfCopy(beginning: Uint8Array): TextDecoder | undefined {
+  const head = Buffer.from(beginning.subarray(0, 4_096)).toString('latin1')
+  const name = /\bSET NAMES '?(\w+)/i.exec(head)?.[1]?.toLowerCase() ?? 'latin1'
+  const encoding = encodings[name]
+  const decoder = encoding === undefined ? decoderOf(beginning) : new TextDecoder(encoding)
+  return name === 'latin1' && decoder.encoding === 'utf-8' ? undefined : decoder
 }
 
 /** MySQL's names for what was used before UTF-8 → the web's. */
@@ -181,21 +195,6 @@ const encodings: Readonly<Record<string, string>> = {
   cp932: 'shift_jis',
   ujis: 'euc-jp',
   eucjpms: 'euc-jp',
-}
-
-/** The letters of a copy of a database, which mostly names its encoding at the beginning: `SET NAMES utf8mb4`. */
-function copyText(beginning: Uint8Array): CopyText {
-  const head = Buffer.from(beginning.subarray(0, 4_096)).toString('latin1')
-  const [, named = 'latin1'] = /\bSET NAMES '?(\w+)/i.exec(head) ?? []
-  const encoding = encodings[named.toLowerCase()]
-  const decoder = encoding === undefined ? decoderOf(beginning) : new TextDecoder(encoding)
-  if (named.toLowerCase() !== 'latin1' || decoder.encoding !== 'utf-8') {
-    return { decode: (chunk) => decoder.decode(chunk, { stream: true }), rowOf: (row) => row }
-  }
-  return {
-    decode: (chunk) => Buffer.from(chunk).toString('latin1'),
-    rowOf: (row) => new Map(Array.from(row, ([name, value]) => [name, fromLatin1(value)])),
-  }
 }
 
 const windows1252 = new TextDecoder('windows-1252')

@@ -116,13 +116,10 @@ export class SqlRows {
     if (end === undefined) return undefined
     creation.lastIndex = at
     const [, created] = creation.exec(this.#text) ?? []
-    if (created !== undefined) {
-      const columns = this.#text.slice(creation.lastIndex, end).matchAll(columnLine)
-      this.#columns.set(
-        created,
-        Array.from(columns, ([, name, bare = '']) => name ?? bare),
-      )
-    }
+    if (created === undefined) return end
+    const lines = this.#text.slice(creation.lastIndex, end).matchAll(columnLine)
+    const columns = Array.from(lines, ([, name, bare = '']) => name ?? bare)
+    this.#columns.set(created, columns)
     return end
   }
 
@@ -210,11 +207,7 @@ const signs: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '0'
 /** A copy: a part of a string keeps all of it in memory. @param value - with its quotes. */
 function quoted(value: string): string {
   const signsIn = value.startsWith('"') ? /\\([^])|""/g : /\\([^])|''/g
-  return Buffer.from(
-    value
-      .slice(1, -1)
-      .replace(signsIn, (whole, sign?: string) =>
-        sign === undefined ? whole.slice(1) : (signs[sign] ?? sign),
-      ),
-  ).toString()
+  const plain = (whole: string, sign?: string): string =>
+    sign === undefined ? whole.slice(1) : (signs[sign] ?? sign)
+  return Buffer.from(value.slice(1, -1).replace(signsIn, plain)).toString()
 }

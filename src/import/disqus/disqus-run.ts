@@ -5,7 +5,7 @@
  *          ──second pass─▶ comments, grouped by post ──some thousand at once──▶ store
  *
  * Ids are derived from Disqus's numbers, so a run may be repeated, and killed at any moment. Comments that are there
- * already are not changed; those imported from WordPress are recognised by their text (`commentsThere`).
+ * already are not changed; those imported from WordPress are recognised by their text (`twinFinder`).
  *
  * Invariant: memory is bounded by the threads of the export, some hundred bytes each, and one batch of comments.
  */
@@ -34,7 +34,7 @@ export function importDisqus(
   files: readonly XmlFile[],
   options: ImportOptions,
 ): Promise<ImportReport> {
-  return new DisqusRun(path, files, options).toEnd()
+  return new DisqusRun(files, options).toEnd(path)
 }
 
 /** Comments of one post stored together: its thread is written once for them. */
@@ -43,7 +43,6 @@ const commentsAtOnce = 500
 type HeldComment = { readonly postId: string; readonly comment: SourceComment }
 
 class DisqusRun {
-  readonly #path: string
   readonly #files: readonly XmlFile[]
   readonly #options: ImportOptions
   readonly #entry: LogEntry
@@ -51,16 +50,15 @@ class DisqusRun {
   /** Derived ids of comments → ids of their duplicates in the blog. */
   readonly #twins = new Map<string, string>()
 
-  constructor(path: string, files: readonly XmlFile[], options: ImportOptions) {
+  constructor(files: readonly XmlFile[], options: ImportOptions) {
     this.#tally = new Tally(options.listener)
-    this.#path = path
     this.#files = files
     this.#options = options
     this.#entry = logEntry(options.blog, options.clock, options.name)
   }
 
-  async toEnd(): Promise<ImportReport> {
-    const surveyed = await survey(this.#path, this.#files, this.#tally)
+  async toEnd(path: string): Promise<ImportReport> {
+    const surveyed = await survey(path, this.#files, this.#tally)
     const total = surveyed.comments + this.#tally.counts.failed
     this.#options.listener.found(total)
     try {
@@ -145,10 +143,10 @@ class DisqusRun {
   async #importToPost(postId: string, comments: SourceComment[]): Promise<void> {
     const { blog, listener, isDryRun = false } = this.#options
     comments.sort((a, b) => compareText(a.createdAt, b.createdAt))
-    const there = await this.#ask(() => commentsThere(blog.comments, postId, comments))
+    const twinOf = await this.#ask(() => twinFinder(blog.comments, postId, comments))
     const fresh: SourceComment[] = []
     for (const comment of comments) {
-      const twin = there.has(comment.id) ? comment.id : there.takeDuplicate(comment)
+      const twin = twinOf(comment)
       if (twin === undefined) fresh.push(comment)
       else if (twin !== comment.id) this.#twins.set(comment.id, twin)
     }
@@ -194,13 +192,6 @@ function reasonOf(found: FoundPost, thread: SurveyedThread): string {
   return `${count}: no post here stands or stood there; import it first, or add "/${path}" to its aliases, and run this again`
 }
 
-/** Comments that the blog has from the same time. */
-interface CommentsThere {
-  has(id: string): boolean
-  /** The id of a comment with the same second and text; each is returned once. */
-  takeDuplicate(comment: SourceComment): string | undefined
-}
-
 const atOnce = 1_000
 const lowestId = '0'.repeat(26)
 /** For shorter texts the author must be the same as well: old programs stored only the day. */
@@ -210,12 +201,13 @@ const ownWordsCharsMin = 20
  * Recognises comments under other ids: a Disqus that was synchronised with WordPress exports the same ones.
  *
  * @param comments - those of one post; at least one, oldest first.
+ * @returns a function that gives the id of a comment in the blog: its own, or once that of one with the same second and text.
  */
-async function commentsThere(
+async function twinFinder(
   { ofPost, cursorAt }: Pick<Blog['comments'], 'ofPost' | 'cursorAt'>,
   postId: string,
   comments: readonly SourceComment[],
-): Promise<CommentsThere> {
+): Promise<(comment: SourceComment) => string | undefined> {
   const first = comments.at(0)
   const last = comments.at(-1)
   const stored: CommentView[] = []
@@ -233,14 +225,12 @@ async function commentsThere(
   }
   const ids = new Set(stored.map(({ id }) => id))
   const bySaying = groupBy(stored, sayingOf)
-  return {
-    has: (id) => ids.has(id),
-    takeDuplicate: (comment) => {
-      const same = bySaying.get(sayingOf(comment)) ?? []
-      const isLong = lettersOf(comment.body).length >= ownWordsCharsMin
-      const at = same.findIndex(({ author }) => isLong || author === comment.author)
-      return at < 0 ? undefined : same.splice(at, 1)[0]?.id
-    },
+  return (comment) => {
+    if (ids.has(comment.id)) return comment.id
+    const same = bySaying.get(sayingOf(comment)) ?? []
+    const isLong = lettersOf(comment.body).length >= ownWordsCharsMin
+    const at = same.findIndex(({ author }) => isLong || author === comment.author)
+    return at < 0 ? undefined : same.splice(at, 1)[0]?.id
   }
 }
 

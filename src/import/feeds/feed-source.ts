@@ -19,7 +19,7 @@ import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { DomUtils } from 'htmlparser2'
 import { parsedJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
-import { listOf, objectOf, stringOf } from '../text/json-values.ts'
+import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { isPicture } from '../text/links.ts'
 
@@ -206,13 +206,11 @@ function entriesOfXml(
   })
 }
 
-const first = (...texts: readonly (string | undefined)[]): string =>
-  texts.find((text) => text !== undefined && text !== '') ?? ''
-
 function rssEntry(item: XmlElement): FeedEntry {
   const stated = (name: string): string => textIn(item, name)
   const guid = stated('guid')
-  const address = first(stated('feedburner:origLink'), stated('link'), /^https?:/.exec(guid)?.input)
+  const address =
+    stated('feedburner:origLink') || stated('link') || (/^https?:/.test(guid) ? guid : '')
   const [file] = elementsIn(item, 'enclosure')
   return {
     kind: 'entry',
@@ -223,8 +221,8 @@ function rssEntry(item: XmlElement): FeedEntry {
     summary: stated('description'),
     // `ann@example.org (Ann)`
     author: stated('dc:creator') || stated('author').replace(/^\S+@\S+\s*\((.*)\)$/, '$1'),
-    date: first(stated('pubDate'), stated('dc:date')),
-    changed: first(stated('atom:updated'), stated('dcterms:modified')),
+    date: stated('pubDate') || stated('dc:date'),
+    changed: stated('atom:updated') || stated('dcterms:modified'),
     tags: ['category', 'dc:subject']
       .flatMap((name) => elementsIn(item, name))
       .map(DomUtils.textContent),
@@ -236,7 +234,9 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
   const links = elementsIn(entry, 'link').map(({ attribs }) => attribs)
   const leads = (to: string): string =>
     links.find(({ rel = 'alternate' }) => rel === to)?.['href'] ?? ''
-  const address = textIn(entry, 'feedburner:origLink') || leads('alternate')
+  const stated = (name: string): string => textIn(entry, name)
+  const changed = stated('updated') || stated('modified')
+  const address = stated('feedburner:origLink') || leads('alternate')
   return {
     kind: 'entry',
     id: textIn(entry, 'id') || address,
@@ -246,12 +246,10 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
     text: htmlIn(entry, 'content'),
     summary: htmlIn(entry, 'summary'),
     author: textIn(entry, 'author', 'name') || author,
-    date: first(
-      ...['published', 'issued', 'updated', 'modified'].map((name) => textIn(entry, name)),
-    ),
-    changed: first(textIn(entry, 'updated'), textIn(entry, 'modified')),
-    tags: elementsIn(entry, 'category').map(({ attribs }) =>
-      first(attribs['label'], attribs['term']),
+    date: stated('published') || stated('issued') || changed,
+    changed,
+    tags: elementsIn(entry, 'category').map(
+      ({ attribs: { label = '', term = '' } }) => label || term,
     ),
     file: leads('enclosure'),
   }
@@ -278,7 +276,7 @@ function entriesOfJson(json: string, path: string): readonly FeedPart[] {
   const older = stringOf(feed['next_url'])
   const entries = feed['items'].map((each): FeedEntry => {
     const item = objectOf(each)
-    const stated = (name: string): string => stringOf(item[name])
+    const stated = textsOfJson(item)
     const plain = (name: string): string => escapeText(stated(name))
     return {
       kind: 'entry',
@@ -288,14 +286,13 @@ function entriesOfJson(json: string, path: string): readonly FeedPart[] {
       text: stated('content_html') || plain('content_text').replace(/\n/g, '<br />'),
       summary: plain('summary'),
       author: authorOf(item) || authorOf(feed),
-      date: first(stated('date_published'), stated('date_modified')),
+      date: stated('date_published') || stated('date_modified'),
       changed: stated('date_modified'),
       tags: listOf(item['tags']).map(stringOf),
-      file: first(
-        stated('image'),
-        stated('banner_image'),
-        stringOf(objectOf(listOf(item['attachments'])[0])['url']),
-      ),
+      file:
+        stated('image') ||
+        stated('banner_image') ||
+        textsOfJson(listOf(item['attachments'])[0])('url'),
     }
   })
   return [site, ...(older === '' ? [] : [{ kind: 'older', address: older } as const]), ...entries]

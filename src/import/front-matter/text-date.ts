@@ -3,7 +3,6 @@
 import { oneLine } from '../../kernel/text.ts'
 import type { PostStatus } from '../../../buckets/post-fields.ts'
 import { momentIn } from '../../kernel/time-zone.ts'
-import type { FileTimes } from '../source/commit-times.ts'
 import type { DateSource } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { dateOfPath, readDate } from '../text/dates.ts'
@@ -11,6 +10,7 @@ import { cut } from '../text/plain-text.ts'
 import { isTable, type HeadTable } from './head-values.ts'
 import { namesOf } from './names.ts'
 import { plainNames } from './publication.ts'
+import type { FileTimes } from '../source/source-folder.ts'
 
 /** Written without `-` and `_`. */
 const dateNames = [

@@ -28,15 +28,15 @@ export interface GhostPost {
   /** Sorted as in the editor. */
   readonly tags: readonly JsonObject[]
   readonly authors: readonly JsonObject[]
-}
-
-export interface GhostExport {
-  readonly posts: readonly GhostPost[]
-  readonly settings: ReadonlyMap<string, string>
+  /** The whole site asked for a password. */
+  readonly isBehindPassword: boolean
 }
 
 /** @throws SourceError for other JSON. */
-export function readGhostExport(json: string, path: string): GhostExport {
+export function readGhostExport(
+  json: string,
+  path: string,
+): { posts: GhostPost[]; settings: Map<string, string> } {
   const top = objectOf(parsed(json.replace(/^\uFEFF/, ''), path))
   const first = listOf(top['db'])[0]
   const db = isJsonObject(first) ? first : isJsonObject(top['db']) ? top['db'] : top
@@ -49,25 +49,16 @@ export function readGhostExport(json: string, path: string): GhostExport {
   const tagsOf = joined(data['posts_tags'], 'tag_id', tags)
   const authorsOf = joined(data['posts_authors'], 'author_id', users)
   const metaOf = byId(data['posts_meta'], 'post_id')
-  return {
-    posts: listOf(data['posts']).map((row) => {
-      const fields = objectOf(row)
-      const id = stringOf(fields['id'])
-      const own = authorsOf(id)
-      const sole = users.get(stringOf(fields['author_id']))
-      return {
-        fields,
-        meta: metaOf.get(id) ?? {},
-        tags: tagsOf(id),
-        authors: own.length > 0 || sole === undefined ? own : [sole],
-      }
-    }),
-    settings: new Map(
-      listOf(data['settings'])
-        .map(textsOfJson)
-        .map((row) => [row('key'), row('value')]),
-    ),
-  }
+  const setting = listOf(data['settings']).map(textsOfJson)
+  const settings = new Map(setting.map((row) => [row('key'), row('value')]))
+  const isBehindPassword = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
+  const posts = data['posts'].map(objectOf).map((fields) => {
+    const id = stringOf(fields['id'])
+    const sole = users.get(stringOf(fields['author_id']))
+    const authors = authorsOf(id).length > 0 || sole === undefined ? authorsOf(id) : [sole]
+    return { fields, meta: metaOf.get(id) ?? {}, tags: tagsOf(id), authors, isBehindPassword }
+  })
+  return { posts, settings }
 }
 
 function parsed(json: string, path: string): unknown {

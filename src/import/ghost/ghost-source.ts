@@ -1,7 +1,7 @@
 /** The import source for a Ghost export: one JSON document, kept in memory during the run. */
 
 import { limits } from '../../kernel/limits.ts'
-import { compareText, parseUrl } from '../../kernel/text.ts'
+import { compareText, parseUrl, oneLine } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ulid.ts'
 import type {
   ImportSource,
@@ -9,8 +9,8 @@ import type {
   SourceListener,
   TargetBlog,
 } from '../source/import-source.ts'
-import { filesOf, resolveFiles, type FormatOptions, type OldSite } from '../source/resolve-files.ts'
-import { InlineFiles } from '../text/inline-files.ts'
+import { filesOf, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
+import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
 import {
   plainHost,
   withNewLinks,
@@ -19,22 +19,30 @@ import {
   uniqueSlugs,
   postPath,
 } from '../text/slugs.ts'
+import type { MovedAddresses } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
-import { behindPassword, ghostDate, isPage, originOf, readGhostPost } from './ghost-post.ts'
-import type { GhostAddresses } from './ghost-post.ts'
-import { listOf, objectOf, stringOf } from '../text/json-values.ts'
+import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { parse } from 'yaml'
-import type { Note } from '../text/notes.ts'
+import { draftNow, type Note } from '../text/notes.ts'
 import { parsedJson } from '../../kernel/json.ts'
-import { zoneNamed } from '../text/dates.ts'
+import { zoneNamed, readDate } from '../text/dates.ts'
 import { TagAddresses } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
+import type { Tagged } from '../../../buckets/tags.ts'
+import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
+import { plainLine } from '../html/html-tree.ts'
+import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
+import { readLexical } from './lexical.ts'
+import { readMobiledoc } from './mobiledoc.ts'
+import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
+import { type Piece } from './cards.ts'
+import { fromDialect } from '../text/dialects.ts'
+import { textOfHtml } from '../html/post-html.ts'
+import type { JsonObject } from '../../kernel/json.ts'
+import type { PostKind } from '../../../buckets/post-fields.ts'
 
-interface PlannedPost {
-  readonly post: GhostPost
-  readonly placed: GhostAddresses
-}
+type PlannedPost = GhostPost & Pick<SourcePost, 'id' | 'slug' | 'aliases'>
 
 export async function openGhost(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await openGhostFiles(path, options.media)
@@ -50,21 +58,15 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       )
       const redirects = redirectsOf(json, yaml, (note) => listener.noted('redirects', note))
       const permalinks = permalinksOf(routes, settings.get('permalinks'))
-      const isClosed = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
-      const shown = isClosed
-        ? all.map((post) => ({ ...post, fields: { ...post.fields, visibility: behindPassword } }))
-        : all
-      const planned = await place(shown, permalinks, redirects, listener, importedSlug)
+      const planned = await place(all, permalinks, redirects, listener, importedSlug)
       const timeZone = zoneNamed(settings.get('timezone') ?? settings.get('active_timezone'))
       const tags = new TagAddresses()
-      for (const { post } of planned) {
-        for (const { slug, name } of post.tags) tags.add(stringOf(slug), stringOf(name))
-      }
+      for (const { slug, name } of planned.flatMap((post) => post.tags))
+        tags.add(stringOf(slug), stringOf(name))
       // Ghost's default time zone says nothing of the author.
-      const isChosen = timeZone !== undefined && timeZone !== 'Etc/UTC'
       return {
         total: planned.length,
-        ...(isChosen ? { timeZone } : {}),
+        timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
         tagAddresses: tags.found,
         posts: () => posts(planned, files, options),
       }
@@ -104,11 +106,13 @@ async function place(
       (alias) => alias !== '' && !/\p{Cc}/u.test(alias),
     )
     placed.push({
-      post,
-      placed: { id, slug: ownSlug(wanted), aliases: aliases.sort().slice(0, limits.aliasesMax) },
+      ...post,
+      id,
+      slug: ownSlug(wanted),
+      aliases: aliases.sort().slice(0, limits.aliasesMax),
     })
   }
-  return placed.sort((a, b) => compareText(dateOf(a.post), dateOf(b.post)))
+  return placed.sort((a, b) => compareText(dateOf(a), dateOf(b)))
 }
 
 const dateOf = ({ fields }: GhostPost): string =>
@@ -130,25 +134,20 @@ async function* posts(
     address: options.oldSite ?? '',
   }
   // Where two posts had one address, the older keeps it.
-  const paths = new Map(
-    planned
-      .toReversed()
-      .flatMap(({ post, placed: { slug, aliases } }) =>
-        aliases.map((alias) => [alias, postPath(isPage(post) ? 'page' : 'post', slug)]),
-      ),
-  )
+  const paths = new Map<string, string>()
+  for (const post of planned.toReversed()) {
+    for (const alias of post.aliases) paths.set(alias, postPath(kindOf(post), post.slug))
+  }
   const host = parseUrl(options.oldSite ?? '')?.host
   const hosts = new Set(host === undefined ? [] : [plainHost(host)])
-  for (const { post, placed } of planned) {
+  for (const post of planned) {
     const inline = new InlineFiles()
     const fields = { ...post.fields }
     for (const name of textFields) fields[name] = inline.takeFrom(stringOf(fields[name]))
-    const read = readGhostPost({ ...post, fields }, placed, options.html)
-    const notes = [...read.notes]
-    const body = withNewLinks(read.body, { hosts, paths }, notes)
+    const read = readGhostPost({ ...post, fields }, { hosts, paths }, options.html)
     yield {
-      post: { ...read, body, notes },
-      resolveFiles: (there) => resolveFiles(body, filesOf(oldSite, body, there), inline),
+      post: read,
+      resolveFiles: (there) => resolveFiles(read.body, filesOf(oldSite, read.body, there), inline),
     }
   }
 }
@@ -190,7 +189,7 @@ function oldPathsOf(post: GhostPost, permalinks: readonly string[]): readonly st
     author: stringOf(post.authors[0]?.['slug']),
     primary_author: stringOf(post.authors[0]?.['slug']) || 'all',
   }
-  const patterns = isPage(post) ? [usualPermalink] : permalinks
+  const patterns = kindOf(post) === 'page' ? [usualPermalink] : permalinks
   const paths = patterns.map((pattern) => {
     const path = pattern.replace(/\{(\w+)\}/g, (_whole, name: string) => values[name] ?? '')
     return path.includes('//') ? '' : pathOf(path)
@@ -230,4 +229,163 @@ function parsedYaml(text: string): unknown {
   } catch {
     return undefined
   }
+}
+
+const kindOf = ({ fields: { type, page } }: GhostPost): PostKind =>
+  type === 'page' || page === 1 || page === true ? 'page' : 'post'
+
+function originOf({ fields }: GhostPost): string {
+  const title = cut(oneLine(stringOf(fields['title'])), 60) || 'without a title'
+  const slug = stringOf(fields['slug'])
+  return slug === '' ? `"${title}"` : `"${title}" (${cut(slug, 60)})`
+}
+
+/** Before version 1 Ghost wrote epoch ms. */
+function ghostDate(value: unknown): string | undefined {
+  if (typeof value === 'number') {
+    return Number.isFinite(value) && Math.abs(value) < 8e15
+      ? new Date(value).toISOString()
+      : undefined
+  }
+  return typeof value === 'string' && value !== '' ? readDate(value)?.iso : undefined
+}
+
+function readGhostPost(
+  post: PlannedPost,
+  moved: MovedAddresses,
+  html: 'keep' | 'markdown',
+): SourcePost {
+  const { fields, id, slug, aliases } = post
+  const text = textsOfJson(fields)
+  const notes: Note[] = []
+  const status = statusOf(post, notes)
+  const publishedAt = ghostDate(fields['published_at'])
+  if (status === 'published' && publishedAt === undefined) {
+    notes.push({ kind: 'posts without a date', text: 'its date is 1 January 1970' })
+  }
+  noteWhatStays(post, notes)
+  const title = postTitle(text('title'), notes, () => plainLine(text('html')))
+  // Ghost writes a placeholder for the site's address.
+  const body = bodyOf(piecesOf(post, notes), html, notes).replace(siteAddress, '')
+  return {
+    id,
+    origin: originOf(post),
+    title,
+    summary: cut(oneLine(printable(text('custom_excerpt'), [])), limits.summaryCharsMax),
+    ...tagsOf(post, notes),
+    body: withNewLinks(body, moved, notes),
+    slug,
+    isSlugStated: stringOf(fields['slug']) !== '',
+    status,
+    kind: kindOf(post),
+    author: authorsOf(post),
+    pinned: fields['featured'] === true || fields['featured'] === 1,
+    publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
+    dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
+    // Until version 1 posts were numbered, and feeds had the other id.
+    ...knownToFeeds(
+      text(typeof fields['id'] === 'string' ? 'id' : 'uuid'),
+      ghostDate(fields['updated_at']),
+    ),
+    aliases,
+    notes,
+  }
+}
+
+/** The editor's own format; where that cannot be read, the HTML that Ghost rendered. */
+function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
+  const { fields } = post
+  const lexical = stringOf(fields['lexical'])
+  const mobiledoc = stringOf(fields['mobiledoc'])
+  const rendered = printable(stringOf(fields['html']), notes)
+  const own =
+    (lexical === '' ? undefined : readLexical(lexical, notes)) ??
+    (mobiledoc === '' ? undefined : readMobiledoc(mobiledoc, notes))
+  if (own === undefined && lexical + mobiledoc !== '') {
+    const text = 'what the editor kept cannot be read; the page that Ghost made of it was taken'
+    notes.push({ kind: 'texts that were taken from their HTML', text })
+  }
+  const markdown = stringOf(fields['markdown'])
+  const isMarkdown = rendered === '' && markdown !== ''
+  const other: Piece = isMarkdown
+    ? { kind: 'markdown', text: markdown }
+    : { kind: 'html', text: withoutMarks(rendered) }
+  const pieces = own ?? [other]
+  const clean = pieces.map(({ kind, text }): Piece => ({ kind, text: printable(text, notes) }))
+  return [...featured(post, clean), ...clean]
+}
+
+/** `<!--kg-card-begin: html-->` and the like. */
+const withoutMarks = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
+
+/** The picture above the text, unless the text contains it. */
+function featured({ fields, meta }: GhostPost, pieces: readonly Piece[]): readonly Piece[] {
+  const source = stringOf(fields['feature_image']) || stringOf(fields['image'])
+  if (source === '' || pieces.some(({ text }) => text.includes(escapeAttribute(source)))) return []
+  const alt = stringOf(meta['feature_image_alt'])
+  const caption = stringOf(meta['feature_image_caption'])
+  const under = plainLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
+  const text = `<p>${imageHtml(source, alt)}</p>${under}`
+  return [{ kind: 'html', text }]
+}
+
+const siteAddress = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g
+
+function statusOf({ fields, isBehindPassword }: GhostPost, notes: Note[]): 'draft' | 'published' {
+  const status = stringOf(fields['status']) || 'published'
+  const visibility = stringOf(fields['visibility']) || 'public'
+  const become = (what: string): 'draft' => draftNow(what, notes)
+  if (status === 'draft') return 'draft'
+  if (status === 'scheduled') return become('scheduled posts (their date is kept)')
+  if (status === 'sent') return become('posts that were sent as letters only')
+  if (status !== 'published') return become('posts of another status')
+  if (isBehindPassword) return become('posts of a site that asked for its password')
+  return visibility === 'public' ? 'published' : become('posts that only members could read')
+}
+
+function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
+  const isInternal = ({ name, visibility }: JsonObject): boolean =>
+    visibility === 'internal' || stringOf(name).startsWith('#')
+  if (tags.some(isInternal)) {
+    const text = tags.filter(isInternal).map(nameOrSlug).join(', ').slice(0, 200)
+    notes.push({ kind: 'internal tags, which are left out', text })
+  }
+  return importTags(tags.filter((tag) => !isInternal(tag)).map(nameOrSlug), notes)
+}
+
+const nameOrSlug = ({ name, slug }: JsonObject): string => stringOf(name) || stringOf(slug)
+
+function authorsOf({ authors }: GhostPost): string {
+  const names = authors.map((author) => oneLine(printable(nameOrSlug(author), [])))
+  return bylineOf(names.filter((name) => name !== '').join(', '))
+}
+
+/** Notes fields that posts do not have here. */
+function noteWhatStays({ fields }: GhostPost, notes: Note[]): void {
+  const scripts = [fields['codeinjection_head'], fields['codeinjection_foot']]
+  if (scripts.some((each) => stringOf(each).trim() !== '')) {
+    notes.push({ kind: 'code injected into posts, which is left out', text: 'it had some' })
+  }
+  const canonical = stringOf(fields['canonical_url'])
+  if (canonical !== '') {
+    notes.push({ kind: 'canonical addresses, which are left out', text: canonical.slice(0, 200) })
+  }
+}
+
+/** Markdown cards are written so. */
+const dialect = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
+
+/** Joins adjacent pieces of HTML before converting them, as a list may extend over several. */
+export function bodyOf(pieces: readonly Piece[], html: 'keep' | 'markdown', notes: Note[]): string {
+  const joined: Piece[] = []
+  for (const { kind, text } of pieces) {
+    const before = kind === 'html' && joined.at(-1)?.kind === kind ? joined.pop() : undefined
+    joined.push({ kind, text: before === undefined ? text : `${before.text}\n${text}` })
+  }
+  const blocks = joined.map(({ kind, text }) => {
+    if (kind === 'markdown') return fromDialect(text.trim(), dialect)
+    return textOfHtml(text, kind === 'own html' ? 'keep' : html, notes).trim()
+  })
+  const body = blocks.filter((block) => block !== '').join('\n\n')
+  return body === '' ? '' : `${body}\n`
 }

@@ -56,36 +56,25 @@ function line(markers: readonly unknown[], document: JsonObject): string {
   for (const marker of markers) {
     const [type, opened, closed, value] = listOf(marker)
     for (const index of listOf(opened)) {
-      const { tag, start } = markup(listOf(listOf(document['markups'])[numberOf(index)]))
-      open.push(tag)
+      const [start, end] = markup(listOf(listOf(document['markups'])[numberOf(index)]))
+      open.push(end)
       html += start
     }
-    html +=
-      type === 1
-        ? atom(listOf(listOf(document['atoms'])[numberOf(value)]))
-        : escapeText(stringOf(value))
-    for (let left = Math.min(numberOf(closed) || 0, open.length); left > 0; left--) {
-      html += end(open.pop() ?? '')
-    }
+    // A marker of type 1 is an atom: a soft return is a line break, and others give their text.
+    const [atom, text] =
+      type === 1 ? listOf(listOf(document['atoms'])[numberOf(value)]) : ['', value]
+    html += atom === 'soft-return' ? '<br>' : escapeText(stringOf(text))
+    for (let left = Math.min(numberOf(closed) || 0, open.length); left > 0; left--)
+      html += open.pop() ?? ''
   }
-  return html + open.reverse().map(end).join('')
+  return html + open.reverse().join('')
 }
 
-const end = (tag: string): string => (tag === '' ? '' : `</${tag}>`)
-
-function markup(given: readonly unknown[]): { readonly tag: string; readonly start: string } {
-  const tag = stringOf(given[0]).toLowerCase()
-  if (!markupTags.test(tag)) return { tag: '', start: '' }
-  if (tag !== 'a') return { tag, start: `<${tag}>` }
-  const attributes = listOf(given[1])
-  const at = attributes.indexOf('href')
-  const address = at === -1 ? '' : stringOf(attributes[at + 1])
-  return address === ''
-    ? { tag: '', start: '' }
-    : { tag, start: `<a href="${escapeAttribute(address)}">` }
-}
-
-/** A soft return is a line break; other atoms give their text. */
-function atom([name, value]: readonly unknown[]): string {
-  return name === 'soft-return' ? '<br>' : escapeText(stringOf(value))
+/** @returns its opening and its closing tag; empty for one that is not known. */
+function markup([name, attributes]: readonly unknown[]): readonly [start: string, end: string] {
+  const tag = stringOf(name).toLowerCase()
+  if (tag !== 'a') return markupTags.test(tag) ? [`<${tag}>`, `</${tag}>`] : ['', '']
+  const at = listOf(attributes).indexOf('href')
+  const address = at === -1 ? '' : stringOf(listOf(attributes)[at + 1])
+  return address === '' ? ['', ''] : [`<a href="${escapeAttribute(address)}">`, '</a>']
 }

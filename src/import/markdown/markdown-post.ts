@@ -31,7 +31,6 @@ import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/si
 import { fromPandoc } from './pandoc.ts'
 import { withoutTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
 import { changeOf, dateOfText, type DateHabits } from '../front-matter/text-date.ts'
-import type { FileTimes } from '../source/commit-times.ts'
 import { isHtmlName, isMarkdownName } from '../source/text-names.ts'
 import { tagsInNote, withoutMarksOfNotes, withoutWikiLinks } from './file-links.ts'
 import { derivedId } from '../../kernel/ulid.ts'
@@ -41,6 +40,7 @@ import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { withoutLeftShortcodes } from './theme-tags.ts'
 import { plainWords } from '../html/html-tree.ts'
+import type { FileTimes } from '../source/source-folder.ts'
 
 export interface SourceText extends FileTimes, DateHabits {
   /** Relative to the imported folder, `/` between its parts. */

@@ -1,7 +1,6 @@
 /** The import source for a folder of Markdown files: each file is a post, with pictures beside it. */
 
 import { createHash } from 'node:crypto'
-import type { PostKind } from '../../../buckets/post-fields.ts'
 import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -12,8 +11,7 @@ import type {
   SourcePost,
   TargetBlog,
 } from '../source/import-source.ts'
-import { resolveFiles } from '../source/resolve-files.ts'
-import { InlineFiles } from '../text/inline-files.ts'
+import { resolveFiles, InlineFiles } from '../source/resolve-files.ts'
 import { pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
 import { linkedToPosts, postAddresses } from './file-links.ts'
 import {
@@ -45,16 +43,14 @@ interface ReadFile extends MarkdownPost {
 }
 
 /** A post as the first pass leaves it. */
-interface PlannedPost {
+interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly path: string
   readonly date: string
-  readonly kind: PostKind
-  readonly title: string
-  readonly slug: string
   /** Undefined: to be read again. */
   readonly read: ReadFile | undefined
   readonly language: string | undefined
-  readonly isDraft: boolean
+  /** Where several texts have one name, the lowest keeps the plain slug: the published one in the default language. */
+  readonly rank: number
 }
 
 interface Folder extends TargetBlog {
@@ -186,14 +182,11 @@ async function plan(
       slug: titleSlug || post.slug,
       read: isHeld ? read : undefined,
       language,
-      isDraft: post.status === 'draft',
+      rank: (post.status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
     })
   }
   const ownSlug = uniqueSlugs()
-  // Where several texts have one name, the published one in the default language keeps the plain slug.
-  const weight = ({ language, isDraft }: PlannedPost): number =>
-    (isDraft ? 2 : 0) + (language === undefined ? 0 : 1)
-  const byReaders = [...found].sort((a, b) => weight(a) - weight(b))
+  const byReaders = found.sort((a, b) => a.rank - b.rank)
   const planned = byReaders.map((each) => ({ ...each, slug: ownSlug(each.slug, each.language) }))
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),

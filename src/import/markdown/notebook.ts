@@ -22,14 +22,11 @@ const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
 const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
-export interface Cell {
-  /** The code without its options; undefined: readers saw only what it made. */
-  readonly code: string | undefined
-  readonly hasOutput: boolean
-}
-
-/** @param info - what stands behind the language. @param isShown - where the cell does not say it. */
-function cellOf(source: string, info = '', isShown = true): Cell {
+/**
+ * @param info - what stands behind the language. @param isShown - where the cell does not say it.
+ * @returns the code without its options, empty where readers saw only what it made, and whether they saw that.
+ */
+function cellOf(source: string, info = '', isShown = true): { code: string; hasOutput: boolean } {
   const says = (names: string, value: 'true' | 'false'): boolean =>
     new RegExp(`^\\W{1,2}\\s*\\|\\s*(?:${names}):\\s*${value}\\b`, 'm').test(source) ||
     new RegExp(`\\b(?:${names})\\s*=\\s*${value.charAt(0)}`, 'i').test(info)
@@ -39,7 +36,7 @@ function cellOf(source: string, info = '', isShown = true): Cell {
   const hasCode = isShown ? !says('echo', 'false') : says('echo', 'true')
   const code = source.replace(options, '').trimEnd()
   return {
-    code: isHidden || !hasCode || isMarked('hide_input') || code.trim() === '' ? undefined : code,
+    code: isHidden || !hasCode || isMarked('hide_input') ? '' : code,
     hasOutput: !isHidden && !says('output|eval', 'false') && !isMarked('hide_output'),
   }
 }
@@ -56,14 +53,11 @@ export function withoutCells(text: string, head: HeadTable, notes: Note[]): stri
     const [found, indent = '', raw, plain, language = '', info = ''] =
       cell.exec(text.slice(start, end)) ?? []
     if (found === undefined) continue
-    const source = text.slice(
-      start + found.length,
-      Math.max(start + found.length, text.lastIndexOf('\n', end - 1)),
-    )
+    const source = text.slice(start + found.length, text.lastIndexOf('\n', end - 1))
     const isRun = raw === '' && plain === '' && !diagram.test(language)
     const { code, hasOutput } = cellOf(source, info, !isRun || !areHidden)
     if (isRun && hasOutput) computed += 1
-    const block = code === undefined ? '' : codeBlock(code, language.toLowerCase())
+    const block = code && codeBlock(code, language.toLowerCase())
     const shown = raw === '' ? block : language === 'html' ? source : ''
     edits.push([start, end, shown.replace(/^(?=.)/gm, indent)])
   }
@@ -126,7 +120,7 @@ function cellText(cell: JsonObject, language: string, isFirst: boolean): string 
       const { code, hasOutput } = cellOf(source)
       const outputs = hasOutput ? listOf(cell['outputs']) : []
       const results = outputs.map((output) => outputText(objectOf(output)))
-      return [code === undefined ? '' : codeBlock(code, language), ...results]
+      return [code && codeBlock(code, language), ...results]
         .filter((part) => part !== '')
         .join('\n\n')
     }

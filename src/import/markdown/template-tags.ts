@@ -20,7 +20,14 @@ import type { Note } from '../text/notes.ts'
 import { fencedRanges, isInside, codeRanges } from '../text/fences.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { markdownLink, playerTag, filmPlaces, isPicture } from '../text/links.ts'
-import { boxLine, codeHead, hexoWords, quotation, shownByInclude } from './theme-tags.ts'
+import {
+  boxLine,
+  codeHead,
+  hexoWords,
+  quotation,
+  shownByInclude,
+  argumentValues,
+} from './theme-tags.ts'
 import type { HeadTable, HeadValue } from '../front-matter/head-values.ts'
 import { isTable } from '../front-matter/head-values.ts'
 
@@ -332,9 +339,7 @@ function addressOfCard(name: string, rest: string): string | undefined {
 
 /** `"a.png", "A map"`, and `a.png --alt A map` of Jekyll Picture Tag. */
 function unnamedPicture(rest: string): string | undefined {
-  const given = [...rest.matchAll(/"([^"]*)"|'([^']*)'|([^\s"',]+)/g)].map(
-    ([, double, single, plain]) => double ?? single ?? plain ?? '',
-  )
+  const given = argumentValues(rest, /"([^"]*)"|'([^']*)'|([^\s"',]+)/g)
   const at = given.findIndex(isPicture)
   const next = given[at + 1] ?? ''
   const [, stated] = / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
@@ -459,12 +464,9 @@ function fenced(open: Tag, text: string, close: Tag): string {
     .replace(/\{%-?\s*(?:end)?raw\s*-?%\}/g, '')
     .replace(/^[ \t]*\n|\n[ \t]*$/g, '')
   if (/\bhl_inline\s*=\s*true/.test(open.rest)) return `\`\` ${code.trim()} \`\``
-  const isHighlight = open.name === 'highlight'
-  const isDiagram = /^(?:plantuml|mermaid)$/.test(open.name)
-  if (isDiagram) return codeBlock(code, open.name)
-  const { caption, language: named } = isHighlight
-    ? { caption: '', language: argumentsOf(open.rest).first ?? '' }
-    : codeHead(open.rest)
+  if (/^(?:plantuml|mermaid)$/.test(open.name)) return codeBlock(code, open.name)
+  const highlighted = { caption: '', language: argumentsOf(open.rest).first ?? '' }
+  const { caption, language: named } = open.name === 'highlight' ? highlighted : codeHead(open.rest)
   const language = /^[\w+#.-]{1,40}$/.test(named) ? named : ''
   return `${caption === '' ? '' : `${caption}\n\n`}${codeBlock(code, language)}`
 }

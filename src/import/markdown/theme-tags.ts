@@ -92,10 +92,13 @@ function image(words: readonly string[]): string | undefined {
 
 /** Splits `a "b c" 'd "e" "f"'`; the last form is Octopress's title with alternative text. */
 function wordsIn(rest: string): readonly string[] {
-  return [...rest.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)]
-    .map(([, double, single, plain]) => double ?? single ?? plain ?? '')
-    .map((word) => /^"?([^"]*?)"?\s+"[^"]*"$/.exec(word)?.[1] ?? word)
+  const words = argumentValues(rest, /"([^"]*)"|'([^']*)'|(\S+)/g)
+  return words.map((word) => /^"?([^"]*?)"?\s+"[^"]*"$/.exec(word)?.[1] ?? word)
 }
+
+/** @param pattern - has a group for each way of quoting. */
+export const argumentValues = (rest: string, pattern: RegExp): readonly string[] =>
+  Array.from(rest.matchAll(pattern), ([, double, single, plain]) => double ?? single ?? plain ?? '')
 
 /** Reads the caption and language of a code block. */
 export function codeHead(rest: string): { readonly caption: string; readonly language: string } {
@@ -149,9 +152,9 @@ export function boxLine(name: string, rest: string): string | undefined {
   const kind = [given.get('type'), given.get('level'), first, name]
     .map((each) => (each ?? '').toLowerCase())
     .find(isAlertName)
-  const quoted = [...others.matchAll(/"([^"]+)"|'([^']+)'/g)]
-    .map(([, double, single]) => double ?? single ?? '')
-    .find((each) => !isAlertName(each.toLowerCase()) && !/^fa\w? /.test(each))
+  const quoted = argumentValues(others, /"([^"]+)"|'([^']+)'/g).find(
+    (each) => !isAlertName(each.toLowerCase()) && !/^fa\w? /.test(each),
+  )
   return `::: ${kind ?? 'note'} ${stated ?? quoted ?? ''}`.trimEnd()
 }
 

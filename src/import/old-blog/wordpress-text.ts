@@ -17,12 +17,6 @@ import { codeShortcodes, pictureHtml, shortcodesToHtml, withTables } from './sho
 import type { FindPictures } from './shortcodes.ts'
 import type { Picture } from './old-post.ts'
 
-export interface WordPressText {
-  readonly body: string
-  /** Plain text before `<!--more-->`; empty without such a mark. */
-  readonly teaser: string
-}
-
 export interface TextOptions {
   readonly html: 'keep' | 'markdown'
   /** Inserted above the text unless the text contains it. */
@@ -37,7 +31,12 @@ export interface TextOptions {
 
 const moreMark = /<!--\s{0,99}more\b[^<>]{0,999}-->/i
 
-export function readText(content: string, options: TextOptions, notes: Note[]): WordPressText {
+/** @returns the text, and as `teaser` its plain words before `<!--more-->`; empty without such a mark. */
+export function readText(
+  content: string,
+  options: TextOptions,
+  notes: Note[],
+): Record<'body' | 'teaser', string> {
   if (options.isMarkdown) {
     const body = fromDialect(printable(content, notes).replace(moreMark, ''))
     return { body: `${body.trim()}\n`, teaser: '' }
@@ -113,11 +112,6 @@ const teaserOf = (html: string): string => cut(plainWordsOf(html), limits.summar
 export const plainWordsOf = (html: string): string =>
   plainLine(withoutMarks(html, []).replace(/\[[^[\]]*\]/g, ' '))
 
-interface Footnote {
-  readonly id: string
-  readonly html: string
-}
-
 /** Simple Footnotes, Modern Footnotes, Easy Footnotes, Footnotes Made Easy and others have these. */
 const shortcode =
   /\[(ref|mfn|modern_footnote|efn_note|footnote|footnotes?_note|fn|fnote|sidenote|bg_footnote)(?:\s[^[\]]{0,400})?\]/g
@@ -134,10 +128,10 @@ const place = /\[(?:footnotes?(?:_list)?|efn_reference|references|reference_cont
  * @returns the text, and behind it the footnotes that stood in it.
  */
 function withFootnotes(text: string): string {
-  const found: Footnote[] = []
+  const found: string[] = []
   const mark = (html: string): string => {
     const id = `footnote-${found.length + 1}`
-    found.push({ id, html: html.trim() })
+    found.push(footnoteHtml(id, html.trim()))
     return `<sup><a href="#${id}" id="${id}-link">${found.length}</a></sup>`
   }
   if (!/\[\w*(?:ref|note|mfn|fn)|\(\(/.test(text)) return text
@@ -167,20 +161,18 @@ function footnotesHtml(json: string, notes: Note[]): string {
     const { id, content } = objectOf(each)
     const isWhole =
       typeof id === 'string' && typeof content === 'string' && /^[\w-]{1,80}$/.test(id)
-    return isWhole ? [{ id, html: printable(content, notes) }] : []
+    return isWhole ? [footnoteHtml(id, printable(content, notes))] : []
   })
   if (items.length > 0) return listHtml(items)
   notes.push({ kind: 'footnotes that cannot be read', text: json.slice(0, 200) })
   return ''
 }
 
-/** The text links to them by id, and they link back. */
-function listHtml(items: readonly Footnote[]): string {
-  const lines = items.map(
-    ({ id, html }) => `<li><p id="${id}">${html} <a href="#${id}-link">↩</a></p></li>`,
-  )
-  return `\n<hr />\n<ol>${lines.join('')}</ol>`
-}
+/** The text links to a footnote by its id, and that links back. */
+const footnoteHtml = (id: string, html: string): string =>
+  `<li><p id="${id}">${html} <a href="#${id}-link">↩</a></p></li>`
+
+const listHtml = (items: readonly string[]): string => `\n<hr />\n<ol>${items.join('')}</ol>`
 
 /*
  * Removes the comments by which WordPress's block editor marks blocks. Some blocks are a comment alone, because

@@ -23,7 +23,7 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, BroughtAs, Copy, CopyType } from '../../store/blog/blog.ts'
 import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { OwnArchive } from './own-archive.ts'
-import type { ImportCounts, ImportOptions } from '../run/import-run.ts'
+import type { ImportOptions } from '../run/import-run.ts'
 import { changedFields, readIndex } from '../../export/index-page.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
@@ -77,8 +77,6 @@ export async function restoreExport(
   return new OwnRun(archive, options).toEnd()
 }
 
-type Counts = Record<RecordKind, { -readonly [Name in keyof RestoreCounts]: number }>
-
 class OwnRun {
   readonly #archive: OwnArchive
   readonly #blog: Blog
@@ -86,7 +84,7 @@ class OwnRun {
   readonly #listener: RestoreListener
   readonly #isDryRun: boolean
   readonly #entry: LogEntry
-  readonly #counts: Counts = {
+  readonly #counts = {
     posts: none(),
     revisions: none(),
     drafts: none(),
@@ -193,10 +191,7 @@ class OwnRun {
     } catch (error) {
       this.#fail(`${copy.type}/${copy.key}`, error, this.#counts[kindOf(copy)])
     }
-    if (copy.type === 'posts') {
-      const { created, updated, unchanged, failed } = this.#counts.posts
-      this.#listener.done(created + updated + unchanged + failed)
-    }
+    if (copy.type === 'posts') this.#listener.done(total(this.#counts.posts))
   }
 
   #bring(copy: Copy): Promise<BroughtAs> {
@@ -241,15 +236,16 @@ class OwnRun {
   #compare(): void {
     const { counts } = this.#archive.manifest
     for (const type of ['posts', 'revisions', 'drafts', 'comments', 'media'] as const) {
-      const { created, updated, unchanged, failed } = this.#counts[type]
-      const found = created + updated + unchanged + failed
+      const found = total(this.#counts[type])
       if (found >= counts[type]) continue
       this.#damage.push(`${type}: ${counts[type]} written, ${found} in its files`)
     }
   }
 }
 
-function none(): { -readonly [K in keyof ImportCounts]: number } {
+const total = (counts: RestoreCounts): number => Object.values(counts).reduce((a, b) => a + b)
+
+function none(): Record<keyof RestoreCounts, number> {
   return { created: 0, updated: 0, unchanged: 0, failed: 0 }
 }
 

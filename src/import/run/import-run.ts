@@ -8,7 +8,7 @@
  * recognised and not created twice.
  *
  * Invariant: texts in memory are bounded by what the source holds and `postsAtOnce`.
- * Not here: reading a format (`markdown/`, `wordpress/`), saving a post (`store-target.ts`).
+ * Not here: reading a format (`markdown/`, `wordpress/`), saving a post (`import-target.ts`).
  */
 
 import {
@@ -33,8 +33,8 @@ import {
   type SourceListener,
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
-import { lastImported, isAboutOnePost, dryTarget, type ImportTarget } from './import-target.ts'
-import { storeTarget } from './store-target.ts'
+import { lastImported, isAboutOnePost, ImportTarget } from './import-target.ts'
+import { ownNames } from '../../kernel/own-names.ts'
 
 export { logEntry } from './import-target.ts'
 export { undoImport, type Fate } from './undo-import.ts'
@@ -183,9 +183,13 @@ class Run {
     this.#listener = listener
     this.#clock = clock
     this.#tally = new Tally(listener)
-    this.#target = isDryRun
-      ? dryTarget(blog)
-      : storeTarget(blog, clock, name, () => this.#stoppedBy !== undefined)
+    this.#target = new ImportTarget(
+      blog,
+      clock,
+      name,
+      isDryRun,
+      () => this.#stoppedBy !== undefined,
+    )
   }
 
   async toEnd(source: ImportSource): Promise<ImportReport> {
@@ -201,7 +205,9 @@ class Run {
     this.#listener.found(plan.total)
     // The blog takes the site's time zone, so that posts keep the days that readers saw.
     const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)
-    if (zone !== undefined) await this.#target.timeZone(zone).catch(this.#stop)
+    const guess = { isGuess: true }
+    if (zone !== undefined)
+      await this.#write((blog) => blog.changeSettings({ timeZone: zone }, ownNames.importer, guess))
     await this.#leadToTags(plan.tagAddresses ?? new Map())
     const posts = plan.posts()
     // All workers take posts from one generator.
@@ -221,13 +227,17 @@ class Run {
     this.#stoppedBy ??= error
   }
 
+  async #write(ask: (blog: Blog) => Promise<unknown>): Promise<void> {
+    await this.#target.write(ask).catch(this.#stop)
+  }
+
   async #leadToTags(addresses: ReadonlyMap<string, string>): Promise<void> {
     if (addresses.size > limits.tagAddressesMax) {
       const text = `${addresses.size - limits.tagAddressesMax} of them lead nowhere`
       this.#tally.noted('tags', { kind: 'old addresses of tags beyond the limit', text })
     }
     if (addresses.size === 0 || this.#stoppedBy !== undefined) return
-    await this.#target.tags(addresses).catch(this.#stop)
+    await this.#write((blog) => blog.leadToTags(addresses))
   }
 
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
@@ -252,14 +262,14 @@ class Run {
   /** Never rejects: a store error ends the run. */
   async #list(): Promise<void> {
     this.#unlisted = 0
-    await this.#target.list().catch(this.#stop)
+    await this.#write(({ posts }) => posts.listMany())
     this.#listing = undefined
   }
 
   async #importItem(item: SourceItem): Promise<void> {
     const { post } = item
-    const there = this.#isFetching ? await this.#target.storedBody(post.id) : undefined
-    const resolved = await item.resolveFiles(there)
+    const there = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
+    const resolved = await item.resolveFiles(there?.body)
     const wanted = wantedOf(post, resolved.body)
     const stored = await this.#target.files(resolved.files)
     this.#tally.counts.files += stored

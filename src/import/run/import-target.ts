@@ -1,15 +1,31 @@
-/** Where a run saves posts: the store (`store-target.ts`), or nowhere in a dry run. */
+/**
+ * Saves posts, comments and files in the store, each once however often the import runs. A dry run reads and compares,
+ * and writes nothing.
+ *
+ * A post that has changed in the source is saved with the last imported revision as its parent, so that edits made in
+ * the blog since are merged and not overwritten. An unchanged post is not written, unless a killed run may have left it
+ * out of the listings.
+ */
 
 import { digitsOf, markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
-import { postFieldNames, type PostFields } from '../../../buckets/post-fields.ts'
-import { retryWhileBusy } from '../../kernel/async.ts'
+import { postFieldNames, flagsOf, type PostFields } from '../../../buckets/post-fields.ts'
+import { retryWhileBusy, atATime } from '../../kernel/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Blog, BroughtComments, CommentToBring } from '../../store/blog/blog.ts'
-import type { NoteSteps, Posts, RevisionSummary } from '../../store/blog/blog.ts'
+import type {
+  Blog,
+  BroughtComments,
+  CommentToBring,
+  NoteSteps,
+  Posts,
+  RevisionSummary,
+  PostView,
+} from '../../store/blog/blog.ts'
 import type { ImportedFile, SourcePost } from '../source/import-source.ts'
 import { destinationsOf, withDestinations } from '../text/links.ts'
+
+const by = ownNames.importer
 
 export interface SaveOutcome {
   readonly outcome: 'created' | 'updated' | 'unchanged'
@@ -18,22 +34,141 @@ export interface SaveOutcome {
 }
 
 /** Every method may throw a StoreError, and may be repeated. */
-export interface ImportTarget {
-  /** Sets the blog's time zone, unless somebody has chosen one. */
-  timeZone(zone: string): Promise<void>
-  /** Makes old addresses of tags lead to them. */
-  tags(addresses: ReadonlyMap<string, string>): Promise<void>
-  /** @returns the number of files that this run had not stored before. */
-  files(files: readonly ImportedFile[]): Promise<number>
+export class ImportTarget {
+  readonly #blog: Blog
+  readonly #isDryRun: boolean
+  readonly #retried: <T>(ask: () => Promise<T>) => Promise<T>
+  readonly #entry: LogEntry
+  readonly #inTurn = atATime(1)
+  /** Hashes of stored files, and those with a former path: many texts may show the same one. */
+  readonly #stored = new Set<string>()
+  readonly #redirected = new Set<string>()
+  /** The posts that a dry run has found in the blog. */
+  readonly #known = new Set<string>()
+  #killed: Promise<boolean> | undefined
+  #begun: Promise<unknown> | undefined
+
+  /** @param isOver - once true, failed requests are not repeated. */
+  constructor(blog: Blog, clock: Clock, name: string, isDryRun: boolean, isOver: () => boolean) {
+    this.#blog = blog
+    this.#isDryRun = isDryRun
+    this.#retried = (ask) => retryWhileBusy(clock, ask, isOver)
+    this.#entry = logEntry(blog, clock, name)
+  }
+
+  /** Makes a request that writes, unless the run is dry. */
+  async write<T>(ask: (blog: Blog) => Promise<T>): Promise<T | undefined> {
+    return this.#isDryRun ? undefined : this.#retried(() => ask(this.#blog))
+  }
+
+  async storedPost(id: string): Promise<PostView | undefined> {
+    return (await this.#retried(() => this.#blog.walk.look([id]))).get(id)?.post
+  }
+
+  /** Stores one file at a time, as each may be large. @returns the number of those that this run had not stored before. */
+  files(files: readonly ImportedFile[]): Promise<number> {
+    return this.#inTurn(async () => {
+      const before = this.#stored.size
+      for (const file of files) {
+        const { hash, name, contentType, formerly = [] } = file
+        if (!this.#stored.has(hash) && !this.#isDryRun) {
+          const bytes = await file.bytes()
+          await this.write(({ media }) => media.put({ bytes, name, contentType, by }))
+        }
+        this.#stored.add(hash)
+        const fresh = formerly.filter((path) => !this.#redirected.has(`${hash} ${path}`))
+        if (fresh.length > 0) await this.write(({ media }) => media.lead(hash, fresh))
+        for (const path of fresh) this.#redirected.add(`${hash} ${path}`)
+      }
+      return this.#stored.size - before
+    })
+  }
+
   /** @param wanted - the post's fields, as the store keeps them. */
-  post(post: SourcePost, wanted: PostFields): Promise<SaveOutcome>
-  comments(postId: string, comments: readonly CommentToBring[]): Promise<BroughtComments>
-  /** Adds the posts saved so far to the listings. */
-  list(): Promise<void>
-  /** The body of a post in the blog; undefined where there is none. */
-  storedBody(postId: string): Promise<string | undefined>
-  /** The run has reached its end. */
-  end(): Promise<void>
+  async post(post: SourcePost, wanted: PostFields): Promise<SaveOutcome> {
+    const there = this.#isDryRun
+      ? ((await this.storedPost(post.id)) ?? 'created')
+      : await this.#create(post.id, wanted)
+    if (there === 'created') return { outcome: 'created', isConflict: false }
+    if (this.#isDryRun) this.#known.add(post.id)
+    const done = await this.#update(post, wanted, there)
+    if (done.outcome === 'unchanged' && !this.#isDryRun && (await this.#wasOneKilled())) {
+      await this.write(({ posts }) => posts.complete(post.id))
+    }
+    return done
+  }
+
+  /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
+  async comments(postId: string, comments: readonly CommentToBring[]): Promise<BroughtComments> {
+    if (!this.#isDryRun) return this.#blog.comments.bring(postId, comments, this.#entry.note)
+    const unchanged = this.#known.has(postId) ? comments.length : 0
+    return { created: comments.length - unchanged, unchanged, refused: [] }
+  }
+
+  /** Marks in the store that the run has ended. If that fails, the sweeper or the next run lists the rest. */
+  async end(): Promise<void> {
+    await this.write(({ importRuns }) => importRuns.end()).then(
+      () => this.#entry.end(),
+      ignoreStoreError,
+    )
+  }
+
+  /** Whether an earlier run was killed. Reads the store once. */
+  #wasOneKilled(): Promise<boolean> {
+    return (this.#killed ??= this.#retried(() => this.#blog.importRuns.isOneOpen()))
+  }
+
+  /** Marks in the store that the run has begun, before its first write. */
+  readonly #begin = async (): Promise<void> => {
+    await (this.#begun ??= this.#wasOneKilled()
+      .then(() => this.write(({ importRuns }) => importRuns.begin()))
+      .then(this.#entry.begin))
+  }
+
+  /** Creates first: for a known id the store answers with the post, and no new id needs an expensive read. */
+  async #create(id: string, wanted: PostFields): Promise<PostView | 'created' | undefined> {
+    try {
+      const options = { id, by, isOneOfMany: true, beforeNew: this.#begin }
+      const { changed, post } = await this.#retried(() => this.#blog.posts.create(wanted, options))
+      // An answer may be lost, and an older post may be found at the second try only.
+      const isOfRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
+      return isOfRun && (changed || isSame(wanted, post)) ? 'created' : post
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code !== 'BLOG_KEY_REUSED') throw error
+      return this.#retried(() => this.#blog.posts.read(id))
+    }
+  }
+
+  async #update(
+    post: SourcePost,
+    wanted: PostFields,
+    there: PostView | undefined,
+  ): Promise<SaveOutcome> {
+    const unchanged: SaveOutcome = { outcome: 'unchanged', isConflict: false }
+    // The usual case of a repeated import needs no further read.
+    if (there?.isPending === false && isSame(keepGuesses(post, wanted, there), there))
+      return unchanged
+    const last = await this.#retried(() => lastImported(this.#blog.posts, post.id))
+    const message = 'a post with this id was not made by an import'
+    if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
+    const input = keepGuesses(post, wanted, last.fields)
+    if (isSame(input, last.fields)) return unchanged
+    // A post whose import was taken back comes anew.
+    const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
+    if (this.#isDryRun) return { outcome, isConflict: false }
+    // Feeds call it as before: it may have been imported when that id was not kept.
+    const { feedId: _kept, revisedAt: _guessed, ...changes } = input
+    const revisedAt = there?.revision === last.revisionId ? post.revisedAt : undefined
+    // The store would keep what is absent: the old spelling of the tags, a pin.
+    const fields = { tagNames: [], ...flagsOf({}), ...changes, ...(revisedAt && { revisedAt }) }
+    await this.#begin()
+    const how = { ifMatch: [last.revisionId], mode: 'replace', by } as const
+    const saved = await this.write(({ posts }) => posts.save(post.id, fields, how))
+    return {
+      outcome: saved?.changed === true ? outcome : 'unchanged',
+      isConflict: saved?.merge === 'conflict',
+    }
+  }
 }
 
 /** The entry of one run in the list of imports. It is made before the first write, so a run without one has none. */
@@ -62,7 +197,7 @@ export function logEntry({ importLog }: Blog, clock: Clock, name = ''): LogEntry
   }
 }
 
-export function isSame(a: PostFields, b: PostFields): boolean {
+function isSame(a: PostFields, b: PostFields): boolean {
   const names = [...postFieldNames, 'tagNames'] as const
   return names.every((name) => JSON.stringify(a[name]) === JSON.stringify(b[name]))
 }
@@ -72,7 +207,7 @@ export function isSame(a: PostFields, b: PostFields): boolean {
  * another), an author that only the site's configuration names, the number behind a slug that two posts wanted, and
  * links to files that were stored once and are missing this time.
  */
-export function keepGuesses(post: SourcePost, wanted: PostFields, there: PostFields): PostFields {
+function keepGuesses(post: SourcePost, wanted: PostFields, there: PostFields): PostFields {
   const base = (slug: string): string => slug.replace(/-\d+$/, '')
   const keepsSlug = !post.isSlugStated && base(wanted.slug) === base(there.slug)
   return {
@@ -116,26 +251,13 @@ export interface Imported {
   readonly fields: PostFields
 }
 
-/** A post whose import was taken back comes anew. */
-export function outcomeOver({ fields }: Imported): 'created' | 'updated' {
-  return fields.status === 'deleted' ? 'created' : 'updated'
-}
-
 /** Revisions per read. */
 const revisionsAtOnce = 100
 
-/** Finds the newest revision by an import. @throws InvalidInputError where there is none: the post must stay as it is. */
-export async function demandImported(posts: Posts, id: string): Promise<Imported> {
-  const last = await lastImported(posts, id)
-  if (last !== undefined) return last
-  const message = 'a post with this id was not made by an import'
-  throw new InvalidInputError([{ field: 'id', message }])
-}
-
 /** Finds the newest revision by an import, past authors' later saves. @returns undefined where there is none. */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
-  for await (const { id: revisionId, by } of revisionsOf(posts, id)) {
-    if (by !== ownNames.importer) continue
+  for await (const { id: revisionId, by: saver } of revisionsOf(posts, id)) {
+    if (saver !== by) continue
     const fields = await posts.revision(id, revisionId)
     return fields === undefined ? undefined : { revisionId, fields }
   }
@@ -165,46 +287,4 @@ const codes: ReadonlySet<string> = new Set([
 /** Whether only this post or record fails, and the run goes on. */
 export function isAboutOnePost(error: unknown): error is StoreError {
   return error instanceof StoreError && codes.has(error.code)
-}
-
-/** Comments are not looked up: those of a new post count as new, all others as unchanged. */
-export function dryTarget(blog: Blog): ImportTarget {
-  const seen = new Set<string>()
-  const known = new Set<string>()
-  return {
-    timeZone: () => Promise.resolve(),
-    tags: () => Promise.resolve(),
-
-    files(files) {
-      const before = seen.size
-      for (const { hash } of files) seen.add(hash)
-      return Promise.resolve(seen.size - before)
-    },
-
-    async post(post, wanted) {
-      const there = (await blog.walk.look([post.id])).get(post.id)?.post
-      if (there === undefined) return { outcome: 'created', isConflict: false }
-      known.add(post.id)
-      const unchanged = { outcome: 'unchanged', isConflict: false } as const
-      if (isSame(keepGuesses(post, wanted, there), there)) return unchanged
-      const last = await demandImported(blog.posts, post.id)
-      const isKept = isSame(keepGuesses(post, wanted, last.fields), last.fields)
-      return isKept ? unchanged : { outcome: outcomeOver(last), isConflict: false }
-    },
-
-    comments(postId, { length }) {
-      const isKnown = known.has(postId)
-      return Promise.resolve({
-        created: isKnown ? 0 : length,
-        unchanged: isKnown ? length : 0,
-        refused: [],
-      })
-    },
-
-    list: () => Promise.resolve(),
-
-    storedBody: async (id) => (await blog.walk.look([id])).get(id)?.post.body,
-
-    end: () => Promise.resolve(),
-  }
 }

@@ -6,7 +6,7 @@
 
 import { slugOfFile } from '../front-matter/addresses.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'
-import { firstOf, kindOf, leftOut } from './site.ts'
+import { firstOf, kindOf, leftOut, pathBelow } from './site.ts'
 import type { ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
 
 const configFiles = ['mjs', 'js', 'ts', 'mts', 'cjs'].map((ending) => `astro.config.${ending}`)
@@ -14,6 +14,7 @@ const collectionFiles = ['ts', 'js', 'mjs', 'mts'].flatMap((ending) => [
   `src/content.config.${ending}`,
   `src/content/config.${ending}`,
 ])
+const allTaken = '; its texts are in none of the folders that it names, and all were taken'
 const usual = ['src/content', 'src/data', 'src/pages']
 
 export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
@@ -23,21 +24,15 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   const folders = [...new Set([...usual, ...foldersNamed(collections?.text ?? '')])]
   const hasTexts = folder.files.some(({ path }) => folderOf(path, folders) !== undefined)
   return {
-    seen: {
-      origin: found.path,
-      text: hasTexts
-        ? 'it looks like a site of Astro'
-        : 'it looks like a site of Astro; its texts are in none of the folders that it names, and all were taken',
-    },
+    seen: { origin: found.path, text: `it looks like a site of Astro${hasTexts ? '' : allTaken}` },
     place: (text) => placeText(text, hasTexts ? folders : ['']),
   }
 }
 
 /** Folders of loaders: `glob({ base: './posts', pattern: '…' })`. */
 function foldersNamed(collections: string): readonly string[] {
-  return [
-    ...collections.matchAll(/\b(base|pattern)\s*:\s*\[?\s*["'`]([^"'`\n]{1,300})["'`]/g),
-  ].flatMap(([, name, value = '']) => {
+  const setting = /\b(base|pattern)\s*:\s*\[?\s*["'`]([^"'`\n]{1,300})["'`]/g
+  return [...collections.matchAll(setting)].flatMap(([, name, value = '']) => {
     // The fixed part of a pattern.
     const fixed = name === 'pattern' ? value.replace(/[^/]*[*{?[(].*$/, '') : value
     const plain = fixed.replace(/^(?:\.?\/)+|\/+$/g, '')
@@ -48,14 +43,12 @@ function foldersNamed(collections: string): readonly string[] {
 /** The innermost of nested folders. */
 function folderOf(path: string, folders: readonly string[]): string | undefined {
   return folders
-    .filter((folder) => folder === '' || path.startsWith(`${folder}/`))
+    .filter((folder) => pathBelow(folder, path) !== undefined)
     .sort((a, b) => b.length - a.length)[0]
 }
 
-function placeText(
-  { path, head, body }: SiteText,
-  known: readonly string[],
-): ClassifiedText | string {
+function placeText(text: SiteText, known: readonly string[]): ClassifiedText | string {
+  const { path, head, body } = text
   const folder = folderOf(path, known)
   // Outside known folders a text without front matter is a README.
   if (folder === undefined || (folder === '' && head === undefined)) return leftOut.outside

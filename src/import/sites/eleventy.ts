@@ -10,8 +10,8 @@
 
 import { counted } from '../../kernel/counted.ts'
 import { slugOfFile } from '../front-matter/addresses.ts'
-import { isTable, readHead, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
-import { namesOf, textAt } from '../front-matter/names.ts'
+import { isTable, readHead, type HeadTable } from '../front-matter/head-values.ts'
+import { namesOf, textAt, listAt } from '../front-matter/names.ts'
 import { slugOfName } from '../../../buckets/slug-text.ts'
 import { firstOf, plainFolder, isTemplate, kindOf, leftOut } from './site.ts'
 import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
@@ -125,15 +125,18 @@ function placeText(eleventy: Eleventy, text: SiteText): ClassifiedText | string 
 /** Joins lists, and merges tables name by name. */
 function merged(below: HeadTable, above: HeadTable): HeadTable {
   const all = new Map(below)
-  for (const [name, value] of above) all.set(name, mergedValue(below.get(name), value))
+  for (const [name, value] of above) {
+    const old = below.get(name)
+    if (isTable(old) && isTable(value)) all.set(name, merged(old, value))
+    else
+      all.set(
+        name,
+        Array.isArray(old) && Array.isArray(value)
+          ? [...listAt(below, name), ...listAt(above, name)]
+          : value,
+      )
+  }
   return all
-}
-
-function mergedValue(below: HeadValue | undefined, above: HeadValue): HeadValue {
-  if (below === undefined) return above
-  if (isTable(below) && isTable(above)) return merged(below, above)
-  const areLists = Array.isArray(below) && Array.isArray(above)
-  return areLists ? [...(below as readonly HeadValue[]), ...(above as readonly HeadValue[])] : above
 }
 
 /** `permalink` is a template; only the usual expressions are evaluated. */
@@ -143,25 +146,15 @@ function addressOf(path: string, head: HeadTable, facts: AddressFacts): string |
   const fileSlug = slugOfFile(path)
   if (stated === undefined) return `${stem.split('/').slice(0, -1).join('/')}/${fileSlug}/`
   if (/^false$/i.test(stated) || stated.includes('{%')) return undefined
-  return replaceWhole(stated, /\{\{([^{}]{1,200})\}\}/g, ([, inner = '']) =>
-    evaluate(inner.trim(), head, { ...facts, stem, fileSlug }),
+  const texts = new Map(
+    Object.entries({ 'page.fileSlug': fileSlug, 'page.filePathStem': stem, title: facts.title }),
   )
-}
-
-function evaluate(
-  expression: string,
-  head: HeadTable,
-  facts: AddressFacts & { readonly stem: string; readonly fileSlug: string },
-): string | undefined {
-  const [name = '', filter = ''] = expression.split('|').map((part) => part.trim())
-  const [, format] = /^date\s*:?\s*\(?["']([^"']+)["']\)?$/.exec(filter) ?? []
-  if (format !== undefined) return strftime(format, facts.written)
-  const texts: Readonly<Record<string, string>> = {
-    'page.fileSlug': facts.fileSlug,
-    'page.filePathStem': facts.stem,
-    title: facts.title,
-  }
-  const text = texts[name] ?? textAt(head, name.toLowerCase())
-  if (text === undefined || filter === '') return text
-  return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugOfName(text) : undefined
+  return replaceWhole(stated, /\{\{([^{}]{1,200})\}\}/g, ([, expression = '']) => {
+    const [name = '', filter = ''] = expression.split('|').map((part) => part.trim())
+    const [, format] = /^date\s*:?\s*\(?["']([^"']+)["']\)?$/.exec(filter) ?? []
+    if (format !== undefined) return strftime(format, facts.written)
+    const text = texts.get(name) ?? textAt(head, name.toLowerCase())
+    if (text === undefined || filter === '') return text
+    return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugOfName(text) : undefined
+  })
 }

@@ -61,13 +61,20 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   const mounted = contentMounts(await part('module'))
   const paths = folder.files.map(({ path }) => path)
   const ignored = ignoredFiles(paths, table, mounted)
-  const cascades = await cascadesIn(folder, plainFolder(content), table)
-  const hidden = hiddenLanguages(table, languages)
+  const heads = await sectionHeads(folder, plainFolder(content))
+  const disabled = listAt(table, 'disablelanguages')
+    .flatMap(namesOf)
+    .map((name) => name.toLowerCase())
   const site = sectionSite(folder.files, {
     inherited: (path, language, file) => {
-      const isHidden = hidden.has(language ?? first)
+      const isHidden =
+        disabled.includes(language ?? first) ||
+        isYes(tableAt(languages, language ?? first)?.get('disabled'))
       const reason = ignored(file) ?? (isHidden ? 'its language is switched off' : undefined)
-      return withReason(cascades(path), reason)
+      // `cascade` gives front matter from the configuration, and from each section above a text.
+      const cascades = [table, ...foldersAbove(path).map((above) => heads.get(above))]
+      const entries = cascades.flatMap((each) => [...cascadeFor(path, each?.get('cascade'))])
+      return withReason(new Map(entries), reason)
     },
     seen: {
       origin: config.path,
@@ -92,29 +99,6 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     },
   })
   return { ...site, ...feedIdsBelow(textAt(table, 'baseurl')) }
-}
-
-function hiddenLanguages(table: HeadTable, languages: HeadTable | undefined): ReadonlySet<string> {
-  const named = listAt(table, 'disablelanguages').flatMap(namesOf)
-  const disabled = [...(languages ?? [])].flatMap(([name, settings]) =>
-    isTable(settings) && isYes(settings.get('disabled')) ? [name] : [],
-  )
-  return new Set([...named, ...disabled].map((name) => name.toLowerCase()))
-}
-
-/** Front matter from `cascade` in the configuration and in sections. */
-async function cascadesIn(
-  folder: SiteFolder,
-  content: string,
-  table: HeadTable,
-): Promise<(path: string) => HeadTable> {
-  const sections = await sectionHeads(folder, content)
-  const siteCascade = table.get('cascade')
-  return (path) =>
-    foldersAbove(path).reduce<HeadTable>(
-      (all, above) => withDefaults(cascadeFor(path, sections.get(above)?.get('cascade')), all),
-      cascadeFor(path, siteCascade),
-    )
 }
 
 function cascadeFor(path: string, cascade: HeadValue | undefined): HeadTable {

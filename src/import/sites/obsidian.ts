@@ -11,7 +11,8 @@ import type { HeadTable } from '../front-matter/head-values.ts'
 import { plainNames, withReason } from '../front-matter/publication.ts'
 import { matchesOutsideCode } from '../text/fences.ts'
 import { withoutEnding } from '../source/text-names.ts'
-import { firstOf, leftOut, type Site, type SiteFolder, type DataFile } from './site.ts'
+import { firstOf, leftOut } from './site.ts'
+import type { Site, SiteFolder, DataFile, OpenSite } from './site.ts'
 import { isYes } from '../front-matter/names.ts'
 
 const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
@@ -21,13 +22,15 @@ const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
 /** Notes that are read to tell a folder of a vault. */
 const notesSeenMax = 200
 
-/** @param how - a folder of a vault has no configuration: its notes link to each other by name. */
-export async function openVault(
-  folder: SiteFolder,
-  how: 'by its configuration' | 'by its links' = 'by its configuration',
-): Promise<Site | undefined> {
-  const isPart = how === 'by its links'
-  const found = await (isPart ? linkingNote(folder) : firstOf(folder, configFiles))
+export const openVault: OpenSite = async (folder) =>
+  vaultOf(folder, await firstOf(folder, configFiles))
+
+/** A folder of a vault has no configuration: its notes link to each other by name. */
+export const openPartOfVault: OpenSite = async (folder) =>
+  vaultOf(folder, await linkingNote(folder))
+
+/** @param found - the file by which it was recognised. */
+async function vaultOf(folder: SiteFolder, found: DataFile | undefined): Promise<Site | undefined> {
   if (found === undefined) return undefined
   const isChosen = await hasPublicNotes(folder)
   const forms = await formFolders(folder)

@@ -10,17 +10,16 @@ import { openDocusaurus } from './docusaurus.ts'
 import { openEleventy } from './eleventy.ts'
 import { openHugo } from './hugo.ts'
 import { openJekyll } from './jekyll.ts'
-import { openLektor } from './lektor.ts'
-import { openVault } from './obsidian.ts'
+import { openVault, openPartOfVault } from './obsidian.ts'
 import { openLogseq } from './logseq.ts'
 import { openMedium } from './medium.ts'
 import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
-import { openGrav, openKirby } from './numbered-folders.ts'
 import { openNikola, openPelican } from './pelican.ts'
 import { leftOut, type Site, type SiteFolder, type OpenSite } from './site.ts'
 import { openOwnProgram, textFolders } from './text-folders.ts'
 import { openZola, languagesSeen, sectionSite } from './sections.ts'
+import { openLektor, openGrav, openKirby } from './page-folders.ts'
 
 /** @returns undefined for a folder of texts that is no site. */
 export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
@@ -30,7 +29,7 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
     (await openJekyll(folder)) ??
     openContentFolder(folder) ??
     (await openOwnProgram(folder)) ??
-    (await openVault(folder, 'by its links'))
+    (await openPartOfVault(folder))
   // A plugin of that name exists for every program.
   const hasWikiLinks = /wiki-?link/i.test((await folder.readData('package.json')) ?? '')
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)

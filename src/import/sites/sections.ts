@@ -146,25 +146,17 @@ export interface Languages {
   readonly first: string
 }
 
-export interface TextLanguage {
-  /** The path without the language's suffix or folder. */
-  readonly path: string
-  /** Undefined: the default one. */
-  readonly language: string | undefined
-}
+/** A path without its language's suffix or folder, and that language; undefined: the default one. */
+export type TextLanguage = { readonly path: string; readonly language: string | undefined }
 
 /** @param path - relative to the content folder. */
 export function languageOf(path: string, { known, first }: Languages): TextLanguage {
   const [, name = '', suffix = '', ending = ''] = marked.exec(path) ?? []
-  const code = suffix.toLowerCase()
-  if (known.has(code)) {
-    return { path: name + ending, language: code === first ? undefined : code }
-  }
-  const [folder = '', ...rest] = path.split('/')
-  const isFolder = rest.length > 0 && known.has(folder.toLowerCase())
-  if (!isFolder) return { path, language: undefined }
-  const language = folder.toLowerCase()
-  return { path: rest.join('/'), language: language === first ? undefined : language }
+  const [, folder = '', rest = ''] = /^([^/]*)\/(.*)$/s.exec(path) ?? []
+  const isSuffix = known.has(suffix.toLowerCase())
+  const code = (isSuffix ? suffix : folder).toLowerCase()
+  if (!known.has(code)) return { path, language: undefined }
+  return { path: isSuffix ? name + ending : rest, language: code === first ? undefined : code }
 }
 
 /** Where no configuration names the languages, they are the suffixes of files that exist without a suffix as well. */

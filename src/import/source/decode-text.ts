@@ -49,13 +49,11 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso
   const [a, b] = bytes
   if (a === 0xff && b === 0xfe) return 'utf-16le'
   if (a === 0xfe && b === 0xff) return 'utf-16be'
-  const zeros = [0, 0]
   const start = bytes.subarray(0, 4_096)
   if (!start.includes(0)) return isOldJapanese(bytes) ? 'iso-2022-jp' : 'utf-8'
-  for (const [at, byte] of start.entries()) {
-    if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1
-  }
-  const [even = 0, odd = 0] = zeros
+  const zerosAt = (place: number): number =>
+    start.filter((byte, at) => byte === 0 && at % 2 === place).length
+  const [even, odd] = [zerosAt(0), zerosAt(1)]
   // A few may be mistakes in a UTF-8 text.
   if (even + odd < Math.min(8, bytes.length / 8)) return 'utf-8'
   if (odd > 4 * even) return 'utf-16le'
@@ -130,12 +128,8 @@ export function decoderOf(beginning: Uint8Array): TextDecoder {
   const head = Buffer.from(beginning.subarray(0, 200)).toString('latin1')
   const [, named = 'utf-8'] = /<\?xml[^>]*\bencoding\s*=\s*["']([\w.-]+)["']/.exec(head) ?? []
   // The declaration was readable as ASCII, so the file is not UTF-16.
-  if (/^(?:utf-?16|ucs-?2|iso-10646)/i.test(named)) return new TextDecoder('utf-8')
-  try {
-    return new TextDecoder(named)
-  } catch {
-    return new TextDecoder('utf-8')
-  }
+  const isUsable = !/^(?:utf-?16|ucs-?2|iso-10646)/i.test(named) && isEncoding(named)
+  return new TextDecoder(isUsable ? named : 'utf-8')
 }
 
 /** ISO-2022-JP, of old pages and mails: it has ASCII alone, and an escape before Japanese letters. */

@@ -16,12 +16,12 @@ import {
 import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { SourceError, type ImportedFile } from './import-source.ts'
-import { commitTimes, type CommitTimes, type FileTimes } from './commit-times.ts'
 import { decodeText, notUtf8 } from './decode-text.ts'
 import { isMarkdownName, isTextName, isLeftOut, listed } from './text-names.ts'
 import type { Listed, SourceFile } from './text-names.ts'
 import { systemCode } from '../../kernel/errors.ts'
 import { Sha256, sha256 } from '../../kernel/sha256.ts'
+import { spawn } from 'node:child_process'
 
 export interface SourceFolder extends Listed {
   readText(path: string): Promise<ReadText>
@@ -275,3 +275,65 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
 
 /** The code alone, as the message would repeat the path. */
 const systemReason = (error: unknown): string => systemCode(error) ?? String(error)
+
+/*
+ * When the files of a folder were first and last committed: the dates of texts that state none.
+ *
+ * Git runs programs that a repository's configuration names, and the folder is a stranger's: all such settings are
+ * switched off, and so is the network.
+ */
+
+export interface CommitTimes {
+  /** Epoch ms. */
+  readonly firstMs: number
+  readonly lastMs: number
+}
+
+/** What is known of a file besides its text. */
+export interface FileTimes {
+  /** Epoch ms. */
+  readonly changedAtMs: number
+  readonly createdAtMs?: number
+  /** Undefined: not asked for, or not known. */
+  readonly commits?: CommitTimes | undefined
+}
+
+/** `git log` over 100,000 commits takes less. */
+const timeoutMs = 120_000
+
+const harmless = {
+  GIT_CONFIG_NOSYSTEM: '1',
+  GIT_CONFIG_GLOBAL: '/dev/null',
+  GIT_TERMINAL_PROMPT: '0',
+  GIT_OPTIONAL_LOCKS: '0',
+  GIT_NO_LAZY_FETCH: '1',
+  GIT_ALLOW_PROTOCOL: '',
+  GIT_PAGER: 'cat',
+}
+const settings = ['core.fsmonitor=false', 'core.hooksPath=/dev/null', 'log.showSignature=false']
+
+/** @param root - absolute. @returns times by path in the folder; empty where git or a repository is missing. */
+async function commitTimes(root: string): Promise<ReadonlyMap<string, CommitTimes>> {
+  const log = ['log', '--relative', '--name-only', '--no-renames', '--no-merges', '-z']
+  const git = spawn(
+    'git',
+    [...settings.flatMap((each) => ['-c', each]), ...log, '--format=%x01%ct', '--', '.'],
+    { cwd: root, env: harmless, stdio: ['ignore', 'pipe', 'ignore'], timeout: timeoutMs },
+  )
+  // Without git the output is empty.
+  git.on('error', () => undefined)
+  const times = new Map<string, CommitTimes>()
+  let atMs = 0
+  let rest = ''
+  for await (const chunk of git.stdout.setEncoding('utf8')) {
+    // Each part ends with a zero byte, and may begin with a line feed.
+    const parts = (rest + String(chunk)).split('\0')
+    rest = parts.pop() ?? ''
+    for (const word of parts.map((part) => part.replace(/^\n/, ''))) {
+      if (word.startsWith('\x01')) atMs = Number(word.slice(1)) * 1_000
+      // The newest commit comes first.
+      else times.set(word, { firstMs: atMs, lastMs: times.get(word)?.lastMs ?? atMs })
+    }
+  }
+  return times
+}

@@ -170,15 +170,11 @@ const shownFile = /(?<=<(?:img|video)\b[^<>]*\ssrc=")(https?:\/\/[\w.-]+\.tumblr
 async function withOwnFiles(html: string, id: string, folder: Uploads): Promise<string> {
   const parts = html.split(shownFile)
   for (let at = 1; at < parts.length; at += 2) {
+    const address = parts[at] ?? ''
     const ending =
-      contentTypeOf(parts[at] ?? '') === undefined
-        ? 'mp4'
-        : pathOf(parts[at] ?? '').replace(/^.*\./s, '')
-    const names = [
-      `media/${id}_${(at - 1) / 2}.${ending}`,
-      ...(at === 1 ? [`media/${id}.${ending}`] : []),
-    ]
-    for (const name of names) {
+      contentTypeOf(address) === undefined ? 'mp4' : pathOf(address).replace(/^.*\./s, '')
+    for (const suffix of at === 1 ? ['_0', ''] : [`_${(at - 1) / 2}`]) {
+      const name = `media/${id}${suffix}.${ending}`
       if ((await folder.find(name)) !== undefined) parts[at] = `/${name}`
     }
   }

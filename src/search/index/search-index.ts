@@ -171,12 +171,6 @@ export class SearchIndex {
 /** More words than a text can have: titles and tags have positions above it. */
 const fieldPlaces = 131_072
 
-interface Matches {
-  fields: number
-  times: number
-  places: number[]
-}
-
 /**
  * Collects the words of one post: in which fields they are, how often, and at which positions.
  *
@@ -187,7 +181,7 @@ interface Matches {
  * Successive words of a text, a title or a tag have successive positions ("places").
  */
 class FoundTerms {
-  readonly terms: Map<string, Matches> = new Map<string, Matches>()
+  readonly terms: Map<string, { fields: number; times: number; places: number[] }> = new Map()
   #place = 0
 
   /** Call it with the text, then the title, then each tag: positions must ascend. @returns the number of words. */
@@ -209,27 +203,19 @@ class FoundTerms {
     const last = this.#place + Math.max(1, parts.length)
     for (const [index, part] of parts.entries()) this.#addTerm(part, field, first + index)
     for (const whole of termsOf(token).slice(parts.length)) {
-      this.#addTerm(whole, field, first)
-      if (last > first) this.#addPlace(whole, last)
+      this.#addTerm(whole, field, first, last)
     }
     this.#place = last
   }
 
-  #addTerm(term: string, field: number, place: number): void {
-    const found = this.terms.get(term)
-    const times = field === inText ? 1 : 0
-    if (found === undefined) {
-      this.terms.set(term, { fields: field, times, places: [place] })
-      return
-    }
+  #addTerm(term: string, field: number, first: number, last = first): void {
+    let found = this.terms.get(term)
+    if (found === undefined) this.terms.set(term, (found = { fields: 0, times: 0, places: [] }))
     found.fields |= field
-    found.times += times
-    this.#addPlace(term, place)
-  }
-
-  /** Adds a position, unless the word has it already, because a part can equal the whole name. */
-  #addPlace(term: string, place: number): void {
-    const places = this.terms.get(term)?.places
-    if (places !== undefined && (places.at(-1) ?? 0) < place) places.push(place)
+    if (field === inText) found.times += 1
+    // The word may have a position already, because a part can equal the whole name.
+    const { places } = found
+    if ((places.at(-1) ?? 0) < first) places.push(first)
+    if ((places.at(-1) ?? 0) < last) places.push(last)
   }
 }

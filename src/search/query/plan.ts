@@ -59,7 +59,7 @@ const typoWeights = [1, 0.5, 0.3] as const
 const rareMax = 2
 
 export function planQuery(index: SearchIndex, query: string): Plan {
-  const quoted = quotedRanges(query)
+  const quoted = [...query.matchAll(quotes)]
   const queryWords: QueryWord[] = []
   const phrases: Phrase[number][][] = quoted.map(() => [])
   let before: Token | undefined
@@ -72,7 +72,9 @@ export function planQuery(index: SearchIndex, query: string): Plan {
       mayFollowLetter = true
       continue
     }
-    const range = quoted.findIndex(([from, to]) => token.at >= from && token.end <= to)
+    const range = quoted.findIndex(
+      ({ index: at, 0: all }) => token.at >= at && token.end <= at + all.length,
+    )
     phrases[range]?.push({ queryWord: queryWords.length, mayFollowLetter })
     queryWords.push(queryWordOf(index, token, range !== -1))
     mayFollowLetter = false
@@ -93,10 +95,6 @@ const quotes = new RegExp(
 export function withoutQuotes(query: string): string | undefined {
   const bare = query.replace(quotes, ' $1 ').replace(/\s+/g, ' ').trim()
   return bare === query ? undefined : bare
-}
-
-function quotedRanges(query: string): readonly (readonly [number, number])[] {
-  return Array.from(query.matchAll(quotes), (match) => [match.index, match.index + match[0].length])
 }
 
 function queryWordOf(index: SearchIndex, token: Token, isExact: boolean): QueryWord {
@@ -143,8 +141,8 @@ function wordsLike(
   }
   add(vocabulary.find(word), 1)
   if (isExact || (isDense && Array.from(word).length > 1)) return weights
-  const stem = singular(word)
-  if (stem !== undefined) add(vocabulary.find(stem), stemWeight)
+  // Many languages form plurals with an s.
+  if (word.length >= 4 && /[^s]s$/.test(word)) add(vocabulary.find(word.slice(0, -1)), stemWeight)
   if (!isDense && word.length < beginningLength(word)) return weights
   const longer = vocabulary.beginning(word).toSorted((a, b) => byFrequency(index, a, b))
   for (const term of longer.slice(0, searchPrefixesMax)) {
@@ -165,13 +163,6 @@ function typosOf(index: SearchIndex, word: string): readonly Near[] {
 
 const byFrequency = (index: SearchIndex, a: number, b: number): number =>
   index.count(b) - index.count(a) || compareText(index.vocabulary.word(a), index.vocabulary.word(b))
-
-/** Many languages form plurals with an s. */
-function singular(word: string): string | undefined {
-  return word.length >= 4 && word.endsWith('s') && !word.endsWith('ss')
-    ? word.slice(0, -1)
-    : undefined
-}
 
 /** From this length on, longer words with the same beginning match. A Korean syllable says more than a letter. */
 function beginningLength(word: string): number {

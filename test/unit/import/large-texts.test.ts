@@ -6,13 +6,13 @@ import { describe, expect, test } from 'vitest'
 
 import type { ImportSource } from '../../../src/import/source/import-source.ts'
 import { openGhost } from '../../../src/import/ghost/ghost-source.ts'
-import { InlineFiles } from '../../../src/import/text/inline-files.ts'
 import { markdownSource } from '../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder } from '../../../src/import/source/source-folder.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { emptyForEach, importFrom, hears } from '../../support/import-into.ts'
 import type { ImportListener } from '../../../src/import/run/import-run.ts'
 import { openWxr } from '../../../src/import/wordpress/wxr-source.ts'
+import { InlineFiles } from '../../../src/import/source/resolve-files.ts'
 
 const picture = `data:image/png;base64,${'QUJD'.repeat(1_500_000)}`
 const texts = {

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { readLexical } from '../../../../src/import/ghost/lexical.ts'
 import { readMobiledoc } from '../../../../src/import/ghost/mobiledoc.ts'
-import { bodyOf } from '../../../../src/import/ghost/ghost-post.ts'
+import { bodyOf } from '../../../../src/import/ghost/ghost-source.ts'
 
 type Node = Readonly<Record<string, unknown>>
 
