@@ -112,10 +112,8 @@ function postOf(entry: XmlElement, type: 'post' | 'page', tags: readonly string[
   const status = isDraft ? 'draft' : (statuses[stated('blogger:status')] ?? 'published')
   const path = stated('blogger:filename')
   // Takeout does not say where the blog was.
-  const address =
-    elementsIn(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')?.attribs[
-      'href'
-    ] ?? (path === '' ? '' : `https://www.blogger.com${path}`)
+  const link = elementsIn(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')
+  const address = link?.attribs['href'] ?? (path && `https://www.blogger.com${path}`)
   return {
     guid: stated('id'),
     number: numberOf(stated('id')),

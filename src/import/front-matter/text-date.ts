@@ -43,10 +43,7 @@ export interface TextDate {
   readonly written?: string
 }
 
-interface StatedDate {
-  readonly name: string
-  readonly text: string
-}
+type StatedDate = Readonly<Record<'name' | 'text', string>>
 
 /** The first date in front matter, readable or not. */
 export function statedDate(head: HeadTable): StatedDate | undefined {

@@ -1,6 +1,6 @@
 /** Writes HTML: text, links, pictures and code. */
 
-import { replaceEnclosed } from '../text/enclosed.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 
 /** Escapes text between tags. */
 export function escapeText(text: string): string {

@@ -370,11 +370,8 @@ function list(node: HtmlElement, context: Context): string {
   const isLoose = made.some(({ inner }) => inner.some((block, at) => at > 0 && !isListBlock(block)))
   return made
     .map(({ inner, mark }) => {
-      const text = inner.reduce(
-        (all, block) =>
-          all === '' ? block : `${all}${!isLoose && isListBlock(block) ? '\n' : '\n\n'}${block}`,
-        '',
-      )
+      // In a tight list, all blocks but the first are lists.
+      const text = inner.join(isLoose ? '\n\n' : '\n')
       return prefixed(text, mark, ' '.repeat(mark.length)) || mark.trimEnd()
     })
     .join(isLoose ? '\n\n' : '\n')

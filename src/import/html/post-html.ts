@@ -1,7 +1,6 @@
 /** The HTML of an old post or comment as the text of a new one, in the form that the store accepts. */
 
 import { limits } from '../../kernel/limits.ts'
-import { replaceEnclosed } from '../text/enclosed.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
 import { withShownInstead } from './shown-instead.ts'
@@ -10,6 +9,7 @@ import type { CommentToBring } from '../../store/blog/blog.ts'
 import { plainLine } from './html-tree.ts'
 import { escapeCode } from './escape-html.ts'
 import { cut, printable } from '../text/plain-text.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 
 /** A post becomes Markdown, or stays as it is where that is wanted or it is too deep. */
 export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {

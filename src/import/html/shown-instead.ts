@@ -5,8 +5,7 @@
  *     <img class="emoji" alt="😀" src="…/1f600.svg">       ──▶  😀
  */
 
-import { replaceEnclosed } from '../text/enclosed.ts'
-import type { Range } from '../text/fences.ts'
+import { replaceEnclosed, type Range } from '../text/fences.ts'
 
 /** @param code - ranges of code in Markdown, which stay. @returns the same without `noscript`, and without pictures of signs. */
 export function withShownInstead(text: string, code: readonly Range[] = []): string {

@@ -14,9 +14,9 @@
  */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { replaceEnclosed } from '../text/enclosed.ts'
 import { isPicture } from '../text/links.ts'
 import { attributesOf, galleryHtml, pictureHtml, type FindPictures } from './shortcodes.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 
 export interface PluginShortcodes {
   readonly html: string

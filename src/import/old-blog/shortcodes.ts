@@ -1,16 +1,16 @@
 /**
  * Converts WordPress's shortcodes, `[name key="value"]…[/name]`, for captions, galleries, players and code to HTML.
  *
- * Linear in the length of the text (`enclosed.ts`). Not here: those of plugins (`plugin-shortcodes.ts`).
+ * Linear in the length of the text (`replaceEnclosed`). Not here: those of plugins (`plugin-shortcodes.ts`).
  */
 
 import { limits } from '../../kernel/limits.ts'
-import { replaceEnclosed } from '../text/enclosed.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 import { filmPlaces } from '../text/links.ts'
 import { quoted, tableHtml, escapeCode } from '../html/escape-html.ts'
 import { csvRows, separatorOf } from '../text/csv.ts'
 import type { Picture } from './old-post.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 
 /** What a gallery shows: pictures by their ids; without ids those of a post, its own if none is named. */
 export interface GalleryChoice {

@@ -5,8 +5,6 @@
  */
 
 import { openAstro } from './astro.ts'
-import { openBludit } from './bludit.ts'
-import { openDocusaurus } from './docusaurus.ts'
 import { openEleventy } from './eleventy.ts'
 import { openHugo } from './hugo.ts'
 import { openJekyll } from './jekyll.ts'
@@ -17,9 +15,9 @@ import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
 import { openNikola, openPelican } from './pelican.ts'
 import { leftOut, type Site, type SiteFolder, type OpenSite } from './site.ts'
-import { openOwnProgram, textFolders } from './text-folders.ts'
+import { openDocusaurus, openOwnProgram, textFolders } from './text-folders.ts'
 import { openZola, languagesSeen, sectionSite } from './sections.ts'
-import { openLektor, openGrav, openKirby } from './page-folders.ts'
+import { openBludit, openLektor, openGrav, openKirby } from './page-folders.ts'
 
 /** @returns undefined for a folder of texts that is no site. */
 export async function openSite(folder: SiteFolder): Promise<Site | undefined> {

@@ -1,5 +1,6 @@
 /**
- * Grav, Kirby and Lektor: a page is a folder. In the first two it has a number where menus or lists show it, and its text is named after its template.
+ * Grav, Kirby, Lektor and Bludit: a page is a folder. In the first two it has a number where menus or lists show it, and
+ * its text is named after its template.
  *
  *     user/pages/01.blog/to-porto/item.de.md
  *     content/1_blog/20240503_to-porto/article.de.txt
@@ -9,6 +10,7 @@
  */
 
 import { readFrontMatter } from '../front-matter/front-matter.ts'
+import { isTable, tableOf } from '../front-matter/head-values.ts'
 import type { HeadTable, FrontMatter, HeadValue } from '../front-matter/head-values.ts'
 import { namesOf, headWith, listAt, tableAt, textAt } from '../front-matter/names.ts'
 import { withReason } from '../front-matter/publication.ts'
@@ -16,6 +18,7 @@ import { languageOf, type Languages } from './sections.ts'
 import { readConfig, kindOf, leftOut } from './site.ts'
 import type { ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
 import { destination } from '../html/escape-markdown.ts'
+import { parsedJson } from '../../kernel/json.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   // The folder `user` alone is often kept in a repository.
@@ -59,16 +62,15 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
   const withNumbers = new Set(
     paths.flatMap((path) => /^(.+)\/\d+[-_][^/]+\/[^/]+$/.exec(path)?.[1] ?? []),
   )
-  const isUnlisted = (path: string): boolean => {
+  const headOf = (head: HeadTable, path: string): HeadTable => {
     const [, above = '', name = ''] = /^(.+)\/([^/]+)\/[^/]+$/.exec(path) ?? []
-    return above !== 'content' && withNumbers.has(above) && !/^\d+[-_]/.test(name)
+    const isUnlisted = above !== 'content' && withNumbers.has(above) && !/^\d+[-_]/.test(name)
+    return withReason(head, isUnlisted ? 'its folder has no number' : undefined)
   }
   return {
     seen: { origin, text: 'it looks like a site of Kirby' },
     readHead: readKirbyFields,
-    place: placeIn('content', languagesOf([first ?? '', ...codes]), (head, path) =>
-      withReason(head, isUnlisted(path) ? 'its folder has no number' : undefined),
-    ),
+    place: placeIn('content', languagesOf([first ?? '', ...codes]), headOf),
   }
 }
 
@@ -87,14 +89,12 @@ function placeIn(
   return (text) => {
     if (!text.path.startsWith(`${root}/`)) return leftOut.outside
     const { path, language } = languageOf(text.path.slice(root.length + 1), languages)
+    const datePrefix = (_: string, ...[year, month, day]: (string | undefined)[]): string =>
+      year === undefined ? '' : `${year}-${month}-${day}-`
     const folders = path
       .split('/')
       .slice(0, -1)
-      .map((name) =>
-        name.replace(numbered, (_, year, month, day) =>
-          year === undefined ? '' : `${year}-${month}-${day}-`,
-        ),
-      )
+      .map((name) => name.replace(numbered, datePrefix))
     const template = path.replace(/^.*\/|\.\w+$/g, '')
     const name = folders.pop()
     // `sea.png.txt` tells of a picture.
@@ -242,3 +242,75 @@ const isOfBlocks = (value: string): boolean => /^#### [\w-]+ ####[ \t]*(?:\n|$)/
 /** `#### person ####` above fields of its own, with `----` between them. */
 const blocksOf = (value: string): readonly (readonly Field[])[] =>
   value.split(/^#### [\w-]+ ####[ \t]*$/m).map((block) => fieldsOf(block, /\n----[ \t]*(?:\n|$)/))
+
+/*
+ * Bludit: what is known of its pages stands in one file, and the text of each, in Markdown or HTML, in a folder of its name.
+ *
+ *     bl-content/databases/pages.php           {"to-porto": {"title": "To Porto", "type": "published", …}}
+ *     bl-content/pages/to-porto/index.txt      By <b>train</b>.
+ *
+ * Source: docs.bludit.com (content, databases), github.com/bludit/bludit.
+ */
+
+export async function openBludit(folder: SiteFolder): Promise<Site | undefined> {
+  // The folder `bl-content` alone has all texts.
+  const root = folder.files.some(({ path }) => path.startsWith('bl-content/')) ? 'bl-content/' : ''
+  const origin = `${root}databases/pages.php`
+  const pages = await readDatabase(folder, origin)
+  if (pages === undefined) return undefined
+  const [site, users, categories] = await Promise.all(
+    ['site', 'users', 'categories'].map((name) =>
+      readDatabase(folder, `${root}databases/${name}.php`),
+    ),
+  )
+  const keyOf = (path: string): string =>
+    path.startsWith(`${root}pages/`) && path.endsWith('/index.txt')
+      ? path.slice(root.length + 'pages/'.length, -'/index.txt'.length)
+      : ''
+  return {
+    seen: { origin, text: 'it looks like a site of Bludit' },
+    zone: textAt(site, 'timezone'),
+    readHead: (text, path) => {
+      const page = tableAt(pages, keyOf(path).toLowerCase())
+      if (page === undefined) return undefined
+      const nickname = textAt(tableAt(users, textAt(page, 'username') ?? ''), 'nickname')
+      const category = tableAt(categories, textAt(page, 'category') ?? '')
+      const tags = page.get('tags')
+      const head = headWith({
+        title: textAt(page, 'title') ?? '',
+        date: textAt(page, 'date') ?? '',
+        description: textAt(page, 'description') ?? '',
+        status: textAt(page, 'type') ?? '',
+        author: nickname ?? '',
+        tags: isTable(tags) ? [...tags.values()].flatMap(namesOf) : '',
+        categories: textAt(category, 'name') ?? '',
+        cover: coverOf(page),
+      })
+      // Its editor writes the whole address of a picture.
+      const body = text.replace(/(["(])https?:\/\/[^\s"()]*(?=\/bl-content\/uploads\/)/g, '$1')
+      return { kind: 'head', head, body }
+    },
+    place: ({ path, head = new Map(), body }) => {
+      const key = keyOf(path)
+      const type = textAt(head, 'status')
+      // `autosave` is a copy of what is written at the moment.
+      if (key === '' || type === undefined || type === 'autosave') return leftOut.outside
+      if (body.trim() === '') return leftOut.lists
+      const kind = type === 'static' ? 'page' : 'post'
+      return { head, kind, path: `${key}.md`, address: () => key }
+    },
+  }
+}
+
+/** Reads the JSON after a line of PHP that keeps it from readers. */
+async function readDatabase(folder: SiteFolder, path: string): Promise<HeadTable | undefined> {
+  const text = (await folder.readData(path)) ?? ''
+  const value = parsedJson(text.replace(/^<\?php[^\n]*\n/, ''))
+  return typeof value === 'object' && value !== null ? tableOf(value) : undefined
+}
+
+function coverOf(page: HeadTable): string {
+  const cover = textAt(page, 'coverimage') ?? ''
+  const isName = cover !== '' && !cover.includes('/')
+  return isName ? `/bl-content/uploads/pages/${textAt(page, 'uuid') ?? ''}/${cover}` : cover
+}

@@ -80,9 +80,8 @@ export async function xmlFiles(
   const facts = await stat(path)
   if (facts.isDirectory()) {
     const names = (await readdir(path)).filter((name) => ending.test(name) && !name.startsWith('.'))
-    return (
-      await Promise.all(names.sort().map((name) => xmlFiles(join(path, name), ending)))
-    ).flat()
+    const parts = names.sort().map((name) => xmlFiles(join(path, name), ending))
+    return (await Promise.all(parts)).flat()
   }
   const { size } = facts
   const beginning = (await firstBytes(path, 4)).toString('latin1')

@@ -1,6 +1,6 @@
 /**
  * Finds the destinations of links, pictures, definitions and HTML tags in a Markdown text, outside code, in linear
- * time. Long `data:` URIs have been taken out before (`inline-files.ts`).
+ * time. Long `data:` URIs have been taken out before (`InlineFiles`).
  */
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'

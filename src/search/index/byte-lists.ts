@@ -12,6 +12,7 @@
 
 const blockBits = 20
 const blockBytes = 1 << blockBits
+const inBlock = blockBytes - 1
 const firstSlice = 8
 const largestSlice = 4_096
 const addressBytes = 4
@@ -48,20 +49,17 @@ export function listReader(lists: ByteLists, list: number): () => number {
   let size = firstSlice
   let end = address + size
   let block = blockAt(lists, address)
-  return () => {
-    let value = 0
-    for (let scale = 1; ; scale *= 128) {
-      if (address === end - addressBytes) {
-        address = readAddress(block, address % blockBytes)
-        size = Math.min(size * 2, largestSlice)
-        end = address + size
-        block = blockAt(lists, address)
-      }
-      const byte = block[address++ % blockBytes] ?? 0
-      value += (byte & 127) * scale
-      if (byte < 128) return value
+  const next = (): number => {
+    if (address === end - addressBytes) {
+      address = readAddress(block, address & inBlock)
+      size = Math.min(size * 2, largestSlice)
+      end = address + size
+      block = blockAt(lists, address)
     }
+    const byte = block[address++ & inBlock] ?? 0
+    return byte < 128 ? byte : byte - 128 + next() * 128
   }
+  return next
 }
 
 /** The size in memory. */
@@ -73,7 +71,7 @@ const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
 
 /** Gives the next free bytes to a list. A slice is never in two blocks. @returns its address. */
 function addSlice(lists: ByteLists, list: number, size: number): number {
-  const room = blockBytes - (lists.used % blockBytes)
+  const room = blockBytes - (lists.used & inBlock)
   const address = lists.used + (room < size ? room : 0)
   lists.blocks[address >>> blockBits] ??= new Uint8Array(blockBytes)
   lists.tail[list] = address
@@ -86,10 +84,10 @@ function appendByte(lists: ByteLists, list: number, value: number): void {
   let tail = lists.tail[list] ?? 0
   if (tail + addressBytes === lists.end[list]) {
     const next = addSlice(lists, list, Math.min((lists.size[list] ?? 0) * 2, largestSlice))
-    blockAt(lists, tail).set([next >>> 24, next >>> 16, next >>> 8, next], tail % blockBytes)
+    blockAt(lists, tail).set([next >>> 24, next >>> 16, next >>> 8, next], tail & inBlock)
     tail = next
   }
-  blockAt(lists, tail)[tail % blockBytes] = value
+  blockAt(lists, tail)[tail & inBlock] = value
   lists.tail[list] = tail + 1
 }
 

@@ -9,7 +9,8 @@
 export function distanceWithin(max: number, a: string, b: string): number {
   if (Math.abs(a.length - b.length) > max) return max + 1
   let twoAbove: readonly number[] = []
-  let above = [...Array<number>(b.length + 1).keys()]
+  let above = [0]
+  while (above.length <= b.length) above.push(above.length)
   for (let i = 0; i < a.length; i++) {
     const row = [i + 1]
     for (let j = 0; j < b.length; j++) {
@@ -18,7 +19,7 @@ export function distanceWithin(max: number, a: string, b: string): number {
       row.push(Math.min(changed, swapped, (above[j + 1] ?? 0) + 1, (row[j] ?? 0) + 1))
     }
     // No later row has a smaller number.
-    if (Math.min(...row) > max) return max + 1
+    if (row.every((distance) => distance > max)) return max + 1
     twoAbove = above
     above = row
   }

@@ -79,8 +79,8 @@ export class Cursor {
   next(): boolean {
     if (this.#left === 0) return false
     const head = this.#documents()
-    this.fields = head % 8
-    this.document += (head - this.fields) / 8
+    this.fields = head & 7
+    this.document += head >>> 3
     this.times = (this.fields & inText) === 0 ? 0 : this.#documents()
     this.#left -= 1
     this.#unread += 1

@@ -1,8 +1,11 @@
 /**
  * All words of the index. Finds words exactly, by their beginning, and with typing errors.
  *
- * Beside each word stand its letters, as 26 bits. A longer word has all letters of its beginning; a typing error adds at
- * most one kind of letter and removes at most one. So comparing the bits excludes most words at once. Pure.
+ *     by beginning   re: receive, recent …      ri: ring …
+ *     by length      7: ceirv …  4: ginr …      which letters each word has, in 26 bits
+ *
+ * A typing error changes the length by one at most, adds at most one kind of letter and removes at most one. So
+ * comparing the bits excludes most words: of 300,000 a few hundred are left to compare. Pure.
  */
 
 import { distanceWithin } from './edit-distance.ts'
@@ -17,8 +20,9 @@ export interface Near {
 export class Vocabulary {
   /** A word's place here is its number, the "term". */
   readonly words: string[] = []
-  readonly #letters: number[] = []
   readonly #terms = new Map<string, number>()
+  readonly #byBeginning = new Map<string, number[]>()
+  readonly #byLength: { readonly terms: number[]; readonly letters: number[] }[] = []
 
   constructor(words: readonly string[] = []) {
     for (const word of words) this.number(word)
@@ -37,37 +41,43 @@ export class Vocabulary {
   number(word: string): number {
     const known = this.#terms.get(word)
     if (known !== undefined) return known
-    this.#terms.set(word, this.words.length)
-    this.#letters.push(lettersOf(word))
-    return this.words.push(word) - 1
+    const term = this.words.push(word) - 1
+    const sameBeginning = this.#byBeginning.get(keyOf(word)) ?? []
+    const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
+    sameBeginning.push(term)
+    sameLength.terms.push(term)
+    sameLength.letters.push(lettersOf(word))
+    this.#byBeginning.set(keyOf(word), sameBeginning)
+    this.#terms.set(word, term)
+    return term
   }
 
   /** Longer words with this beginning. */
   beginning(start: string): readonly number[] {
-    const found: number[] = []
-    const wanted = lettersOf(start)
-    const letters = this.#letters
-    for (let term = 0; term < letters.length; term++) {
-      if (((letters[term] ?? 0) & wanted) !== wanted) continue
-      if (this.word(term).startsWith(start) && this.word(term) !== start) found.push(term)
-    }
-    return found
+    const terms = this.#byBeginning.get(keyOf(start)) ?? []
+    return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
   /** Other words with at most `distanceMax` typing errors. */
   near(word: string, distanceMax: number): readonly Near[] {
-    const found: Near[] = []
     const wanted = lettersOf(word)
-    const letters = this.#letters
-    for (let term = 0; term < letters.length; term++) {
-      if (!mayBeNear(wanted, letters[term] ?? 0, distanceMax)) continue
-      const candidate = this.word(term)
-      const distance = distanceWithin(distanceMax, word, candidate)
-      if (distance > 0 && distance <= distanceMax) found.push({ term, word: candidate, distance })
+    const found: Near[] = []
+    for (let length = word.length - distanceMax; length <= word.length + distanceMax; length++) {
+      const { terms = [], letters = [] } = this.#byLength[length] ?? {}
+      for (let at = 0; at < letters.length; at++) {
+        if (!mayBeNear(wanted, letters[at] ?? 0, distanceMax)) continue
+        const term = terms[at] ?? 0
+        const distance = distanceWithin(distanceMax, word, this.word(term))
+        if (distance > 0 && distance <= distanceMax)
+          found.push({ term, word: this.word(term), distance })
+      }
     }
     return found
   }
 }
+
+/** The shortest beginning that is searched for: three letters of Latin script, one of others. */
+const keyOf = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
 
 const kinds = 26
 

@@ -41,7 +41,7 @@ interface Hits {
 }
 
 export function rank(index: SearchIndex, { queryWords, phrases }: Plan, nowMs: number): Ranked {
-  const hits = queryWords.map((queryWord) => weighed(index, hitsOfWord(index, queryWord, nowMs)))
+  const hits = queryWords.map((queryWord) => hitsOfWord(index, queryWord, nowMs))
   const quoted = phrases.map((phrase) => hitsOfPhrase(index, phrase, queryWords, hits))
   const strict = matching(index, hits, [...quoted, ...requiredOf(index, hits)])
   if (strict.documents.length > 0 || hits.length < 2)
@@ -110,22 +110,6 @@ function matching(index: SearchIndex, hits: readonly Hits[], required: readonly 
   return { documents, scores }
 }
 
-function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hits {
-  const each = queryWord.alternatives.map((alternative) => hitsOfAll(index, alternative, nowMs))
-  const [only] = each
-  if (each.length === 1 && only !== undefined) return only
-  const scores = new Float32Array(index.documents.length)
-  const documents: number[] = []
-  for (const hits of each) {
-    for (const document of hits.documents) {
-      const before = scores[document] ?? 0
-      if (before === 0) documents.push(document)
-      scores[document] = Math.max(before, hits.scores[document] ?? 0)
-    }
-  }
-  return { documents, scores }
-}
-
 /** Parts of one word, such as `node` and `js`, get the mean of their scores. */
 function hitsOfAll(index: SearchIndex, all: Alternative, nowMs: number): Hits {
   const each = all.map((choices) => hitsOf(index, choices, nowMs))
@@ -160,15 +144,22 @@ function hitsOf(index: SearchIndex, choices: readonly Choice[], nowMs: number): 
   return { documents, scores }
 }
 
-/** Raises the scores of words that few posts have. */
-function weighed(index: SearchIndex, hits: Hits): Hits {
-  const { shown } = index
-  const having = hits.documents.length
-  const rarity = Math.log(1 + (shown - having + 0.5) / (having + 0.5))
-  for (const document of hits.documents) {
-    hits.scores[document] = (hits.scores[document] ?? 0) * Math.max(rarity, 0.01)
+/** The best of its alternatives counts, and the fewer posts have the word, the more. */
+function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hits {
+  const [first, ...others] = queryWord.alternatives.map((each) => hitsOfAll(index, each, nowMs))
+  const scores = first?.scores ?? new Float32Array(index.documents.length)
+  const documents = [...(first?.documents ?? [])]
+  for (const hits of others) {
+    for (const document of hits.documents) {
+      const before = scores[document] ?? 0
+      if (before === 0) documents.push(document)
+      scores[document] = Math.max(before, hits.scores[document] ?? 0)
+    }
   }
-  return hits
+  const having = documents.length
+  const rarity = Math.max(0.01, Math.log(1 + (index.shown - having + 0.5) / (having + 0.5)))
+  for (const document of documents) scores[document] = (scores[document] ?? 0) * rarity
+  return { documents, scores }
 }
 
 /** The best `searchResultsMax` documents, without sorting all matches. */
