@@ -20,7 +20,6 @@ describe('front matter', () => {
       kind: 'head',
       head: new Map([['title', 'Hello']]),
       body: '  indented\ntext\n',
-      odd: [],
     })
   })
 
