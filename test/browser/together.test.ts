@@ -160,6 +160,16 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await shows(hers, text.replace('The', 'The wide'))
   })
 
+  test('they wait, too, while the menu is open that corrects the spelling', async () => {
+    const [hers, his] = await meet()
+    await hers.locator('#body').dispatchEvent('contextmenu')
+    await typeBehind(his, 'The', ' wide')
+    await told(his, 'Kept. Whoever edits this post sees the text.')
+    expect(await hers.inputValue('#body')).toBe(text)
+    await hers.mouse.move(9, 9)
+    await shows(hers, text.replace('The', 'The wide'))
+  })
+
   test('on Android, whose keyboards compose every word, they come when the writer pauses', async () => {
     const [hers, his] = await meet(text, { userAgent: 'Mozilla/5.0 (Linux; Android 10; K)' })
     await typeBehind(hers, 'white', ' ')
@@ -193,6 +203,19 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
       .replace('The sky is blue', '- The **sky is blue**')
       .replace('Grass', '- Grass')
     for (const page of pages) await shows(page, marked)
+  })
+
+  test('tags that both have changed are merged; of two titles one is shown, and the other is kept', async () => {
+    const [hers, his] = await meet()
+    await Promise.all([hers.fill('#tags', 'sky'), his.fill('#tags', 'snow')])
+    await his.keyboard.press('Control+s')
+    await expect.poll(() => hers.inputValue('#tags'), patient).toBe('snow, sky')
+    await Promise.all([hers.fill('#title', 'Hers'), his.fill('#title', 'His')])
+    await his.keyboard.press('Control+s')
+    await expect.poll(async () => (await desks[0].now(post.id)).title, patient).toBe('His')
+    await hers.keyboard.press('Control+s')
+    await hers.locator('#said', { hasText: 'look at both' }).waitFor()
+    expect((await desks[0].now(post.id)).conflicts).toMatchObject([{ field: 'title' }])
   })
 
   test('the lines in sight stay where they are when another writes above them', async () => {

@@ -5,7 +5,7 @@ const togetherPath = form.action + '/together'
 const windowId = hex().slice(0, 16)
 /** Keystrokes that no server has yet: the next window of this browser sends them. */
 const unsentShelf = 'ringpost keys ' + writer + ' ' + postId + ' '
-const pausesMs = { typing: 60, together: 200, alone: 2000, hidden: 15000, word: 1000 }
+const pausesMs = { typing: 60, together: 200, alone: 2000, hidden: 15000, word: 1000, menu: 20000 }
 
 let reportCount = 0
 /** What the server answered last. */
@@ -24,7 +24,9 @@ let reportTimer
 let failures = 0
 /** Until then the field must not change under the writer's hands. */
 let heldUntilMs = 0
-const mustWait = () => Date.now() < heldUntilMs
+let restUntilMs = 0
+let menuUntilMs = 0
+const mustWait = () => Date.now() < Math.max(heldUntilMs, menuUntilMs)
 
 async function report(fields, isLast = false) {
   const known = [...displayNames.keys()].join(' ')
@@ -111,6 +113,15 @@ async function join(id) {
   work()
 }
 
+/** The tags that either has added, without those that either has removed. */
+function mergeTags(...lists) {
+  const [before, mine, theirs] = lists.map((list) =>
+    (list.match(/"(?:[^"]|"")+"|[^\s,،、，][^,،、，]*/g) ?? []).map((tag) => tag.trim()),
+  )
+  const stays = (tag) => !before.includes(tag) || (mine.includes(tag) && theirs.includes(tag))
+  return [...new Set([...theirs, ...mine])].filter(stays).join(', ')
+}
+
 /** Takes the other fields of later revisions. Where both changed one, the form keeps its basis, and saving tells. */
 function takeBasis(basis) {
   toldBasis = basis.was
@@ -119,8 +130,8 @@ function takeBasis(basis) {
     const [before, theirs] = [fieldText(saved, name), fieldText(basis.saved, name)]
     if (basis.was === was && saved.body === undefined) break
     if (theirs === values[name] || (theirs === before && saved.body !== undefined)) continue
-    if (values[name] !== before || saved.body === undefined) return
-    values[name] = theirs
+    if (saved.body === undefined || (values[name] !== before && name !== 'tags')) return
+    values[name] = values[name] === before ? theirs : mergeTags(before, values[name], theirs)
   }
   write(values, [])
   if (!basis.isIncluded) {
@@ -141,7 +152,10 @@ async function exchange() {
   const { id, text } = sharing
   const { shared: news, offer } = await report({ text: id, basis: toldBasis, ...text.report() })
   if (news.isFull) return leaveShared(false)
-  const isTaken = text.take(news, mustWait())
+  const beganMs = Date.now()
+  const isTaken = text.take(news, mustWait() || beganMs < restUntilMs)
+  // A browser lays out the whole text for each change. A very long one must leave time for the writer's own keys.
+  if (isTaken && body.scrollHeight > 0) restUntilMs = 2 * Date.now() - beganMs
   keepUnsent()
   // While the form is being sent, its basis stays.
   if (!isTaken || order || was !== basis) return
@@ -261,6 +275,11 @@ for (const name of ['compositionstart', 'compositionupdate']) {
   })
 }
 for (const name of ['compositionend', 'blur']) body.addEventListener(name, () => (heldUntilMs = 0))
+// The browser's menu corrects the spelling at the place where it was opened. The page hears nothing until it is closed.
+body.addEventListener('contextmenu', () => (menuUntilMs = Date.now() + pausesMs.menu))
+for (const name of ['input', 'keydown', 'pointerdown', 'pointermove', 'wheel']) {
+  addEventListener(name, () => (menuUntilMs = 0), { passive: true })
+}
 for (const name of ['online', 'focus', 'pageshow']) addEventListener(name, () => reportSoon(0))
 document.addEventListener('visibilitychange', () => reportSoon(0))
 addEventListener('pagehide', () => {

@@ -151,7 +151,8 @@ export class SharedText {
     writePatches(area, patches.slice(above.length))
     const height = above.length > 0 ? area.scrollHeight : undefined
     writePatches(area, above)
-    if (transaction.origin === this.#undo) {
+    const isUndo = transaction.origin === this.#undo
+    if (isUndo) {
       const end = moved(patches, patches.at(-1)?.[1] ?? to, true)
       area.setSelectionRange(end, end)
     } else {
@@ -162,7 +163,12 @@ export class SharedText {
         selectionDirection,
       )
     }
-    if (scrollTop > 0) area.scrollTop = scrollTop + (height ? area.scrollHeight - height : 0)
+    const wanted = scrollTop + (height ? area.scrollHeight - height : 0)
+    if (scrollTop > 0) area.scrollTop = wanted
+    // Firefox scrolls to the caret before the next frame.
+    if (!isUndo && navigator.userAgent.includes('Firefox')) {
+      requestAnimationFrame(() => (area.scrollTop = wanted))
+    }
     this.#shown = area.value
     this.#onMove?.((place) => moved(patches, place))
     this.#carets.draw()
