@@ -6,7 +6,7 @@ import type { EntropyReport } from '../../src/embedded/entropy/entropy-manager.t
 import type { HandoffReport } from '../../src/embedded/handoff/handoff-manager.ts'
 import type { ClaimantAnswer } from '../../src/embedded/ring/staged-changes.ts'
 import { freshState, type RingState } from '../../src/embedded/ring/ring-state.ts'
-import type { RingSurvey } from '../../src/embedded/ring/ring-survey.ts'
+import type { RingSurvey } from '../../src/embedded/ring/membership.ts'
 import { ClusterMetadata } from '../../src/embedded/ring/cluster-metadata.ts'
 import { Security } from '../../src/embedded/security/security.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'

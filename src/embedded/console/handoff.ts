@@ -4,7 +4,7 @@
  */
 
 import type { HandoffReport } from '../handoff/handoff-manager.ts'
-import type { HandoffKind } from '../handoff/handoff-sender.ts'
+import type { HandoffKind } from '../handoff/handoff.ts'
 import type { HandoffSettings } from '../node/node-healing.ts'
 import { membersOf, type RingState } from '../ring/ring-state.ts'
 import { ok, type ConsoleAnswer } from './answer.ts'

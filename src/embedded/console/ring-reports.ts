@@ -15,7 +15,7 @@ import {
   type RingState,
   type Transfer,
 } from '../ring/ring-state.ts'
-import type { RingSurvey } from '../ring/ring-survey.ts'
+import type { RingSurvey } from '../ring/membership.ts'
 import { failed, ok, type ConsoleAnswer } from './answer.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'

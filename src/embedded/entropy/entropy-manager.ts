@@ -13,25 +13,22 @@
  * Source: basho/riak_kv src/riak_kv_entropy_manager.erl, riak_kv_exchange_fsm.erl.
  */
 
+import { z } from 'zod'
 import { recurring, batchesOf, type Recurring } from '../../kernel/async.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { Disk, DiskChange, Log } from '../../kernel/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
-import { ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
-import { PeerError, type Peers } from '../peers/peers.ts'
+import { PeerError, type Peers, service } from '../peers/peers.ts'
 import type { Ring } from '../ring/ring.ts'
 import { bkeyName, type Bkey } from '../objects/disk-keys.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
-import { differingSegments, emptyTree } from './hash-tree.ts'
 import {
+  emptyTree,
   PartitionTrees,
-  treeFrom,
-  treeBytes,
-  treeKey,
   type TreeEntry,
-  type TreeId,
   type TreesOptions,
+  type HashTree,
 } from './vnode-trees.ts'
 
 export interface EntropyOptions extends TreesOptions {
@@ -63,8 +60,13 @@ interface Repaired {
   exchanges: number
 }
 
-const treeService = 'entropy.tree'
-const entriesService = 'entropy.entries'
+const tree = z.object({ partition: z.int(), id: z.string() })
+const treeService = service('entropy.tree', tree, z.custom<HashTree>())
+const entriesService = service(
+  'entropy.entries',
+  tree.extend({ segments: z.set(z.int()) }),
+  z.custom<readonly TreeEntry[]>(),
+)
 const answerMsMax = 60_000
 /** Repairs in one exchange; the next one finds the rest. */
 const repairsMax = 1_000
@@ -98,8 +100,14 @@ export class EntropyManager {
     options.vnodes.watch((partition, at, before, after) => {
       this.#trees.changed(partition, at, before, after)
     })
-    options.peers.answer(treeService, (_from, request) => this.#giveTree(request))
-    options.peers.answer(entriesService, (_from, request) => this.#giveEntries(request))
+    options.peers.answer(treeService, (_from, { partition, id }) => {
+      const known = this.#trees.of(partition)
+      if (known === undefined) throw new PeerError(options.self, 'not_built')
+      return known.trees.get(id) ?? emptyTree()
+    })
+    options.peers.answer(entriesService, (_from, { partition, id, segments }) =>
+      this.#trees.entries(partition, id, segments),
+    )
   }
 
   /** Loads the trees that the node saved when it stopped. */
@@ -178,67 +186,55 @@ export class EntropyManager {
     if (mine === undefined) return
     const { ring, peers, self } = this.#options
     const { owners, size } = ring()
-    for (const name of mine.trees.keys()) {
-      const [first = 0, n = 0] = name.split('/').map(Number)
+    for (const id of mine.trees.keys()) {
+      const [first = 0, n = 0] = id.split('/').map(Number)
       for (let step = 0; step < Math.min(n, size); step++) {
         const other = (first + step) % size
         const node = owners[other]
         const isWanted = other !== partition && node !== undefined && node !== self
         if (this.#isStopped) return
-        if (isWanted && peers.isServing(node))
-          await this.#compare(partition, { first, n }, other, node)
+        if (isWanted && peers.isServing(node)) await this.#compare(partition, id, other, node)
       }
     }
   }
 
-  async #compare(partition: number, id: TreeId, other: number, node: string): Promise<void> {
+  async #compare(partition: number, id: string, other: number, node: string): Promise<void> {
     const { peers, clock } = this.#options
-    const mine = this.#trees.of(partition)?.trees.get(treeKey(id)) ?? emptyTree()
-    let theirs: Uint8Array
-    try {
-      theirs = await peers.call(node, treeService, writeTreeId(other, id), answerMsMax)
-    } catch (error) {
-      // The other vnode has no tree yet, or its node is down: a later exchange compares them.
-      if (error instanceof PeerError) return
-      throw error
-    }
-    const segments = differingSegments(mine, treeFrom(Buffer.from(theirs)))
+    const mine = this.#trees.of(partition)?.trees.get(id) ?? emptyTree()
+    const asked = peers.call(node, treeService, { partition: other, id }, answerMsMax)
+    // Where the other vnode has no tree yet, or its node is down, a later exchange compares them.
+    const theirs = await asked.catch(() => undefined)
+    if (theirs === undefined) return
+    const segments = new Set(
+      [...mine.keys()].filter((segment) => mine[segment] !== theirs[segment]),
+    )
     const repaired =
-      segments.length === 0 ? 0 : await this.#repair(partition, id, other, node, segments)
-    const done = this.#exchangedOf(partition)
+      segments.size === 0 ? 0 : await this.#repair(partition, id, other, node, segments)
+    const first = { lastMs: undefined, pairs: new Map(), last: 0, most: 0, sum: 0, exchanges: 0 }
+    const done: Exchanged = this.#exchanged.get(partition) ?? first
+    this.#exchanged.set(partition, done)
     done.lastMs = clock.nowMs()
-    done.pairs.set(`${treeKey(id)} ${other}`, done.lastMs)
+    done.pairs.set(`${id} ${other}`, done.lastMs)
     done.last = repaired
     done.most = Math.max(done.most, repaired)
     done.sum += repaired
     done.exchanges++
   }
 
-  #exchangedOf(partition: number): Exchanged {
-    const known = this.#exchanged.get(partition)
-    if (known !== undefined) return known
-    const fresh = { lastMs: undefined, pairs: new Map(), last: 0, most: 0, sum: 0, exchanges: 0 }
-    this.#exchanged.set(partition, fresh)
-    return fresh
-  }
-
   /** @returns how many keys differed. */
   async #repair(
     partition: number,
-    id: TreeId,
+    id: string,
     other: number,
     node: string,
-    segments: readonly number[],
+    segments: Set<number>,
   ): Promise<number> {
     const { peers, repair, log } = this.#options
-    const request = new ByteWriter(16 + segments.length * 2).block(writeTreeId(other, id))
-    request.uint16(segments.length)
-    for (const segment of segments) request.uint16(segment)
-    const [mine, answer] = await Promise.all([
-      this.#trees.entries(partition, id, new Set(segments)),
-      peers.call(node, entriesService, request.done(), answerMsMax),
+    const [mine, theirs] = await Promise.all([
+      this.#trees.entries(partition, id, segments),
+      peers.call(node, entriesService, { partition: other, id, segments }, answerMsMax),
     ])
-    const differing = differingKeys(mine, readEntries(answer))
+    const differing = differingKeys(mine, theirs)
     if (differing.length === 0) {
       // The key was written meanwhile, or one of the trees is wrong: rebuild this node's.
       this.#trees.forget(partition)
@@ -255,42 +251,6 @@ export class EntropyManager {
     }
     return differing.length
   }
-
-  #giveTree(request: Uint8Array): Uint8Array {
-    const { partition, id } = readTreeId(request)
-    const known = this.#trees.of(partition)
-    if (known === undefined) throw new PeerError(this.#options.self, 'not_built')
-    return treeBytes(known.trees.get(treeKey(id)) ?? emptyTree())
-  }
-
-  async #giveEntries(request: Uint8Array): Promise<Uint8Array> {
-    const reader = new ByteReader(request)
-    const { partition, id } = readTreeId(reader.block())
-    const segments = new Set(Array.from({ length: reader.uint16() }, () => reader.uint16()))
-    const entries = await this.#trees.entries(partition, id, segments)
-    const writer = new ByteWriter(4_096).uint32(entries.length)
-    for (const { at, hash } of entries) {
-      writer.block(at.type).block(at.bucket).block(at.key).uint32(hash)
-    }
-    return writer.done()
-  }
-}
-
-function writeTreeId(partition: number, { first, n }: TreeId): Uint8Array {
-  return new ByteWriter(8).uint16(partition).uint16(first).uint32(n).done()
-}
-
-function readTreeId(body: Uint8Array): { readonly partition: number; readonly id: TreeId } {
-  const reader = new ByteReader(body)
-  return { partition: reader.uint16(), id: { first: reader.uint16(), n: reader.uint32() } }
-}
-
-function readEntries(body: Uint8Array): readonly TreeEntry[] {
-  const reader = new ByteReader(body)
-  return Array.from({ length: reader.uint32() }, () => {
-    const at = { type: reader.block(), bucket: reader.block(), key: reader.block() }
-    return { at, hash: reader.uint32() }
-  })
 }
 
 /** Keys that only one side holds, or with different clocks. */

@@ -16,21 +16,7 @@ import type { VnodeBackend } from '../vnode/backend.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { readableObject } from '../objects/object-codec.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
-import {
-  emptyTree,
-  hashClock,
-  placeInTree,
-  toggle,
-  type HashTree,
-  type TreePlace,
-} from './hash-tree.ts'
-
-/** Which keys a tree covers. */
-export interface TreeId {
-  /** Their first primary. */
-  readonly first: number
-  readonly n: number
-}
+import type { Vclock } from '../objects/vclock.ts'
 
 export interface VnodeTrees {
   readonly trees: ReadonlyMap<string, HashTree>
@@ -58,8 +44,6 @@ export interface TreesOptions {
 
 /** Objects read in one turn while a tree is built or a segment is listed. */
 const sliceObjects = 500
-
-export const treeKey = ({ first, n }: TreeId): string => `${first}/${n}`
 
 export class PartitionTrees {
   readonly #options: TreesOptions
@@ -110,14 +94,13 @@ export class PartitionTrees {
   /** The objects in some segments of one tree, read from the disk. */
   async entries(
     partition: number,
-    id: TreeId,
+    id: string,
     segments: ReadonlySet<number>,
   ): Promise<readonly TreeEntry[]> {
-    const wanted = treeKey(id)
     const entries: TreeEntry[] = []
     for await (const { at, object } of this.#objects(partition)) {
       const found = this.#place(at)
-      if (found === undefined || found.id !== wanted || !segments.has(found.place.segment)) continue
+      if (found === undefined || found.id !== id || !segments.has(found.place.segment)) continue
       entries.push({ at, hash: hashClock(found.place.seed, object.vclock) })
     }
     return entries
@@ -143,7 +126,7 @@ export class PartitionTrees {
     const settings = buckets.settings(at)
     if (settings === undefined) return undefined
     const hash = hashKey(at, at.key, settings.keyFun)
-    const id = treeKey({ first: firstPrimary(hash, ringSize), n: settings.nVal })
+    const id = `${firstPrimary(hash, ringSize)}/${settings.nVal}`
     return { id, place: placeInTree(hash) }
   }
 
@@ -167,19 +150,70 @@ function treeOf(trees: Map<string, HashTree>, id: string): HashTree {
   return tree
 }
 
-export function treeBytes(tree: HashTree): Buffer {
+/** Big-endian, on every machine. */
+function toBase64(tree: HashTree): string {
   const bytes = Buffer.allocUnsafe(tree.length * 4)
   for (const [at, word] of tree.entries()) bytes.writeUInt32BE(word, at * 4)
-  return bytes
+  return bytes.toString('base64')
 }
 
-export function treeFrom(bytes: Buffer): HashTree {
-  const tree = emptyTree()
-  for (let at = 0; at < tree.length && at * 4 + 4 <= bytes.length; at++) {
-    tree[at] = bytes.readUInt32BE(at * 4)
+function fromBase64(text: string): HashTree {
+  const bytes = Buffer.from(text, 'base64')
+  return emptyTree().map((_, at) => (at * 4 + 4 <= bytes.length ? bytes.readUInt32BE(at * 4) : 0))
+}
+
+/*
+ * A summary of a vnode's objects in 4 KB: by comparing two of them, vnodes see whether they hold the same. Pure.
+ *
+ *     key ──SHA-1──▶ first primary (the tree) │ segment (0–1023) │ seed
+ *     segment = XOR over its objects of mix(seed, clock)
+ *
+ * XOR removes an object the same way it adds one, so a tree follows every write without reading the disk, and the order
+ * of writes does not matter. Two clocks with the same hash (1 in 2^32) hide a difference until either changes.
+ *
+ * Invariant: a tree is the XOR over all objects of the vnode, whatever was written and removed before.
+ *
+ * Source: martinsumner/kv_index_tictactree src/leveled_tictac.erl.
+ */
+
+const segmentCount = 1_024
+
+/** One word for each segment. */
+export type HashTree = Uint32Array
+
+export function emptyTree(): HashTree {
+  return new Uint32Array(segmentCount)
+}
+
+/** The place of an object in the trees, from the hash that places it on the ring. */
+export interface TreePlace {
+  readonly segment: number
+  readonly seed: number
+}
+
+/** @param hash - `hashKey`, 20 bytes; its first bytes choose the tree. */
+function placeInTree(hash: Buffer): TreePlace {
+  return { segment: hash.readUInt16BE(4) % segmentCount, seed: hash.readUInt32BE(8) }
+}
+
+function scramble(word: number): number {
+  let mixed = Math.imul(word ^ (word >>> 16), 0x85eb_ca6b)
+  mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35)
+  return (mixed ^ (mixed >>> 16)) >>> 0
+}
+
+/** Equal for equal clocks, in any order of their entries; timestamps do not count. */
+function hashClock(seed: number, clock: Vclock): number {
+  let sum = 0
+  for (const { actor, counter } of clock) {
+    let word = seed ^ counter
+    for (const byte of actor) word = Math.imul(word ^ byte, 0x0100_0193)
+    sum ^= scramble(word)
   }
-  return tree
+  return scramble(sum ^ seed)
 }
 
-const toBase64 = (tree: HashTree): string => treeBytes(tree).toString('base64')
-const fromBase64 = (text: string): HashTree => treeFrom(Buffer.from(text, 'base64'))
+/** Adds an object to the tree, or removes it. */
+function toggle(tree: HashTree, { segment, seed }: TreePlace, clock: Vclock): void {
+  tree[segment] = ((tree[segment] ?? 0) ^ hashClock(seed, clock)) >>> 0
+}

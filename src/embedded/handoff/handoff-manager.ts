@@ -15,21 +15,19 @@
  * Source: basho/riak_core src/riak_core_vnode_manager.erl, riak_core_handoff_manager.erl.
  */
 
-import { jsonBytes } from '../../kernel/json.ts'
-import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { bkeyName, type Bkey } from '../objects/disk-keys.ts'
 import { encodeObject } from '../objects/object-codec.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
-import { handoffServices, writeCopies } from './handoff-messages.ts'
 import {
   runHandoff,
   type SenderWorld,
   type HandoffJob,
   type HandoffKind,
   type HandoffProgress,
-} from './handoff-sender.ts'
+  sendCopies,
+} from './handoff.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
 
 /** The part of the ring that the manager uses. */
@@ -86,7 +84,6 @@ export class HandoffManager {
     options.vnodes.watch((partition, at, _before, after) => {
       if (after !== undefined) this.#written(partition, at, after)
     })
-    options.peers.answer(handoffServices.report, () => jsonBytes(this.report()))
   }
 
   /** Finds the partitions on the disk, then looks for work at every tick. */
@@ -177,7 +174,10 @@ export class HandoffManager {
     const progress = { kind, partition, to, startedMs: clock.nowMs(), objects: 0, bytes: 0 }
     this.#active.set(partition, progress)
     try {
-      await runHandoff(this.#world(job), job, progress)
+      // This node may become the owner meanwhile: then the data stays.
+      const mayGoOn = (): boolean =>
+        !this.#isStopped && (kind !== 'hinted' || this.#isForeign(partition))
+      await runHandoff({ ...this.#options, mayGoOn }, job, progress)
       log.write('debug', 'a partition was handed over', { ...progress })
       return !this.#isStopped
     } catch (error) {
@@ -189,14 +189,6 @@ export class HandoffManager {
     } finally {
       this.#active.delete(partition)
     }
-  }
-
-  #world({ kind, partition }: HandoffJob): SenderWorld {
-    const { self, peers, backend, vnodes } = this.#options
-    // This node may become the owner meanwhile: then the data stays.
-    const mayGoOn = (): boolean =>
-      !this.#isStopped && (kind !== 'hinted' || this.#isForeign(partition))
-    return { self, peers, backend, vnodes, mayGoOn }
   }
 
   #written(partition: number, at: Bkey, object: RiakObject): void {
@@ -218,8 +210,7 @@ export class HandoffManager {
         const written = [...forwarding.unsent.values()]
         forwarding.unsent.clear()
         const copies = written.map(({ at, object }) => ({ at, bytes: encodeObject(object) }))
-        const body = writeCopies(partition, copies)
-        await peers.call(forwarding.to, handoffServices.store, body, limits.handoffBatchMsMax)
+        await sendCopies(peers, { partition, to: forwarding.to }, copies)
       }
       return true
     } catch (error) {

@@ -6,11 +6,10 @@
  * Source: basho/riak_kv src/riak_kv_app.erl, riak_kv_entropy_manager.erl.
  */
 
-import { jsonFrom, jsonBytes } from '../../kernel/json.ts'
+import { z } from 'zod'
 import { EntropyManager, type EntropyReport } from '../entropy/entropy-manager.ts'
 import { HandoffManager, type HandoffReport } from '../handoff/handoff-manager.ts'
-import { handoffServices } from '../handoff/handoff-messages.ts'
-import { receiveHandoffs } from '../handoff/handoff-receiver.ts'
+import { receiveHandoffs } from '../handoff/handoff.ts'
 import { findMissing, MissingCopies } from './missing-copies.ts'
 import type { OpenedOptions } from './node-options.ts'
 import type { BucketId } from '../objects/requests.ts'
@@ -22,6 +21,7 @@ import type { VnodeBackend } from '../vnode/backend.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
+import { service, type Service } from '../peers/peers.ts'
 
 export interface HealedParts {
   readonly vnodes: LocalVnodes
@@ -48,7 +48,9 @@ export interface HandoffSettings {
   readonly port: number
 }
 
-const settingsService = 'handoff.settings'
+const change = z.object({ limit: z.int(), outbound: z.boolean(), inbound: z.boolean() }).partial()
+const settingsService = service('handoff.settings', change, z.custom<HandoffSettings>())
+const reportService = service('handoff.report', z.undefined(), z.custom<HandoffReport>())
 /** A member that does not answer the console in this time counts as down. */
 const askMsMax = 5_000
 /** Riak's defaults, shown by a node without a cluster. */
@@ -97,19 +99,13 @@ export class NodeHealing {
         yield* findMissing({ self, queries, vnodes, types })
       },
     })
-    peers.answer(settingsService, (_from, request) => {
-      // Written by `handoffSettings` of the same program.
-      const change = jsonFrom(request) as Partial<HandoffSettings>
+    peers.answer(reportService, () => handoffs.report())
+    peers.answer(settingsService, (_from, change) => {
       handoffs.limit = change.limit ?? handoffs.limit
       handoffs.isOutboundOn = change.outbound ?? handoffs.isOutboundOn
       this.#isInboundOn = change.inbound ?? this.#isInboundOn
-      const now: HandoffSettings = {
-        limit: handoffs.limit,
-        outbound: handoffs.isOutboundOn,
-        inbound: this.#isInboundOn,
-        port: peers.address.port,
-      }
-      return jsonBytes(now)
+      const { limit, isOutboundOn: outbound } = handoffs
+      return { limit, outbound, inbound: this.#isInboundOn, port: peers.address.port }
     })
   }
 
@@ -136,38 +132,32 @@ export class NodeHealing {
   }
 
   /** The transfers of every member, under way and waiting; `undefined` for one that does not answer. */
-  async transfers(): Promise<ReadonlyMap<string, HandoffReport | undefined>> {
-    const alone: HandoffReport = { active: [], waiting: [] }
-    const reports = await this.#askAll(handoffServices.report, {}, alone)
-    return reports as ReadonlyMap<string, HandoffReport | undefined>
+  transfers(): Promise<ReadonlyMap<string, HandoffReport | undefined>> {
+    return this.#askAll(reportService, undefined, this.handoffReport())
   }
 
   /** Changes and returns the settings of all members, or of one, until they stop. @param change - what to set. */
-  async handoffSettings(
+  handoffSettings(
     change: Partial<Omit<HandoffSettings, 'port'>> = {},
     node?: string,
   ): Promise<ReadonlyMap<string, HandoffSettings | undefined>> {
-    const settings = await this.#askAll(settingsService, change, settingsAlone, node)
-    return settings as ReadonlyMap<string, HandoffSettings | undefined>
+    return this.#askAll(settingsService, change, settingsAlone, node)
   }
 
-  /** @param alone - the answer of a node without a cluster. @returns what the same program wrote on each node. */
-  async #askAll(
-    service: string,
-    question: object,
-    alone: object,
+  /** @param alone - the answer of a node without a cluster. */
+  async #askAll<Request, Reply>(
+    asked: Service<Request, Reply>,
+    request: Request,
+    alone: Reply,
     node?: string,
-  ): Promise<ReadonlyMap<string, unknown>> {
-    const cluster = this.#cluster
-    if (cluster === undefined) return new Map([[this.#self, alone]])
-    const request = jsonBytes(question)
-    const nodes = node === undefined ? cluster.ring.ring().members : [node]
-    const answers = nodes.map(async (name) => {
-      const answer = await cluster.peers
-        .call(name, service, request, askMsMax)
-        .catch(() => undefined)
-      const told: unknown = answer && jsonFrom(answer)
-      return [name, told] as const
+  ): Promise<ReadonlyMap<string, Reply | undefined>> {
+    if (this.#cluster === undefined) return new Map([[this.#self, alone]])
+    const { peers, ring } = this.#cluster
+    const answers = (node === undefined ? ring.ring().members : [node]).map(async (name) => {
+      return [
+        name,
+        await peers.call(name, asked, request, askMsMax).catch(() => undefined),
+      ] as const
     })
     return new Map(await Promise.all(answers))
   }

@@ -20,7 +20,6 @@ import type { DataOp } from '../datatype/data-values.ts'
 import { createMapReduce, type MapReduce } from '../mapreduce/map-reduce.ts'
 import { patternsWith } from '../mapreduce/patterns.ts'
 import { ClusterVnodes } from '../vnode/cluster-vnodes.ts'
-import { serveVnodes } from '../vnode/vnode-server.ts'
 import { NodeHealing, repairingRead } from './node-healing.ts'
 import { riakVersion, type NodeOptions, type OpenedOptions } from './node-options.ts'
 import {
@@ -170,8 +169,7 @@ export class EmbeddedRiakNode {
         },
       },
     })
-    if (peers) serveVnodes({ peers, vnodes: this.vnodes, folds: backend, ringSize: ring.size, log })
-    const all = peers && new ClusterVnodes({ peers, local: this.vnodes, folds: backend })
+    const all = peers && new ClusterVnodes(peers, this.vnodes, backend, ring.size)
     this.transport = all ?? this.vnodes
     const isCovering = peers?.isCovering.bind(peers)
     this.queries = { cluster: this.cluster, folds: all ?? backend, clock, isCovering }

@@ -15,7 +15,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto'
 import { ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
 
 /** Nodes of another version are refused: their messages mean something else. */
-const protocolVersion = 1
+const protocolVersion = 2
 export const nonceBytes = 32
 
 export type Side = 'caller' | 'listener'

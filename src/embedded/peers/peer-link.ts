@@ -29,7 +29,6 @@ const peerWaitingBytesMax = 268_435_456
 /** Time for the handshake of three messages. */
 const peerGreetingMsMax = 5_000
 
-/** Frames of the link itself; all others are `peerCodes` and calls. */
 export const linkCodes = { challenge: 1, introduction: 2, tick: 3, call: 4, answer: 5 } as const
 
 /** What a link needs from the node that it belongs to. */
@@ -51,8 +50,6 @@ export interface LinkOwner {
 /** So many ticks are sent within `tickMs`. */
 const ticksPerSilence = 4
 const handshakeBytesMax = 4_096
-/** Larger bodies are written to the socket directly, without a copy into a batch. */
-const copiedBytesMax = 16_384
 
 export class PeerLink {
   /** The other node's name; set after the handshake. */
@@ -120,13 +117,10 @@ export class PeerLink {
 
   #queue(code: number, body: Uint8Array): void {
     if (this.#isClosed) return
-    const isCopied = body.length <= copiedBytesMax
-    const frame = Buffer.allocUnsafe(5 + (isCopied ? body.length : 0))
-    frame.writeUInt32BE(body.length + 1)
-    frame[4] = code
-    if (isCopied) frame.set(body, 5)
-    this.#waiting.push(frame)
-    if (!isCopied) this.#waiting.push(body)
+    const head = Buffer.allocUnsafe(5)
+    head.writeUInt32BE(body.length + 1)
+    head[4] = code
+    this.#waiting.push(head, body)
     this.#waitingBytes += 5 + body.length
     if (this.#waitingBytes > peerWaitingBytesMax) {
       this.close('takes messages too slowly')
@@ -143,8 +137,7 @@ export class PeerLink {
 
   #flush(): void {
     if (this.#isClosed || this.#isFull || this.#waiting.length === 0) return
-    const [first] = this.#waiting
-    const bytes = this.#waiting.length === 1 && first ? first : Buffer.concat(this.#waiting)
+    const bytes = Buffer.concat(this.#waiting)
     this.#waiting = []
     this.#waitingBytes = 0
     this.#isFull = !this.#connection.write(bytes)

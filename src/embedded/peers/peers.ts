@@ -2,11 +2,13 @@
  * Messages between the nodes of a cluster, with the guarantees of Erlang's distribution: they arrive in order, or
  * are lost with the link.
  *
- *     send ───▶ the other node's `receive`        nobody waits for an answer
- *     call ───▶ the other node's `answer` ──▶     one answer, or an error
+ *     send ───▶ the other node's `answer`         nobody waits
+ *     call ───▶ the other node's `answer` ──▶     one reply, or an error
  *
  *     setMembers ──▶ connect to each that has no link, repeatedly ──▶ link ─┐
  *     listener ──▶ nodes that know the cookie ──────────────────────────────┴▶ up ──▶ send, call
+ *
+ * Messages are values, copied as `node:v8` copies them: bytes, maps and large integers stay what they are.
  *
  * Invariants: messages come only from nodes that know the cluster's cookie; a node is up exactly while there is a link to
  * it, whichever side opened it; a call ends once: by its answer, its timeout, or the end of its link.
@@ -15,7 +17,8 @@
  * Source: Erlang/OTP kernel, net_kernel(3), "Distribution Protocol" and gen_server.erl `call/3`.
  */
 
-import { noBytes } from '../../kernel/bytes.ts'
+import { deserialize, serialize } from 'node:v8'
+import { z } from 'zod'
 import { StoreError } from '../../kernel/errors.ts'
 import type {
   Clock,
@@ -26,7 +29,6 @@ import type {
   Timer,
   Connection,
 } from '../../kernel/ports.ts'
-import { ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
 import { Listeners } from '../../kernel/async.ts'
 import { nonceBytes, type Side } from './handshake.ts'
 import { PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
@@ -41,16 +43,26 @@ export interface PeerAddress {
   readonly port: number
 }
 
-/** Each code has one receiver; new kinds of messages get their code here. */
-export const peerCodes = {
-  /** `vnode/vnode-messages.ts` */
-  vnodeRequest: 16,
-  vnodeAnswer: 17,
-  /** `ring/ring-manager.ts` */
-  gossip: 32,
-} as const
+/** What one node asks of another. */
+export interface Service<Request, Reply = void> {
+  readonly name: string
+  /** A request that does not fit it is refused. */
+  readonly request: z.ZodType<Request>
+  /** Only names the type: a reply comes from the same program. */
+  readonly reply?: z.ZodType<Reply>
+}
 
-export type PeerCode = (typeof peerCodes)[keyof typeof peerCodes]
+export function service<Request, Reply = void>(
+  name: string,
+  request: z.ZodType<Request>,
+  reply?: z.ZodType<Reply>,
+): Service<Request, Reply> {
+  return { name, request, ...(reply && { reply }) }
+}
+
+export const bytesSchema: z.ZodType<Uint8Array> = z.custom<Uint8Array>(
+  (value) => value instanceof Uint8Array,
+)
 
 /** `nodedown`, `timeout`, or the other side's error message. */
 export class PeerError extends Error {
@@ -82,18 +94,20 @@ export interface PeerOptions {
 interface Question {
   readonly link: PeerLink
   readonly node: string
-  readonly resolve: (answer: Uint8Array) => void
+  readonly resolve: (reply: unknown) => void
   readonly reject: (error: PeerError) => void
   readonly timer: Timer
 }
 
-type Answerer = (from: string, request: Uint8Array) => Uint8Array | Promise<Uint8Array>
-
-/** The body says whether the node takes requests: `1` or `0`. */
-const serveService = 'peers.serve'
+const serveService = service(
+  'peers.serve',
+  z.object({ isServing: z.boolean(), isPartial: z.boolean() }),
+)
 /** A node that does not answer in this time will soon count as down. */
 const serveMsMax = 2_000
 
+/** The id of a message whose sender does not wait. */
+const unanswered = 0
 /** The first attempt to reach a member follows at once, later ones after longer and longer waits. */
 const redialSteps = 10
 
@@ -124,8 +138,7 @@ export class Peers implements LinkOwner {
   readonly #partial = new Set<string>()
   #isPartial = false
   readonly #redials = new Map<string, Timer>()
-  readonly #receivers = new Map<number, (from: string, body: Uint8Array) => void>()
-  readonly #answerers = new Map<string, Answerer>()
+  readonly #answerers = new Map<string, (from: string, request: unknown) => unknown>()
   readonly #questions = new Map<number, Question>()
   #lastQuestion = 0
   readonly #listeners = new Listeners<[node: string, isUp: boolean]>()
@@ -140,12 +153,11 @@ export class Peers implements LinkOwner {
     this.cookie = options.cookie
     this.clock = options.clock
     this.tickMs = options.timers.tickMs
-    this.answer(serveService, (from, [isServing, isPartial]) => {
-      if (isPartial === 1) this.#partial.add(from)
+    this.answer(serveService, (from, { isServing, isPartial }) => {
+      if (isPartial) this.#partial.add(from)
       else this.#partial.delete(from)
-      if (isServing === 1) this.#serving.add(from)
+      if (isServing) this.#serving.add(from)
       else this.#serving.delete(from)
-      return noBytes
     })
   }
 
@@ -213,52 +225,46 @@ export class Peers implements LinkOwner {
    */
   async #tellServing(node: string, links: readonly PeerLink[]): Promise<void> {
     const isServing = this.#isServing && this.#known.has(node)
-    const request = Uint8Array.of(isServing ? 1 : 0, this.#isPartial ? 1 : 0)
+    const request = { isServing, isPartial: this.#isPartial }
     const told = links.map((link) => this.#ask(link, node, serveService, request, serveMsMax))
     await Promise.allSettled(told)
   }
 
   /** @returns false where there is no link: the message is lost, as in Erlang. */
-  send(to: string, code: PeerCode, body: Uint8Array): boolean {
-    if (to === this.self) {
-      this.clock.afterTurn(() => this.#receivers.get(code)?.(to, body))
-      return true
-    }
+  send<Request>(to: string, { name }: Service<Request>, request: NoInfer<Request>): boolean {
     const link = this.#linked.get(to)?.[0]
-    link?.send(code, body)
+    link?.send(linkCodes.call, serialize([unanswered, name, request]))
     return link !== undefined
   }
 
-  /** The receiver may keep `body`. Messages with a code that has no receiver are dropped. */
-  receive(code: PeerCode, on: (from: string, body: Uint8Array) => void): void {
-    this.#receivers.set(code, on)
-  }
-
-  /** Answers calls of `service`; the caller gets the message of an error. */
-  answer(service: string, on: Answerer): void {
-    this.#answerers.set(service, on)
+  /** The caller gets the message of an error. */
+  answer<Request, Reply>(
+    service: Service<Request, Reply>,
+    on: (from: string, request: Request) => NoInfer<Reply> | Promise<NoInfer<Reply>>,
+  ): void {
+    this.#answerers.set(service.name, (from, request) => on(from, service.request.parse(request)))
   }
 
   /** @throws PeerError */
-  async call(
+  async call<Request, Reply>(
     to: string,
-    service: string,
-    request: Uint8Array,
+    service: Service<Request, Reply>,
+    request: NoInfer<Request>,
     timeoutMs: number,
-  ): Promise<Uint8Array> {
-    if (to === this.self) return this.#answerTo(to, service, request)
+  ): Promise<Reply> {
+    if (to === this.self) return (await this.#answerTo(to, service.name, request)) as Reply
     const link = this.#linked.get(to)?.[0]
     if (link === undefined) throw new PeerError(to, 'nodedown')
     return this.#ask(link, to, service, request, timeoutMs)
   }
 
   /** Calls a node by its address: one that is not a member yet. @throws PeerError */
-  async callAt(
+  async callAt<Request, Reply>(
     address: PeerAddress,
-    service: string,
-    request: Uint8Array,
+    service: Service<Request, Reply>,
+    request: NoInfer<Request>,
     timeoutMs: number,
-  ): Promise<{ readonly node: string; readonly answer: Uint8Array }> {
+  ): Promise<{ readonly node: string; readonly answer: Reply }> {
     const link = await this.#dial(address).catch(() => undefined)
     const node =
       link &&
@@ -317,9 +323,21 @@ export class Peers implements LinkOwner {
   }
 
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void {
-    if (code === linkCodes.call) this.#called(link, node, body)
-    else if (code === linkCodes.answer) this.#answered(body)
-    else this.#receivers.get(code)?.(node, body)
+    if (code === linkCodes.call) {
+      const [id, name, request] = deserialize(body) as [number, string, unknown]
+      const reply = (isRight: boolean, answer: unknown): void => {
+        if (id !== unanswered) link.send(linkCodes.answer, serialize([id, isRight, answer]))
+      }
+      this.#answerTo(node, name, request).then(
+        (answer) => reply(true, answer),
+        (error: unknown) => reply(false, error instanceof PeerError ? error.reason : String(error)),
+      )
+    } else if (code === linkCodes.answer) {
+      const [id, isRight, answer] = deserialize(body) as [number, boolean, unknown]
+      const question = this.#end(id)
+      if (isRight) question?.resolve(answer)
+      else question?.reject(new PeerError(node, String(answer)))
+    }
   }
 
   onClosed(link: PeerLink, why: string | undefined): void {
@@ -379,22 +397,26 @@ export class Peers implements LinkOwner {
     this.#redials.set(node, timer)
   }
 
-  #ask(
+  #ask<Request, Reply>(
     link: PeerLink,
     node: string,
-    service: string,
-    request: Uint8Array,
+    { name }: Service<Request, Reply>,
+    request: Request,
     timeoutMs: number,
-  ): Promise<Uint8Array> {
+  ): Promise<Reply> {
     return new Promise((resolve, reject) => {
-      this.#lastQuestion = (this.#lastQuestion + 1) >>> 0
-      const id = this.#lastQuestion
+      const id = ++this.#lastQuestion
       const timer = this.clock.after(timeoutMs, () => {
         this.#end(id)?.reject(new PeerError(node, 'timeout'))
       })
-      this.#questions.set(id, { link, node, resolve, reject, timer })
-      const size = request.length + service.length + 12
-      link.send(linkCodes.call, new ByteWriter(size).uint32(id).text(service).block(request).done())
+      this.#questions.set(id, {
+        link,
+        node,
+        resolve: resolve as Question['resolve'],
+        reject,
+        timer,
+      })
+      link.send(linkCodes.call, serialize([id, name, request]))
     })
   }
 
@@ -406,33 +428,7 @@ export class Peers implements LinkOwner {
     return question
   }
 
-  #called(link: PeerLink, from: string, body: Uint8Array): void {
-    const reader = new ByteReader(body)
-    const id = reader.uint32()
-    const service = reader.text()
-    const request = reader.block()
-    const reply = (isRight: boolean, answer: Uint8Array): void => {
-      const bytes = new ByteWriter(answer.length + 9).uint32(id).uint8(isRight ? 1 : 0)
-      link.send(linkCodes.answer, bytes.block(answer).done())
-    }
-    this.#answerTo(from, service, request).then(
-      (answer) => reply(true, answer),
-      (error: unknown) => {
-        reply(false, Buffer.from(error instanceof PeerError ? error.reason : String(error)))
-      },
-    )
-  }
-
-  #answered(body: Uint8Array): void {
-    const reader = new ByteReader(body)
-    const question = this.#end(reader.uint32())
-    const isRight = reader.uint8() === 1
-    const answer = reader.block()
-    if (isRight) question?.resolve(answer)
-    else question?.reject(new PeerError(question.node, answer.toString()))
-  }
-
-  async #answerTo(from: string, service: string, request: Uint8Array): Promise<Uint8Array> {
+  async #answerTo(from: string, service: string, request: unknown): Promise<unknown> {
     const answer = this.#answerers.get(service)
     if (answer === undefined) throw new PeerError(this.self, `undef ${service}`)
     try {

@@ -148,7 +148,7 @@ export async function* listBuckets(
   for (const [partition, node] of ring.owners.entries()) {
     if (!isUp(node)) continue
     const fresh: Uint8Array[] = []
-    for await (const bucket of machinery.folds.buckets({ partition, node }, type)) {
+    for await (const bucket of machinery.folds.buckets({ partition, node }, { type })) {
       const id = latin1(bucket)
       if (seen.has(id)) continue
       seen.add(id)

@@ -12,10 +12,10 @@
  * Source: basho/riak_core src/riak_core_metadata_manager.erl, riak_core_metadata_exchange_fsm.erl.
  */
 
+import { z } from 'zod'
 import { hash } from 'node:crypto'
-import { jsonBytes, jsonFrom } from '../../kernel/json.ts'
 import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
-import { PeerError, type Peers } from '../peers/peers.ts'
+import { PeerError, type Peers, service } from '../peers/peers.ts'
 import { metaKeys, parseRecord } from '../objects/meta-keys.ts'
 import type { BucketPropsMap } from './bucket-props.ts'
 import {
@@ -25,13 +25,25 @@ import {
   replaced,
   settled,
   type MetadataEntry,
+  metadataEntrySchema,
 } from './metadata-entry.ts'
 import { atATime, Listeners } from '../../kernel/async.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 /** More than a healthy member needs to write a record, less than an operator would wait. */
 const tellMs = 2_000
-const service = 'metadata'
+/** No member may write another's own records. */
+const sharedName = z.string().refine((name) => metaKeys.isShared(toBytes(name)))
+const entriesService = service(
+  'metadata.entries',
+  z.array(z.tuple([sharedName, metadataEntrySchema]).readonly()).readonly(),
+)
+/** `isAll`: the hashes name every entry that the sender has. The reply has what the sender lacks, and names what is wanted. */
+const hashesService = service(
+  'metadata.hashes',
+  z.object({ hashes: z.map(sharedName, z.string()), isAll: z.boolean() }),
+  z.custom<{ readonly entries: GossipedEntries; readonly wanted: readonly string[] }>(),
+)
 
 type GossipedEntries = readonly (readonly [key: string, entry: MetadataEntry])[]
 
@@ -102,9 +114,9 @@ export class ClusterMetadata {
   async isEverywhere(key: Uint8Array): Promise<boolean> {
     const { sharers } = this
     if (sharers === undefined) return true
-    const mine = this.hashes([latin1(key)])
+    const request = { hashes: this.hashes([latin1(key)]), isAll: false }
     const answers = sharers.others().map(async (node) => {
-      const { entries, wanted } = await this.ask(sharers.peers, node, { hashes: mine })
+      const { entries, wanted } = await sharers.peers.call(node, hashesService, request, tellMs)
       return entries.length === 0 && wanted.length === 0
     })
     const same = await Promise.allSettled(answers)
@@ -115,9 +127,22 @@ export class ClusterMetadata {
   share(sharers: MetadataSharers): void {
     this.sharers = sharers
     const { peers } = sharers
-    peers.answer(service, async (from, request) => {
+    const requireMember = (from: string): void => {
       if (!sharers.others().includes(from)) throw new PeerError(from, 'not_member')
-      return encode(await this.answer(decode(request)))
+    }
+    peers.answer(entriesService, (from, entries) => {
+      requireMember(from)
+      return this.merge(entries)
+    })
+    peers.answer(hashesService, (from, { hashes, isAll }) => {
+      requireMember(from)
+      const names = [...new Set([...hashes.keys(), ...(isAll ? this.entries.keys() : [])])]
+      const mine = this.hashes(names)
+      const differing = names.filter((name) => mine.get(name) !== hashes.get(name))
+      return {
+        entries: this.named(differing),
+        wanted: differing.filter((name) => hashes.has(name)),
+      }
     })
     peers.onChange((node, isUp) => {
       if (isUp) void this.exchange(node)
@@ -129,11 +154,11 @@ export class ClusterMetadata {
     const { sharers } = this
     if (sharers === undefined || !sharers.others().includes(node)) return
     try {
-      const all = this.hashes([...this.entries.keys()])
-      const { entries, wanted } = await this.ask(sharers.peers, node, { hashes: all, isAll: true })
+      const all = { hashes: this.hashes([...this.entries.keys()]), isAll: true }
+      const { entries, wanted } = await sharers.peers.call(node, hashesService, all, tellMs)
       await this.merge(entries)
       if (wanted.length === 0) return
-      await this.ask(sharers.peers, node, { entries: this.named(wanted) })
+      await sharers.peers.call(node, entriesService, this.named(wanted), tellMs)
     } catch {
       // The link closed: the next link, or the next gossip, begins anew.
     }
@@ -143,23 +168,9 @@ export class ClusterMetadata {
     const { sharers } = this
     if (sharers === undefined) return
     const up = sharers.others().filter((node) => sharers.peers.isUp(node))
-    await Promise.allSettled(up.map((node) => this.ask(sharers.peers, node, { entries })))
-  }
-
-  private async ask(peers: Peers, node: string, question: Partial<Message>): Promise<Message> {
-    return decode(await peers.call(node, service, encode({ ...silence, ...question }), tellMs))
-  }
-
-  private async answer({ entries, hashes, isAll }: Message): Promise<Message> {
-    await this.merge(entries)
-    const theirs = new Map(hashes)
-    const names = isAll ? new Set([...theirs.keys(), ...this.entries.keys()]) : theirs.keys()
-    const differing = [...names].filter((name) => {
-      const [mine] = this.hashes([name])
-      return mine?.[1] !== theirs.get(name)
-    })
-    const wanted = differing.filter((name) => theirs.has(name))
-    return { ...silence, entries: this.named(differing), wanted }
+    await Promise.allSettled(
+      up.map((node) => sharers.peers.call(node, entriesService, entries, tellMs)),
+    )
   }
 
   private merge(told: GossipedEntries): Promise<void> {
@@ -191,58 +202,13 @@ export class ClusterMetadata {
     })
   }
 
-  private hashes(names: readonly string[]): readonly (readonly [string, string])[] {
-    return this.named(names).map(([name, entry]) => [name, hash('sha1', print(entry), 'base64')])
+  private hashes(names: readonly string[]): Map<string, string> {
+    return new Map(
+      this.named(names).map(([name, entry]) => [name, hash('sha1', print(entry), 'base64')]),
+    )
   }
 }
 
 function print(entry: MetadataEntry): string {
   return JSON.stringify(entryToJson(entry))
-}
-
-/** One message of an exchange; every part may be empty. */
-interface Message {
-  readonly entries: GossipedEntries
-  readonly hashes: readonly (readonly [key: string, hash: string])[]
-  /** `hashes` names every entry that the sender has. */
-  readonly isAll: boolean
-  readonly wanted: readonly string[]
-}
-
-const silence: Message = { entries: [], hashes: [], isAll: false, wanted: [] }
-
-function encode({ entries, hashes, isAll, wanted }: Message): Uint8Array {
-  const told = entries.map(([name, entry]) => [name, entryToJson(entry)])
-  return jsonBytes([told, hashes, isAll, wanted])
-}
-
-/** @throws {Error} where it is no such message. */
-function decode(bytes: Uint8Array): Message {
-  const parsed: unknown = jsonFrom(bytes)
-  const [told, hashes, isAll, wanted] = listOf(parsed)
-  return {
-    entries: listOf(told).map((pair) => {
-      const [name, json] = listOf(pair)
-      const entry = entryFromJson(json)
-      if (entry === undefined) throw new Error('bad_entry')
-      return [sharedName(name), entry]
-    }),
-    hashes: listOf(hashes).map((pair) => {
-      const [name, digest] = listOf(pair)
-      return [sharedName(name), String(digest)]
-    }),
-    isAll: isAll === true,
-    wanted: listOf(wanted).map(sharedName),
-  }
-}
-
-function listOf(json: unknown): readonly unknown[] {
-  if (!Array.isArray(json)) throw new Error('bad_message')
-  return json
-}
-
-/** Accepts only keys that are shared: no member may write another's own records. */
-function sharedName(name: unknown): string {
-  if (typeof name !== 'string' || !metaKeys.isShared(toBytes(name))) throw new Error('bad_key')
-  return name
 }

@@ -3,9 +3,14 @@
  * Source: basho/riak_core src/riak_core.erl (`join/1`, `down/1`).
  */
 
+import { z } from 'zod'
 import type { Clock, Random, Disk, Log } from '../../kernel/ports.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
-import type { PeerAddress, Peers } from '../peers/peers.ts'
+import { type PeerAddress, type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
+import { compareText } from '../../kernel/text.ts'
+import { hash } from 'node:crypto'
+import { isReady, membersOf, type RingState, type MemberStatus } from './ring-state.ts'
+import type { ClaimantRequest, ClaimantAnswer } from './staged-changes.ts'
 
 export interface RingManagerOptions {
   readonly name: string
@@ -30,12 +35,33 @@ export interface RingCluster {
   readonly onRemoved?: (() => void) | undefined
 }
 
-/** The message by which a node asks to join a cluster. */
+/** `down` and `removed` tell the receiver how the ring lists it. */
+export type GossipKind = 'ring' | 'down' | 'removed'
+
+export function kindFor(status: MemberStatus): GossipKind {
+  return status === 'invalid' ? 'removed' : status === 'down' ? 'down' : 'ring'
+}
+
+export const gossipService: Service<{ readonly kind: GossipKind; readonly ring: Uint8Array }> =
+  service('ring-gossip', z.object({ kind: z.enum(['ring', 'down', 'removed']), ring: bytesSchema }))
+
 export interface JoinRequest {
   readonly node: string
   readonly address: PeerAddress
   readonly ringSize: number
 }
+
+const address = z.object({ host: z.string(), port: z.int().nonnegative() })
+/** The reply is the ring with the node as a joining member; none where it cannot join. */
+export const joinService: Service<JoinRequest, RingState | undefined> = service(
+  'ring-join',
+  z.object({ node: z.string(), address, ringSize: z.int() }),
+)
+
+export const claimantService: Service<ClaimantRequest, ClaimantAnswer> = service(
+  'ring-claimant',
+  z.custom(),
+)
 
 export type JoinAnswer =
   | 'done'
@@ -49,4 +75,61 @@ export type DownAnswer = 'done' | 'is-up' | 'not-member' | 'only-member'
 /** The claimant cannot be reached. */
 export class ClaimantAwayError extends Error {
   override readonly name = 'ClaimantAwayError'
+}
+
+/*
+ * Asks all members about the ring: who answers, and whether they name the same owners.
+ *
+ * A node alone agrees with itself.
+ *
+ * Source: basho/riak_core src/riak_core_status.erl `ringready/0`, `ring_status/0`.
+ */
+
+export interface RingSurvey {
+  /** Members that do not answer, ascending. */
+  readonly down: readonly string[]
+  /** As the claimant reports it; `undefined` where it does not answer. */
+  readonly isReady: boolean | undefined
+  /** The first two members that name different owners. */
+  readonly differing: readonly [string, string] | undefined
+}
+
+interface Look {
+  readonly owners: string
+  readonly isReady: boolean
+}
+
+const lookService = service('ring-look', z.undefined(), z.custom<Look>())
+const lookMsMax = 5_000
+
+function lookAt(ring: RingState): Look {
+  return { owners: hash('sha1', ring.owners.join(), 'base64'), isReady: isReady(ring) }
+}
+
+export function answerSurveys(peers: Peers, ring: () => RingState): void {
+  peers.answer(lookService, () => lookAt(ring()))
+}
+
+export async function surveyRing(
+  ring: RingState,
+  self: string,
+  peers: Peers | undefined,
+): Promise<RingSurvey> {
+  const looks = new Map<string, Look>([[self, lookAt(ring)]])
+  const down: string[] = []
+  const asked = membersOf(ring).map(async (name) => {
+    if (name === self) return
+    const look = await peers?.call(name, lookService, undefined, lookMsMax).catch(() => undefined)
+    if (look === undefined) down.push(name)
+    else looks.set(name, look)
+  })
+  await Promise.all(asked)
+  const told = [...looks].toSorted(([a], [b]) => compareText(a, b))
+  const [first] = told
+  const other = told.find(([, { owners }]) => owners !== first?.[1].owners)
+  return {
+    down: down.toSorted(),
+    isReady: looks.get(ring.claimant)?.isReady,
+    differing: first === undefined || other === undefined ? undefined : [first[0], other[0]],
+  }
 }

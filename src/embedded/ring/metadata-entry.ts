@@ -103,7 +103,7 @@ function isAfter(a: PropValue, b: PropValue): boolean {
   return JSON.stringify(a) > JSON.stringify(b)
 }
 
-/** The form on the disk and between members. */
+/** The form on the disk. */
 export type MetadataJson = readonly [
   clock: readonly (readonly [string, number])[],
   values: readonly (readonly [string, number, readonly (readonly [string, PropValue])[] | null])[],
@@ -143,3 +143,10 @@ export function entryFromJson(json: unknown): MetadataEntry | undefined {
   })
   return { clock: new Map(data[0]), values }
 }
+
+const sentProps = z.union([z.map(z.string(), propSchema), z.undefined()])
+/** As another member sends it. */
+export const metadataEntrySchema: z.ZodType<MetadataEntry> = z.object({
+  clock: z.map(z.string(), z.int()),
+  values: z.array(z.object({ actor: z.string(), count: z.int(), props: sentProps })),
+})

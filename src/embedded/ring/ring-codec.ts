@@ -66,28 +66,6 @@ function namesIn(state: RingState): string[] {
   return [...new Set([...named, ...actors])].toSorted()
 }
 
-/** `down` and `removed` tell the receiver how the ring lists it. */
-export type GossipKind = 'ring' | 'down' | 'removed'
-
-const gossipKinds: readonly GossipKind[] = ['ring', 'down', 'removed']
-
-export function kindFor(status: MemberStatus): GossipKind {
-  return status === 'invalid' ? 'removed' : status === 'down' ? 'down' : 'ring'
-}
-
-export function encodeGossip(kind: GossipKind, ring: RingState): Uint8Array {
-  return Buffer.concat([Buffer.of(gossipKinds.indexOf(kind)), encodeRing(ring)])
-}
-
-/** @returns `undefined` where it is none. */
-export function decodeGossip(
-  bytes: Uint8Array,
-): { readonly kind: GossipKind; readonly ring: RingState } | undefined {
-  const kind = gossipKinds[bytes[0] ?? gossipKinds.length]
-  const ring = kind === undefined ? undefined : decodeRing(bytes.subarray(1))
-  return kind === undefined || ring === undefined ? undefined : { kind, ring }
-}
-
 const count = z.int().nonnegative()
 const counts = z.array(count)
 const ringSchema = z.object({

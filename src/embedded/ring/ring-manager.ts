@@ -18,8 +18,6 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { Listeners, sleep } from '../../kernel/async.ts'
-import { noBytes } from '../../kernel/bytes.ts'
-import { jsonFrom, jsonBytes } from '../../kernel/json.ts'
 import type { Timer } from '../../kernel/ports.ts'
 import {
   joiningRecord,
@@ -28,14 +26,8 @@ import {
   ringRecord,
   type NodeState,
 } from './node-state.ts'
-import { peerCodes, type PeerAddress } from '../peers/peers.ts'
-import {
-  StagedChanges,
-  decodeAnswer,
-  encodeAnswer,
-  type ClaimantAnswer,
-  type ClaimantRequest,
-} from './staged-changes.ts'
+import type { PeerAddress } from '../peers/peers.ts'
+import { StagedChanges, type ClaimantAnswer, type ClaimantRequest } from './staged-changes.ts'
 import { advanceRing } from './claimant.ts'
 import { ClusterMetadata } from './cluster-metadata.ts'
 import {
@@ -44,8 +36,15 @@ import {
   type JoinAnswer,
   type JoinRequest,
   type RingManagerOptions,
+  kindFor,
+  answerSurveys,
+  surveyRing,
+  type RingSurvey,
+  type GossipKind,
+  gossipService,
+  claimantService,
+  joinService,
 } from './membership.ts'
-import { decodeGossip, encodeGossip, kindFor } from './ring-codec.ts'
 import {
   changedBy,
   awaitedMembers,
@@ -60,10 +59,9 @@ import {
   type RingState,
   type Transfer,
 } from './ring-state.ts'
-import { answerSurveys, surveyRing, type RingSurvey } from './ring-survey.ts'
 import { makeRing, type Ring } from './ring.ts'
+import { decodeRing, encodeRing } from './ring-codec.ts'
 
-const services = { join: 'ring-join', claimant: 'ring-claimant' } as const
 /** A member that does not answer an operator's command in this time counts as unreachable. */
 const askMsMax = 10_000
 /** How long a plan waits until every member has seen the changes that were just staged. */
@@ -127,15 +125,12 @@ export class RingManager {
     const { cluster } = this.#options
     if (cluster === undefined) return
     const { peers, timers } = cluster
-    peers.receive(peerCodes.gossip, (from, body) => {
-      void this.#inTurn(() => this.#heard(from, body))
+    peers.answer(gossipService, (from, { kind, ring }) => {
+      void this.#inTurn(() => this.#heard(from, kind, decodeRing(ring)))
     })
     answerSurveys(peers, () => this.state())
-    peers.answer(services.join, (_from, request) => this.#admit(request))
-    peers.answer(services.claimant, async (_from, request) => {
-      const question = jsonFrom(request) as ClaimantRequest
-      return encodeAnswer(await this.#staged.answer(question))
-    })
+    peers.answer(joinService, (_from, wish) => this.#admit(wish))
+    peers.answer(claimantService, (_from, request) => this.#staged.answer(request))
     peers.onChange((node, isUp) => {
       if (isUp) this.#tell(node)
       else this.#knowMembers()
@@ -212,18 +207,14 @@ export class RingManager {
     if (membersOf(this.state()).length > 1) return 'not-single-node'
     const address = typeof toward === 'string' ? await cluster?.directory?.(toward) : toward
     if (cluster === undefined || address === undefined) return 'not-reachable'
-    const request: JoinRequest = {
-      node: this.self,
-      address: cluster.peers.address,
-      ringSize: this.#own.owners.length,
-    }
-    const body = jsonBytes(request)
-    const reply = await cluster.peers.callAt(address, services.join, body, askMsMax).catch(nothing)
+    const { peers } = cluster
+    const wish = { node: this.self, address: peers.address, ringSize: this.#own.owners.length }
+    const reply = await peers.callAt(address, joinService, wish, askMsMax).catch(nothing)
     if (reply === undefined) return 'not-reachable'
-    const told = decodeGossip(reply.answer)
-    if (told === undefined) return 'different-ring-sizes'
-    if (reply.node === this.self) return 'self-join'
-    await this.#inTurn(() => this.#heardOfCluster(told.ring))
+    const { node, answer: ring } = reply
+    if (ring === undefined) return 'different-ring-sizes'
+    if (node === this.self) return 'self-join'
+    await this.#inTurn(() => this.#heardOfCluster(ring))
     // A later question for a plan goes to the claimant, so wait for its link.
     await this.#until(() => cluster.peers.isUp(this.state().claimant))
     return 'done'
@@ -245,13 +236,10 @@ export class RingManager {
   async ask(request: ClaimantRequest): Promise<ClaimantAnswer> {
     const { claimant } = this.state()
     if (claimant === this.self) return this.#staged.answer(request)
-    const body = jsonBytes(request)
-    const { cluster } = this.#options
-    const answer = await cluster?.peers
-      .call(claimant, services.claimant, body, askMsMax)
-      .catch(nothing)
+    const { peers } = this.#options.cluster ?? {}
+    const answer = await peers?.call(claimant, claimantService, request, askMsMax).catch(nothing)
     if (answer === undefined) throw new ClaimantAwayError(`${claimant} does not answer`)
-    return decodeAnswer(answer)
+    return answer
   }
 
   async stop(): Promise<void> {
@@ -347,7 +335,8 @@ export class RingManager {
     if (cluster === undefined || node === this.self || this.#isStopped) return
     const ring = this.#joining?.members.has(node) === true ? this.#joining : this.#own
     if (!ring.members.has(node)) return
-    cluster.peers.send(node, peerCodes.gossip, encodeGossip(kindFor(statusOf(ring, node)), ring))
+    const kind = kindFor(statusOf(ring, node))
+    cluster.peers.send(node, gossipService, { kind, ring: encodeRing(ring) })
   }
 
   #gossip(): void {
@@ -373,21 +362,20 @@ export class RingManager {
     if (away.length > 0) this.#knowMembers()
   }
 
-  async #heard(from: string, body: Uint8Array): Promise<void> {
-    const told = decodeGossip(body)
-    if (told === undefined) {
+  async #heard(from: string, kind: GossipKind, ring: RingState | undefined): Promise<void> {
+    if (ring === undefined) {
       this.#options.log.write('warn', 'gossip that is no ring was refused', { from })
       return
     }
-    const { kind, ring } = told
+
     if (ring.cluster === this.#joining?.cluster) return this.#heardOfCluster(ring)
     if (ring.cluster !== this.#own.cluster) return this.#heardOfOther(from, ring)
     if (kind === 'removed') return this.#removed(from, ring)
     if (kind === 'down') return this.#cameBack(from, ring)
     const status = mergeMembers(this.#own, ring).get(from)?.status ?? 'invalid'
     if (kindFor(status) !== 'ring') {
-      const answer = encodeGossip(kindFor(status), this.#own)
-      this.#options.cluster?.peers.send(from, peerCodes.gossip, answer)
+      const answer = { kind: kindFor(status), ring: encodeRing(this.#own) }
+      this.#options.cluster?.peers.send(from, gossipService, answer)
       return
     }
     const { state, change } = reconcile(this.#own, ring, this.self)
@@ -399,7 +387,6 @@ export class RingManager {
 
   /** Another cluster lists this node as a member, and this node's disk is new: it takes its place there again. */
   async #heardOfOther(from: string, ring: RingState): Promise<void> {
-    if (this.#own.cluster === ring.cluster) return
     const isBlank = this.#own.clock.size === 1 && this.#own.clock.get(this.self) === 1
     const status = statusOf(ring, this.self)
     if (isBlank && status !== 'invalid' && ring.owners.includes(this.self)) {
@@ -454,20 +441,20 @@ export class RingManager {
     this.#listeners.tell()
   }
 
-  /** Answers a node that asks to join. @returns the ring with it as a joining member; empty where it cannot join. */
-  async #admit(request: Uint8Array): Promise<Uint8Array> {
+  /** Answers a node that asks to join.  */
+  async #admit(wish: JoinRequest): Promise<RingState | undefined> {
     const { cluster } = this.#options
-    const wish = jsonFrom(request) as JoinRequest
+
     if (this.#joining !== undefined && cluster !== undefined) {
-      return cluster.peers.call(this.#joining.claimant, services.join, request, askMsMax)
+      return cluster.peers.call(this.#joining.claimant, joinService, wish, askMsMax)
     }
-    if (wish.ringSize !== this.#own.owners.length) return noBytes
+    if (wish.ringSize !== this.#own.owners.length) return undefined
     await this.#change((ring) => {
       const status = ring.owners.includes(wish.node) ? 'valid' : 'joining'
       const { address } = wish
       return changedBy(withMember(ring, this.self, wish.node, { status, address }), this.self)
     })
-    return encodeGossip('ring', this.#own)
+    return this.#own
   }
 
   #isConverged(): boolean {

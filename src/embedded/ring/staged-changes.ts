@@ -10,7 +10,6 @@
  * Source: basho/riak_core src/riak_core_claimant.erl.
  */
 
-import { jsonBytes, jsonFrom } from '../../kernel/json.ts'
 import {
   committed,
   isSamePlan,
@@ -22,7 +21,6 @@ import {
   type StageRefusal,
   type Staged,
 } from './claimant.ts'
-import { decodeRing, encodeRing } from './ring-codec.ts'
 import { changedBy, membersOf, withMember, type RingState } from './ring-state.ts'
 
 export type ClaimantRequest =
@@ -125,30 +123,4 @@ export class StagedChanges {
     })
     return done
   }
-}
-
-/** Answers travel between members as JSON. Both ends run this program and know the cookie. */
-export function encodeAnswer(answer: ClaimantAnswer): Uint8Array {
-  if (answer.kind !== 'planned') return jsonBytes(answer)
-  const text = (ring: RingState): string => Buffer.from(encodeRing(ring)).toString()
-  const { changes, transitions } = answer.plan
-  const rings = transitions.map(({ before, after }) => [text(before), text(after)])
-  return jsonBytes({ kind: 'planned', changes, rings })
-}
-
-export function decodeAnswer(bytes: Uint8Array): ClaimantAnswer {
-  const answer = jsonFrom(bytes) as
-    | Exclude<ClaimantAnswer, { readonly kind: 'planned' }>
-    | {
-        readonly kind: 'planned'
-        readonly changes: Plan['changes']
-        readonly rings: readonly (readonly [before: string, after: string])[]
-      }
-  if (answer.kind !== 'planned') return answer
-  const transitions = answer.rings.flatMap(([first, second]) => {
-    const before = decodeRing(Buffer.from(first))
-    const after = decodeRing(Buffer.from(second))
-    return before === undefined || after === undefined ? [] : [{ before, after }]
-  })
-  return { kind: 'planned', plan: { changes: answer.changes, transitions } }
 }

@@ -1,16 +1,15 @@
+import { z } from 'zod'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-
 import { atom, tuple } from '../terms/external-term.ts'
 import { encodeVclock } from '../objects/vclock.ts'
 import { parseJsonJob } from '../mapreduce/parse-job.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
-import { handoffServices, writePartition } from '../handoff/handoff-messages.ts'
-import { peerCodes } from '../peers/peers.ts'
 import { claimFresh } from '../../../test/support/fresh-ring.ts'
 import { objectKey } from '../objects/disk-keys.ts'
-import { encodeRequest } from '../vnode/vnode-messages.ts'
 import { LabCluster, labBucket } from '../../../test/support/lab-cluster.ts'
 import { bytes, text } from '../../../test/support/open-embedded.ts'
+import { encodeObject } from '../objects/object-codec.ts'
+import { service } from '../peers/peers.ts'
 
 const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`)
 /** Each takes some seconds on two quiet cores. */
@@ -195,10 +194,10 @@ describe('handoff', { timeout: patient }, () => {
 })
 
 describe('the receiver of handoffs', { timeout: patient }, () => {
-  const begin = (from: number, partition: number): Promise<Uint8Array> => {
+  const begin = (from: number, partition: number): Promise<void> => {
     const [, receiver = ''] = cluster.names
     const { peers } = cluster.at(from)
-    return peers.call(receiver, handoffServices.begin, writePartition(partition), 30_000)
+    return peers.call(receiver, service('handoff.begin', z.int()), partition, 30_000)
   }
 
   test('the place of a sender that died is free at once, for those who have hints (one at a time)', async () => {
@@ -223,9 +222,15 @@ describe('the receiver of handoffs', { timeout: patient }, () => {
       dvvEnabled: true,
       prune: { small: 50, big: 50, young: 20, old: 86_400 },
     }
-    const put = { at, object: found.object, settings, startedAt: 63_962_765_518, isRepair: true }
-    const request = { kind: 'put', partitions: [partition], isCoordinated: false, put } as const
-    cluster.at(0).peers.send(holder, peerCodes.vnodeRequest, encodeRequest(1, request))
+    const put = {
+      at,
+      object: encodeObject(found.object),
+      settings,
+      startedAt: 63_962_765_518,
+      isRepair: true,
+    }
+    const request = { id: 1, partitions: [partition], isCoordinated: false, put }
+    cluster.at(0).peers.send(holder, service('vnode.put', z.unknown()), request)
     await vi.waitFor(
       async () => {
         const isKept = async (n: number) =>

@@ -26,7 +26,7 @@ import {
 import type { IndexChanges } from '../objects/index-entries.ts'
 import { ObjectCodecError, decodeObject } from '../objects/object-codec.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
-import type { FoldedTerm, KeyFold, TermFold, VnodeFolds } from './vnode-transport.ts'
+import type { FoldedTerm, KeyFold, TermFold, VnodeFolds, BucketFold } from './vnode-transport.ts'
 
 /** The value of an index entry, which is never read. `DiskChange` says why it is not empty. */
 export const entryValue: Uint8Array = Uint8Array.of(0)
@@ -160,11 +160,7 @@ export class VnodeBackend implements VnodeFolds {
     }
   }
 
-  async *buckets(
-    vnode: VnodeRef,
-    type: Uint8Array,
-    after?: Uint8Array,
-  ): AsyncGenerator<Uint8Array> {
+  async *buckets(vnode: VnodeRef, { type, after }: BucketFold): AsyncGenerator<Uint8Array> {
     const whole = typeRange(vnode.partition, type)
     const behind = (bucket: Uint8Array): Buffer =>
       afterPrefix(bucketRange(vnode.partition, { type, bucket }).gte)

@@ -2,86 +2,136 @@
  * Every vnode of the cluster behind one port: those of this node are asked directly, others by message.
  *
  *     get, put ──▶ of this node? ──yes──▶ LocalVnodes
- *                       └─no──▶ one message a node ──▶ its vnode-server ──▶ answers, by the request's id
+ *                       └─no──▶ one message a node ──▶ its LocalVnodes ──▶ answers
+ *
+ * Objects that are to be stored travel in their stored form, which the receiver reads like bytes from its disk.
  *
  * Invariants: a request to a node without a link is lost, and so is the answer when the link closes: the caller
- * has a timer, as in Riak. When a link closes, its open requests are forgotten.
+ * has a timer, as in Riak. A request for a partition that the ring does not have is refused.
  *
- * Source: basho/riak_core src/riak_core_vnode_master.erl `command/4`.
+ * Source: basho/riak_core src/riak_core_vnode_master.erl `command/4`, riak_core_vnode_proxy.erl.
  */
 
+import { z } from 'zod'
 import { groupBy } from '../../kernel/group-by.ts'
-import { atom, tuple } from '../terms/external-term.ts'
-import { printTerm } from '../terms/print-term.ts'
-import { ByteWriter } from '../../kernel/byte-fields.ts'
-import { PeerError, peerCodes, type Peers } from '../peers/peers.ts'
-import { RiakError } from '../objects/requests.ts'
-import type { VnodeRef } from '../ring/preflist.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
-import {
-  foldService,
-  pagesOf,
-  readService,
-  writeFoldRequest,
-  type FoldRequest,
-} from './fold-messages.ts'
+import { decodeObject, encodeObject } from '../objects/object-codec.ts'
+import { RiakError } from '../objects/requests.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
-import {
-  decodeReply,
-  encodeRequest,
-  replyId,
-  type VnodeReply,
-  type VnodeRequest,
-} from './vnode-messages.ts'
+import { bytesSchema as bytes, PeerError, service, type Peers } from '../peers/peers.ts'
+import type { VnodeRef } from '../ring/preflist.ts'
+import { atom, tuple, type Term } from '../terms/external-term.ts'
+import { printTerm } from '../terms/print-term.ts'
 import type {
   FoldedTerm,
   GetAnswer,
-  KeyFold,
+  OnGetAnswer,
   OnPutEvent,
-  TermFold,
+  PutEvent,
   VnodeFolds,
   VnodePut,
   VnodeRead,
   VnodeTransport,
-  OnGetAnswer,
 } from './vnode-transport.ts'
 
-export interface ClusterVnodesOptions {
-  readonly peers: Peers
-  readonly local: VnodeTransport
-  readonly folds: VnodeFolds
-}
+/** Only a node that hangs takes longer to read. */
+const readMsMax = 60_000
+/** A fold of another node is read in pages, which end at either size. That node keeps nothing between two. */
+const pageEntries = 1_000
+const pageBytes = 1_048_576
 
-/** A request to another node that still misses answers. */
-interface OpenRequest {
+const partition = z.int().nonnegative()
+const partitions = z.array(partition)
+const of = z.object({ type: bytes, bucket: bytes })
+export const bkeySchema: z.ZodType<Bkey> = of.extend({ key: bytes })
+const at = bkeySchema
+const answers = z.custom<readonly GetAnswer[]>()
+const [flag, number, bound] = [z.boolean(), z.number(), bytes.optional()]
+const settings = z.object({
+  allowMult: flag,
+  lastWriteWins: flag,
+  dvvEnabled: flag,
+  prune: z.object({ small: number, big: number, young: number, old: number }),
+})
+const dataOp = z.object({
+  form: z.enum(['counter', 'old', 'set', 'map', 'hll', 'gset']),
+  by: z.custom<Term>(),
+  context: z.custom<ReadonlyMap<string, number>>((events) => events instanceof Map).optional(),
+})
+const put = z.object({
+  at,
+  object: bytes,
+  settings,
+  startedAt: z.int(),
+  isRepair: flag,
+  isReceiptWanted: flag.optional(),
+  dataOp: dataOp.optional(),
+})
+
+const getService = service('vnode.get', z.object({ at, partitions }), answers)
+const readService = service('vnode.read', z.array(z.object({ at, partition })), answers)
+/** The first partition is the coordinator of a coordinated put. */
+const putService = service(
+  'vnode.put',
+  z.object({ id: number, partitions, isCoordinated: flag, put }),
+)
+/** Without an event: the vnode has stored the object as it was sent. */
+const eventService = service(
+  'vnode.event',
+  z.object({ id: number, partition, event: z.custom<PutEvent>().optional() }),
+)
+const reapService = service('vnode.reap', z.object({ at, partition, tombstone: bytes }))
+const keyFold = z.object({ of, from: bound, to: bound, after: bound })
+const termFold = z.object({
+  of,
+  field: bytes,
+  from: bytes,
+  to: bytes,
+  after: z.object({ term: bytes, key: bytes }).optional(),
+})
+const bucketFold = z.object({ type: bytes, after: bound })
+
+/** A put at another node that still misses answers. */
+interface OpenPut {
   readonly node: string
-  readonly sent: RiakObject | undefined
-  /** @returns whether more answers will come. */
-  readonly on: (reply: VnodeReply) => boolean
+  readonly put: VnodePut
+  readonly left: Set<number>
+  readonly on: OnPutEvent
 }
-
-/** For a page of a fold, or a batch of reads: only a node that hangs takes longer. */
-const pageMsMax = 60_000
 
 export class ClusterVnodes implements VnodeTransport, VnodeFolds {
+  readonly keys: VnodeFolds['keys']
+  readonly terms: VnodeFolds['terms']
+  readonly buckets: VnodeFolds['buckets']
   readonly #peers: Peers
   readonly #local: VnodeTransport
-  readonly #folds: VnodeFolds
-  readonly #asked = new Map<number, OpenRequest>()
+  readonly #ringSize: number
+  readonly #puts = new Map<number, OpenPut>()
   #lastId = 0
 
-  constructor({ peers, local, folds }: ClusterVnodesOptions) {
+  /** From now on it also serves the requests of other nodes. */
+  constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ringSize: number) {
     this.#peers = peers
     this.#local = local
-    this.#folds = folds
-    peers.receive(peerCodes.vnodeAnswer, (_from, body) => {
-      const id = replyId(body)
-      const asked = this.#asked.get(id)
-      if (asked !== undefined && !asked.on(decodeReply(body, asked.sent))) this.#asked.delete(id)
+    this.#ringSize = ringSize
+    this.keys = this.#paged('vnode.keys', keyFold, folds.keys.bind(folds))
+    this.terms = this.#paged('vnode.terms', termFold, folds.terms.bind(folds))
+    this.buckets = this.#paged('vnode.buckets', bucketFold, folds.buckets.bind(folds))
+    this.#serve()
+    peers.answer(eventService, (node, { id, partition, event }) => {
+      const open = this.#puts.get(id)
+      if (open?.node !== node) return
+      const { put, left, on } = open
+      const from = { partition, node }
+      if (event?.kind !== 'received') left.delete(partition)
+      if (left.size === 0) this.#puts.delete(id)
+      const isStored = event === undefined || event.kind === 'stored'
+      if (isStored && put.isReceiptWanted !== true) on(from, { kind: 'received' })
+      on(from, event ?? { kind: 'stored', object: put.object })
     })
     peers.onChange((node, isUp) => {
       if (isUp) return
-      for (const [id, asked] of this.#asked) if (asked.node === node) this.#asked.delete(id)
+      for (const [id, open] of this.#puts) if (open.node === node) this.#puts.delete(id)
     })
   }
 
@@ -91,32 +141,24 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     // Other nodes first: they work while this node reads.
     for (const [node, vnodes] of byNode) {
       if (node === self) continue
-      const partitions = vnodes.map(({ partition }) => partition)
-      this.#ask(node, { kind: 'get', at, partitions }, undefined, (reply) => {
-        if (reply.kind !== 'got') return true
-        for (const [n, vnode] of vnodes.entries()) {
-          const answer = reply.answers[n]
-          if (answer !== undefined) on(vnode, answer)
-        }
-        return false
-      })
+      const request = { at, partitions: vnodes.map(({ partition }) => partition) }
+      const answer = (found: readonly GetAnswer[]): void => {
+        for (const [n, vnode] of vnodes.entries()) on(vnode, found[n] ?? nodeDown)
+      }
+      void this.#peers.call(node, getService, request, readMsMax).then(answer, () => undefined)
     }
     const own = byNode.get(self)
     if (own !== undefined) this.#local.get(own, at, on)
   }
 
   async getMany(reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]> {
-    const answers: GetAnswer[] = []
-    const places = reads.map((read, n) => ({ ...read, node: read.vnode.node, n }))
-    await Promise.all(
-      [...groupBy(places, ({ node }) => node)].map(async ([node, some]) => {
-        const found = await this.#readAt(node, some)
-        for (const [n, place] of some.entries()) {
-          answers[place.n] = found[n] ?? { kind: 'failed', reason: 'nodedown' }
-        }
-      }),
-    )
-    return answers
+    const found = new Map<VnodeRead, GetAnswer | undefined>()
+    const asked = [...groupBy(reads, ({ vnode }) => vnode.node)].map(async ([node, some]) => {
+      const answers = await this.#readAt(node, some)
+      for (const [n, read] of some.entries()) found.set(read, answers[n])
+    })
+    await Promise.all(asked)
+    return reads.map((read) => found.get(read) ?? nodeDown)
   }
 
   put(to: VnodeRef, put: VnodePut, on: OnPutEvent): void {
@@ -124,54 +166,16 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     else this.#store(to.node, [to], put, false, on)
   }
 
-  coordinate(
-    to: VnodeRef,
-    otherReplicasOnNode: readonly VnodeRef[],
-    put: VnodePut,
-    on: OnPutEvent,
-  ): void {
-    if (to.node === this.#peers.self)
-      return this.#local.coordinate(to, otherReplicasOnNode, put, on)
+  coordinate(to: VnodeRef, others: readonly VnodeRef[], put: VnodePut, on: OnPutEvent): void {
+    if (to.node === this.#peers.self) return this.#local.coordinate(to, others, put, on)
     // The put machine passes on to another coordinator when this one does not confirm at once.
-    const confirmed = { ...put, isReceiptWanted: true }
-    this.#store(to.node, [to, ...otherReplicasOnNode], confirmed, true, on)
+    this.#store(to.node, [to, ...others], { ...put, isReceiptWanted: true }, true, on)
   }
 
   reap(to: VnodeRef, at: Bkey, tombstone: RiakObject): void {
-    if (to.node === this.#peers.self) this.#local.reap(to, at, tombstone)
-    else this.#send(to.node, 0, { kind: 'reap', at, partition: to.partition, tombstone })
-  }
-
-  async *keys(vnode: VnodeRef, fold: KeyFold): AsyncGenerator<Uint8Array> {
-    if (vnode.node === this.#peers.self) return yield* this.#folds.keys(vnode, fold)
-    const pages = pagesOf(this.#page(vnode), 1, ([after = fold.after]) => ({
-      kind: 'keys',
-      fold: { ...fold, after },
-    }))
-    for await (const [key] of pages) if (key !== undefined) yield key
-  }
-
-  async *terms(vnode: VnodeRef, fold: TermFold): AsyncGenerator<FoldedTerm> {
-    if (vnode.node === this.#peers.self) return yield* this.#folds.terms(vnode, fold)
-    const pages = pagesOf(this.#page(vnode), 2, ([term, key]) => ({
-      kind: 'terms',
-      fold: term && key ? { ...fold, after: { term, key } } : fold,
-    }))
-    for await (const [term, key] of pages) if (term && key) yield { term, key }
-  }
-
-  async *buckets(
-    vnode: VnodeRef,
-    type: Uint8Array,
-    after?: Uint8Array,
-  ): AsyncGenerator<Uint8Array> {
-    if (vnode.node === this.#peers.self) return yield* this.#folds.buckets(vnode, type, after)
-    const pages = pagesOf(this.#page(vnode), 1, ([last]) => ({
-      kind: 'buckets',
-      type,
-      after: last,
-    }))
-    for await (const [bucket] of pages) if (bucket !== undefined) yield bucket
+    const { node, partition } = to
+    if (node === this.#peers.self) this.#local.reap(to, at, tombstone)
+    else this.#peers.send(node, reapService, { at, partition, tombstone: encodeObject(tombstone) })
   }
 
   #store(
@@ -181,62 +185,102 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     isCoordinated: boolean,
     on: OnPutEvent,
   ): void {
+    if (!this.#peers.isUp(node)) return
+    const id = ++this.#lastId
     const partitions = to.map(({ partition }) => partition)
-    const left = new Set(partitions)
-    this.#ask(node, { kind: 'put', partitions, isCoordinated, put }, put.object, (reply) => {
-      if (reply.kind !== 'event') return true
-      const { partition, event } = reply
-      const from = { partition, node }
-      if (event.kind !== 'received') left.delete(partition)
-      if (event.kind === 'stored' && put.isReceiptWanted !== true) on(from, { kind: 'received' })
-      on(from, event)
-      return left.size > 0
-    })
-  }
-
-  #ask(
-    node: string,
-    request: VnodeRequest,
-    sent: RiakObject | undefined,
-    on: OpenRequest['on'],
-  ): void {
-    this.#lastId = this.#lastId === 0xffff_ffff ? 1 : this.#lastId + 1
-    const id = this.#lastId
-    if (this.#send(node, id, request)) this.#asked.set(id, { node, sent, on })
-  }
-
-  #send(node: string, id: number, request: VnodeRequest): boolean {
-    if (!this.#peers.isUp(node)) return false
-    return this.#peers.send(node, peerCodes.vnodeRequest, encodeRequest(id, request))
+    this.#puts.set(id, { node, put, left: new Set(partitions), on })
+    const stored = { ...put, object: encodeObject(put.object) }
+    this.#peers.send(node, putService, { id, partitions, isCoordinated, put: stored })
   }
 
   async #readAt(node: string, reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]> {
     if (node === this.#peers.self) return this.#local.getMany(reads)
-    const writer = new ByteWriter().uint32(reads.length)
-    for (const { vnode, at } of reads) {
-      writer.uint16(vnode.partition).block(at.type).block(at.bucket).block(at.key)
-    }
-    try {
-      const body = await this.#peers.call(node, readService, writer.done(), pageMsMax)
-      const reply = decodeReply(body, undefined)
-      return reply.kind === 'got' ? reply.answers : []
-    } catch (error) {
+    const request = reads.map(({ vnode, at }) => ({ at, partition: vnode.partition }))
+    return this.#peers.call(node, readService, request, readMsMax).catch((error: unknown) => {
       if (!(error instanceof PeerError)) throw error
-      return reads.map(() => ({ kind: 'failed', reason: error.reason }))
-    }
+      return reads.map(() => ({ kind: 'failed', reason: error.reason }) as const)
+    })
   }
 
-  #page(vnode: VnodeRef): (fold: FoldRequest) => Promise<Uint8Array> {
-    const { partition, node } = vnode
-    return async (fold) => {
-      try {
-        const request = writeFoldRequest(partition, fold)
-        return await this.#peers.call(node, foldService, request, pageMsMax)
-      } catch (error) {
+  #serve(): void {
+    const [peers, local] = [this.#peers, this.#local]
+    peers.answer(getService, (_from, { at, partitions }) => {
+      const vnodes = partitions.map(this.#own)
+      return new Promise((resolve) => {
+        const found = new Map<VnodeRef, GetAnswer>()
+        local.get(vnodes, at, (vnode, answer) => {
+          if (found.set(vnode, answer).size < vnodes.length) return
+          resolve(vnodes.flatMap((each) => found.get(each) ?? []))
+        })
+      })
+    })
+    peers.answer(readService, (_from, reads) =>
+      local.getMany(reads.map(({ at, partition }) => ({ at, vnode: this.#own(partition) }))),
+    )
+    peers.answer(putService, (from, { id, partitions, isCoordinated, put: stored }) => {
+      const put = { ...stored, object: decodeObject(stored.object) }
+      const on: OnPutEvent = ({ partition }, event) => {
+        // `stored` implies `received`: that message is sent only where the caller counts receipts separately.
+        if (event.kind === 'received' && put.isReceiptWanted !== true) return
+        const isAsSent = event.kind === 'stored' && event.object === put.object
+        peers.send(from, eventService, { id, partition, event: isAsSent ? undefined : event })
+      }
+      const vnodes = partitions.map(this.#own)
+      const [first, ...others] = vnodes
+      if (isCoordinated && first !== undefined) local.coordinate(first, others, put, on)
+      else for (const vnode of vnodes) local.put(vnode, put, on)
+    })
+    peers.answer(reapService, (_from, { at, partition, tombstone }) => {
+      local.reap(this.#own(partition), at, decodeObject(tombstone))
+    })
+  }
+
+  readonly #own = (partition: number): VnodeRef => {
+    if (partition >= this.#ringSize) throw new RangeError(`no partition ${partition}`)
+    return { partition, node: this.#peers.self }
+  }
+
+  /** Serves a fold of this node's vnodes. @returns the same fold for those of any node. */
+  #paged<
+    Entry extends Uint8Array | FoldedTerm,
+    Fold extends { readonly after?: Entry | undefined },
+  >(
+    name: string,
+    schema: z.ZodType<Fold>,
+    read: (vnode: VnodeRef, fold: Fold) => AsyncIterable<Entry, void>,
+  ): typeof read {
+    const peers = this.#peers
+    const page = z.custom<{ entries: Entry[]; isLast: boolean }>()
+    const pageService = service(name, z.object({ partition, fold: schema }), page)
+    peers.answer(pageService, async (_from, { partition, fold }) => {
+      const entries: Entry[] = []
+      let size = 0
+      for await (const entry of read(this.#own(partition), fold)) {
+        size += entry instanceof Uint8Array ? entry.length : entry.term.length + entry.key.length
+        if (entries.push(entry) >= pageEntries || size >= pageBytes)
+          return { entries, isLast: false }
+      }
+      return { entries, isLast: true }
+    })
+    return async function* (vnode, fold) {
+      const { partition, node } = vnode
+      if (node === peers.self) return yield* read(vnode, fold)
+      const failed = (error: unknown): never => {
         if (!(error instanceof PeerError)) throw error
         // A listing without these keys would be wrong, so it fails.
         throw new RiakError(printTerm(tuple(atom(error.reason), atom(node))))
       }
+      for (let { after } = fold; ;) {
+        const request = { partition, fold: { ...fold, after } }
+        const { entries, isLast } = await peers
+          .call(node, pageService, request, readMsMax)
+          .catch(failed)
+        yield* entries
+        if (isLast) return
+        after = entries.at(-1)
+      }
     }
   }
 }
+
+const nodeDown: GetAnswer = { kind: 'failed', reason: 'nodedown' }

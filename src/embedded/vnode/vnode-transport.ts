@@ -47,7 +47,7 @@ export interface VnodePut {
   /** The coordinator changes the data type it holds; the other replicas store its result. */
   readonly dataOp?: DataOp | undefined
   /** The client waits for more receipts than durable writes (W > DW): send `received` as well as `stored`. */
-  readonly isReceiptWanted?: boolean
+  readonly isReceiptWanted?: boolean | undefined
 }
 
 export type OnGetAnswer<V> = (from: V, answer: GetAnswer) => void
@@ -91,6 +91,12 @@ export interface TermFold {
   readonly after?: FoldedTerm | undefined
 }
 
+/** Each bucket of a type once, in order. */
+export interface BucketFold {
+  readonly type: Uint8Array
+  readonly after?: Uint8Array | undefined
+}
+
 export interface FoldedTerm {
   readonly term: Uint8Array
   readonly key: Uint8Array
@@ -100,6 +106,5 @@ export interface FoldedTerm {
 export interface VnodeFolds {
   keys(vnode: VnodeRef, fold: KeyFold): AsyncIterable<Uint8Array, void>
   terms(vnode: VnodeRef, fold: TermFold): AsyncIterable<FoldedTerm, void>
-  /** Each bucket of a type once, in order; with `after`, only those behind it. */
-  buckets(vnode: VnodeRef, type: Uint8Array, after?: Uint8Array): AsyncIterable<Uint8Array, void>
+  buckets(vnode: VnodeRef, fold: BucketFold): AsyncIterable<Uint8Array, void>
 }

@@ -3,23 +3,20 @@
  * strangers, and nonsense from one who knows the cookie. All that decodes stays in buckets named `fuzz`.
  */
 
-import fc from 'fast-check'
-import { handoffServices } from '../../../src/embedded/handoff/handoff-messages.ts'
-import { ByteWriter } from '../../../src/kernel/byte-fields.ts'
+import { serialize } from 'node:v8'
 import {
   nonceBytes,
   readChallenge,
   writeIntroduction,
 } from '../../../src/embedded/peers/handshake.ts'
 import { linkCodes } from '../../../src/embedded/peers/peer-link.ts'
-import { peerCodes } from '../../../src/embedded/peers/peers.ts'
-import { foldService, readService } from '../../../src/embedded/vnode/fold-messages.ts'
-import { encodeRequest, type VnodeRequest } from '../../../src/embedded/vnode/vnode-messages.ts'
 import { pbConnect } from '../pb-socket.ts'
 import type { Sent } from './attack.ts'
 import { framed, mutated, noise, relengthed } from './frames.ts'
+import { encodeObject } from '../../../src/embedded/objects/object-codec.ts'
+import fc from 'fast-check'
 
-const codes = fc.constantFrom(...Object.values(linkCodes), ...Object.values(peerCodes))
+const codes = fc.constantFrom(...Object.values(linkCodes), 16, 32)
 
 /** A proof made with a word that is not the cluster's, for a challenge that was never given. */
 const wrongGreeting = fc
@@ -36,18 +33,20 @@ const at = fc.record({
   bucket: fc.constant(Buffer.from('fuzz')),
   key: fc.constantFrom('k1', 'k2', 'k3', 'none').map((key) => Buffer.from(key)),
 })
-const object = fc.record({ value: noise(50), counter: fc.nat(5) }).map(({ value, counter }) => ({
-  vclock: [{ actor: Buffer.from('stranger'), counter, timestamp: 63_962_765_518 }],
-  values: [
-    {
-      value,
-      isTombstone: value.length === 0,
-      vtag: 'tag',
-      dot: undefined,
-      lastModified: { seconds: 1_790_000_000, micros: 5 },
-    },
-  ],
-}))
+const object = fc.record({ value: noise(50), counter: fc.nat(5) }).map(({ value, counter }) =>
+  encodeObject({
+    vclock: [{ actor: Buffer.from('stranger'), counter, timestamp: 63_962_765_518 }],
+    values: [
+      {
+        value,
+        isTombstone: value.length === 0,
+        vtag: 'tag',
+        dot: undefined,
+        lastModified: { seconds: 1_790_000_000, micros: 5 },
+      },
+    ],
+  }),
+)
 const put = fc.record({ at, object, isRepair: fc.boolean() }).map((some) => ({
   ...some,
   settings: {
@@ -61,30 +60,27 @@ const put = fc.record({ at, object, isRepair: fc.boolean() }).map((some) => ({
 /** Of 64; the others are nobody's. */
 const partition = fc.nat(70)
 const partitions = fc.array(partition, { maxLength: 4 })
-const vnodeRequest: fc.Arbitrary<Buffer> = fc
-  .oneof<fc.Arbitrary<VnodeRequest>[]>(
-    fc.record({ kind: fc.constant('get' as const), at, partitions }),
-    fc.record({ kind: fc.constant('put' as const), partitions, isCoordinated: fc.boolean(), put }),
-    fc.record({ kind: fc.constant('reap' as const), at, partition, tombstone: object }),
-  )
-  .map((request) => framed(peerCodes.vnodeRequest, encodeRequest(7, request)))
+const asked =
+  (service: string) =>
+  (request: unknown): Buffer =>
+    framed(linkCodes.call, serialize([9, service, request]))
+const vnodeRequest: fc.Arbitrary<Buffer> = fc.oneof(
+  fc.record({ at, partitions }).map(asked('vnode.get')),
+  fc.record({ id: fc.nat(), partitions, isCoordinated: fc.boolean(), put }).map(asked('vnode.put')),
+  fc.record({ at, partition, tombstone: object }).map(asked('vnode.reap')),
+)
+
+const services = [
+  ...['begin', 'offer', 'store', 'end', 'report'].map((name) => `handoff.${name}`),
+  ...['read', 'event', 'keys', 'terms', 'buckets'].map((name) => `vnode.${name}`),
+  ...['ring-join', 'ring-claimant', 'ring-gossip', 'metadata.entries', 'metadata.hashes'],
+  ...['peers.serve', 'entropy.tree', 'nosuch'],
+]
 
 /** Questions that a node asks another, with the wrong words. */
 const question = fc
-  .record({
-    service: fc.constantFrom(
-      ...Object.values(handoffServices),
-      ...['ring-join', 'ring-claimant', 'metadata', 'peers.serve', 'entropy.tree', 'nosuch'],
-      ...[readService, foldService],
-    ),
-    request: fc.oneof(
-      noise(60),
-      fc.json({ maxDepth: 2 }).map((text) => Buffer.from(text)),
-    ),
-  })
-  .map(({ service, request }) =>
-    framed(linkCodes.call, new ByteWriter().uint32(9).text(service).block(request).done()),
-  )
+  .tuple(fc.constantFrom(...services), fc.oneof(noise(60), fc.jsonValue({ maxDepth: 2 })))
+  .map(([service, request]) => asked(service)(request))
 
 /** From somebody who does not know the cookie. */
 export const strangerFrames: fc.Arbitrary<Buffer> = fc.oneof(

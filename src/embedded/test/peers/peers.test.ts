@@ -1,8 +1,7 @@
+import { z } from 'zod'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-
 import { laboratoryTimers, riakTimers } from '../../ring/cluster-timers.ts'
-import { openPeers, type PeerOptions } from '../../peers/peers.ts'
-import { peerCodes, type Peers } from '../../peers/peers.ts'
+import { openPeers, type PeerOptions, type Peers, service, bytesSchema } from '../../peers/peers.ts'
 import { seededRandom } from '../../../../test/support/prng.ts'
 import { tcpNetwork } from '../../../runtime/tcp-network.ts'
 import { fakeClock, type FakeClock } from '../../../../test/support/fake-clock.ts'
@@ -72,13 +71,16 @@ async function linkedPair(): Promise<{ clock: FakeClock; a: Peers; b: Peers }> {
   return { clock, a, b }
 }
 
+const named = (name: string) => service(name, bytesSchema, bytesSchema)
+const news = service('news', bytesSchema)
+
 describe('links between nodes', () => {
   test('messages arrive in the order in which they were sent', async () => {
     const { clock, a, b } = await linkedPair()
     const got: string[] = []
-    b.receive(peerCodes.gossip, (from, body) => got.push(`${from}:${text(body)}`))
+    b.answer(news, (from, body) => void got.push(`${from}:${text(body)}`))
     const sent = Array.from({ length: 50 }, (_, n) => `${n}`.padEnd(n % 7 === 0 ? 40_000 : 3))
-    for (const word of sent) expect(a.send('b', peerCodes.gossip, bytes(word))).toBe(true)
+    for (const word of sent) expect(a.send('b', news, bytes(word))).toBe(true)
     await until(clock, () => got.length === sent.length)
     // Compared as one: a difference would print megabytes.
     expect(got.join() === sent.map((word) => `a:${word}`).join()).toBe(true)
@@ -86,24 +88,37 @@ describe('links between nodes', () => {
 
   test('a question is answered, or fails with what the other side failed with', async () => {
     const { clock, a, b } = await linkedPair()
-    b.answer('double', (_from, request) => bytes(text(request).repeat(2)))
-    b.answer('broken', () => Promise.reject(new Error('no luck')))
-    expect(text(await pumped(clock, a.call('b', 'double', bytes('ab'), 500)))).toBe('abab')
-    await expect(pumped(clock, a.call('b', 'broken', bytes(''), 500))).rejects.toMatchObject({
-      reason: 'no luck',
-    })
-    await expect(pumped(clock, a.call('b', 'unheard', bytes(''), 500))).rejects.toMatchObject({
+    b.answer(named('double'), (_from, request) => bytes(text(request).repeat(2)))
+    b.answer(named('broken'), () => Promise.reject(new Error('no luck')))
+    expect(text(await pumped(clock, a.call('b', named('double'), bytes('ab'), 500)))).toBe('abab')
+    await expect(pumped(clock, a.call('b', named('broken'), bytes(''), 500))).rejects.toMatchObject(
+      {
+        reason: 'no luck',
+      },
+    )
+    await expect(
+      pumped(clock, a.call('b', named('unheard'), bytes(''), 500)),
+    ).rejects.toMatchObject({
       reason: 'undef unheard',
     })
   })
 
+  test('values arrive as they were sent, and one that does not fit its service is refused', async () => {
+    const { a, b, clock } = await linkedPair()
+    const sent = new Map([['ü', [-(2n ** 70n), bytes('k\0')]]])
+    const any = service('echo', z.unknown(), z.unknown())
+    b.answer(service('echo', z.map(z.string(), z.unknown()), z.unknown()), (_from, value) => value)
+    expect(await pumped(clock, a.call('b', any, sent, 500))).toEqual(sent)
+    await expect(pumped(clock, a.call('b', any, 'no map', 500))).rejects.toThrow('expected map')
+  })
+
   test('a question without an answer ends when its time is up, and with the link', async () => {
     const { clock, a, b } = await linkedPair()
-    b.answer('never', () => new Promise(() => undefined))
-    await expect(pumped(clock, a.call('b', 'never', bytes(''), 50))).rejects.toMatchObject({
+    b.answer(named('never'), () => new Promise(() => undefined))
+    await expect(pumped(clock, a.call('b', named('never'), bytes(''), 50))).rejects.toMatchObject({
       reason: 'timeout',
     })
-    const asked = a.call('b', 'never', bytes(''), 1_000_000)
+    const asked = a.call('b', named('never'), bytes(''), 1_000_000)
     await b.close()
     await expect(pumped(clock, asked)).rejects.toMatchObject({ reason: 'nodedown' })
   })
@@ -122,7 +137,7 @@ describe('links between nodes', () => {
     }
     expect(news).not.toHaveBeenCalled()
     await expect(
-      pumped(clock, stranger.callAt(a.address, 'x', bytes(''), 500)),
+      pumped(clock, stranger.callAt(a.address, named('x'), bytes(''), 500)),
     ).rejects.toMatchObject({ reason: 'nodedown' })
   })
 
@@ -130,7 +145,7 @@ describe('links between nodes', () => {
     const { clock, a, b } = await linkedPair()
     a.cut(['b'])
     expect(a.isUp('b')).toBe(false)
-    expect(a.send('b', peerCodes.gossip, bytes('x'))).toBe(false)
+    expect(a.send('b', news, bytes('x'))).toBe(false)
     await until(clock, () => !b.isUp('a'))
     for (let n = 0; n < 30; n++) {
       clock.advance(50)
@@ -144,12 +159,12 @@ describe('links between nodes', () => {
   test('a lag delays what is said, and keeps its order when it ends', async () => {
     const { clock, a, b } = await linkedPair()
     const got: string[] = []
-    b.receive(peerCodes.gossip, (_from, body) => got.push(text(body)))
+    b.answer(news, (_from, body) => void got.push(text(body)))
     a.lag(300)
     const beganMs = clock.monotonicMs()
-    a.send('b', peerCodes.gossip, bytes('1'))
+    a.send('b', news, bytes('1'))
     a.lag(0)
-    a.send('b', peerCodes.gossip, bytes('2'))
+    a.send('b', news, bytes('2'))
     await until(clock, () => got.length === 2)
     expect(got).toEqual(['1', '2'])
     expect(clock.monotonicMs() - beganMs).toBeGreaterThanOrEqual(300)
@@ -170,8 +185,11 @@ describe('links between nodes', () => {
   test('one who is no member yet can ask by the address alone', async () => {
     const { clock, open } = world()
     const [a, joiner] = [await open('a'), await open('new')]
-    a.answer('ring', (from) => bytes(`for ${from}`))
-    const { node, answer } = await pumped(clock, joiner.callAt(a.address, 'ring', bytes(''), 500))
+    a.answer(named('ring'), (from) => bytes(`for ${from}`))
+    const { node, answer } = await pumped(
+      clock,
+      joiner.callAt(a.address, named('ring'), bytes(''), 500),
+    )
     expect([node, text(answer)]).toEqual(['a', 'for new'])
     await until(clock, () => !a.isUp('new'))
   })
@@ -195,8 +213,8 @@ describe('links between nodes', () => {
       connection.write(Buffer.from(junk, 'latin1'))
       await closed
     }
-    b.answer('echo', (_from, request) => request)
-    expect(text(await a.call('b', 'echo', bytes('still here'), 5_000))).toBe('still here')
+    b.answer(named('echo'), (_from, request) => request)
+    expect(text(await a.call('b', named('echo'), bytes('still here'), 5_000))).toBe('still here')
   })
 })
 

@@ -1,5 +1,6 @@
+import { z } from 'zod'
 import { describe, expect, test } from 'vitest'
-import type { Peers } from '../../peers/peers.ts'
+import { type Peers, service } from '../../peers/peers.ts'
 import type { PropValue } from '../../ring/bucket-props.ts'
 import { Buckets } from '../../ring/buckets.ts'
 import { ClusterMetadata } from '../../ring/cluster-metadata.ts'
@@ -124,8 +125,8 @@ describe('three members share types and properties', () => {
     const stranger = await world.open('x')
     const asked = stranger.callAt(
       a.peers.address,
-      'metadata',
-      Buffer.from('[[],[],true,[]]'),
+      service('metadata.hashes', z.unknown()),
+      { hashes: new Map(), isAll: true },
       1_000,
     )
     await expect(asked).rejects.toThrow('not_member')

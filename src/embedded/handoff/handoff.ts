@@ -1,0 +1,209 @@
+/**
+ * Sends one partition to another node: batch after batch, each acknowledged before the next.
+ *
+ *     ownership   copy all ──▶ copy what was written meanwhile ──▶ the old owner keeps its data
+ *     hinted      offer by clock ──▶ copy what is wanted ──▶ delete what is unchanged ──▶ nothing is left
+ *
+ * Invariants: an object is deleted only when the receiver has it on its disk and it has not changed since it was read.
+ * Unreadable objects are skipped. In a hinted handoff they are also deleted, as in Riak: otherwise the partition would
+ * be tried for ever. A handoff that fails begins again from its first object, which costs time and no value.
+ * Not here: when one begins (`handoff-manager.ts`).
+ *
+ * Source: basho/riak_core src/riak_core_handoff_sender.erl `start_fold/5`.
+ */
+
+import { z } from 'zod'
+import { limits } from '../../kernel/limits.ts'
+import { type Peers, PeerError, service, bytesSchema } from '../peers/peers.ts'
+import type { VnodeBackend, StoredObject } from '../vnode/backend.ts'
+import type { LocalVnodes } from '../vnode/local-vnodes.ts'
+import { readableObject, decodeObject } from '../objects/object-codec.ts'
+import { type Vclock, descends, gregorianSeconds } from '../objects/vclock.ts'
+import type { Clock } from '../../kernel/ports.ts'
+import type { Buckets } from '../ring/buckets.ts'
+import type { VnodeSettings } from '../vnode/vnode-transport.ts'
+import { bkeySchema } from '../vnode/cluster-vnodes.ts'
+
+const partition = z.int().nonnegative()
+const dot = z.object({ actor: bytesSchema, counter: z.int(), timestamp: z.int() })
+const offers = z.array(z.object({ at: bkeySchema, vclock: z.array(dot).readonly() }))
+const copies = z.array(z.object({ at: bkeySchema, bytes: bytesSchema })).readonly()
+
+/** Refused above the receiver's limit. */
+const beginService = service('handoff.begin', partition)
+/** The reply says of each object whether the receiver wants it. */
+const offerService = service('handoff.offer', z.object({ partition, offers }), z.array(z.boolean()))
+/** Answered when all of them are on the disk. */
+const storeService = service('handoff.store', z.object({ partition, copies }))
+const endService = service('handoff.end', partition)
+
+/** A batch of a handoff, as in Riak. */
+const handoffBatchBytes = 1_048_576
+const handoffBatchObjects = 500
+
+export type HandoffKind = 'ownership' | 'hinted'
+
+export interface HandoffJob {
+  readonly kind: HandoffKind
+  readonly partition: number
+  readonly to: string
+}
+
+export interface HandoffProgress {
+  objects: number
+  bytes: number
+}
+
+export interface SenderWorld {
+  readonly self: string
+  readonly peers: Peers
+  readonly backend: VnodeBackend
+  readonly vnodes: LocalVnodes
+  /** Asked between two batches and before anything is deleted: false ends the handoff. */
+  readonly mayGoOn: () => boolean
+}
+
+interface DecodedCopy extends StoredObject {
+  /** undefined: the bytes are no object. */
+  readonly vclock: Vclock | undefined
+}
+
+/** @throws PeerError where the receiver is down, refuses or takes too long. */
+export async function runHandoff(
+  world: SenderWorld,
+  job: HandoffJob,
+  progress: HandoffProgress,
+): Promise<void> {
+  const { kind, partition, to } = job
+  const { peers } = world
+  const ms = limits.handoffBatchMsMax
+  const send = async (batch: readonly DecodedCopy[]): Promise<void> => {
+    let copies = batch.flatMap(({ at, bytes, vclock }) => (vclock ? [{ at, bytes, vclock }] : []))
+    if (kind === 'hinted' && copies.length > 0) {
+      const offers = copies.map(({ at, vclock }) => ({ at, vclock }))
+      const wanted = await peers.call(to, offerService, { partition, offers }, ms)
+      copies = copies.filter((_, n) => wanted[n])
+    }
+    if (copies.length > 0) await sendCopies(peers, job, copies)
+    progress.objects += copies.length
+    progress.bytes += copies.reduce((sum, { bytes }) => sum + bytes.length, 0)
+    if (kind !== 'hinted' || !world.mayGoOn()) return
+    const vnode = { partition, node: world.self }
+    await Promise.all(batch.map(({ at, vclock }) => world.vnodes.drop(vnode, at, vclock)))
+  }
+  await peers.call(to, beginService, partition, ms)
+  try {
+    let batch: DecodedCopy[] = []
+    let bytes = 0
+    for await (const copy of world.backend.objects(partition)) {
+      batch.push({ ...copy, vclock: readableObject(copy.bytes)?.vclock })
+      bytes += copy.bytes.length
+      if (bytes < handoffBatchBytes && batch.length < handoffBatchObjects) continue
+      await send(batch)
+      batch = []
+      bytes = 0
+      if (!world.mayGoOn()) return
+    }
+    await send(batch)
+  } finally {
+    await peers.call(to, endService, partition, ms).catch(() => undefined)
+  }
+}
+
+/** Resolves when all of them are on the receiver's disk. @throws PeerError */
+export function sendCopies(
+  peers: Peers,
+  { partition, to }: Omit<HandoffJob, 'kind'>,
+  copies: readonly StoredObject[],
+): Promise<void> {
+  return peers.call(to, storeService, { partition, copies }, limits.handoffBatchMsMax)
+}
+
+/*
+ * The receiving side of a handoff: merges each object into the stored one, as a replica's put does. A stale
+ * object can therefore never win, and one that comes twice changes nothing.
+ *
+ * Invariants: `store` answers when the whole batch is on the disk; no more than `handoffConcurrency`
+ * partitions come in at once; no object is refused, since the ones behind it would wait as well.
+ *
+ * Source: basho/riak_core src/riak_core_handoff_receiver.erl, riak_kv src/riak_kv_vnode.erl `handle_handoff_data/2`.
+ */
+
+export interface ReceiverOptions {
+  readonly peers: Peers
+  readonly vnodes: LocalVnodes
+  readonly buckets: Buckets
+  readonly clock: Clock
+  readonly concurrency: number
+  /** `riak-admin handoff disable inbound`: transfers under way end, no others begin. */
+  readonly isOpen: () => boolean
+}
+
+/** A partition from one sender. */
+interface Incoming {
+  readonly from: string
+  readonly heardMs: number
+}
+
+/** For objects whose bucket type has not arrived yet: settings that lose no value. */
+const keepsAll: VnodeSettings = {
+  allowMult: true,
+  lastWriteWins: false,
+  dvvEnabled: true,
+  prune: { small: 50, big: 50, young: 20, old: 86_400 },
+}
+
+export function receiveHandoffs(options: ReceiverOptions): void {
+  const { peers, vnodes, clock, concurrency, isOpen } = options
+  const incoming = new Map<string, Incoming>()
+  /** After a handoff's end forwarded writes still come in; they do not count as a transfer. */
+  const heard = (from: string, partition: number): void => {
+    const id = `${partition} ${from}`
+    if (incoming.has(id)) incoming.set(id, { from, heardMs: clock.monotonicMs() })
+  }
+  // Frees the places of a sender that died, so that the hints of others need not wait.
+  peers.onChange((node, isUp) => {
+    if (isUp) return
+    for (const [id, { from }] of incoming) if (from === node) incoming.delete(id)
+  })
+  peers.answer(beginService, (from, partition) => {
+    if (!isOpen()) throw new PeerError(peers.self, 'handoff_inbound_off')
+    const now = clock.monotonicMs()
+    for (const [id, { heardMs }] of incoming) {
+      if (now - heardMs > limits.handoffBatchMsMax) incoming.delete(id)
+    }
+    if (incoming.size >= concurrency) throw new PeerError(peers.self, 'max_concurrency')
+    incoming.set(`${partition} ${from}`, { from, heardMs: now })
+  })
+  peers.answer(endService, (from, partition) => void incoming.delete(`${partition} ${from}`))
+  peers.answer(offerService, async (from, { partition, offers }) => {
+    heard(from, partition)
+    const vnode = { partition, node: peers.self }
+    const held = await vnodes.getMany(offers.map(({ at }) => ({ vnode, at })))
+    return offers.map(({ vclock }, n) => {
+      const mine = held[n]
+      return mine?.kind !== 'object' || !descends(mine.object.vclock, vclock)
+    })
+  })
+  peers.answer(storeService, async (from, { partition, copies }) => {
+    heard(from, partition)
+    await Promise.all(copies.map((copy) => store(options, partition, copy)))
+  })
+}
+
+function store(
+  options: ReceiverOptions,
+  partition: number,
+  { at, bytes }: StoredObject,
+): Promise<void> {
+  const { peers, vnodes, buckets, clock } = options
+  const settings = buckets.settings(at) ?? keepsAll
+  const startedAt = gregorianSeconds(clock)
+  const put = { at, object: decodeObject(bytes), settings, startedAt, isRepair: true }
+  return new Promise((resolve, reject) => {
+    vnodes.put({ partition, node: peers.self }, put, (_, event) => {
+      if (event.kind === 'stored') resolve()
+      if (event.kind === 'failed') reject(new PeerError(peers.self, event.reason))
+    })
+  })
+}
