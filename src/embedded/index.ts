@@ -28,5 +28,5 @@ export {
   type SyncOption,
 } from './commands/program.ts'
 export type { Host, Tenant } from './commands/host.ts'
-export type { MapInput } from './mapreduce/functions.ts'
+export type { MapInput } from './mapreduce/flow.ts'
 export type { LabClash, LabText, LabTexts, LabTogether } from './laboratory/lab-app.ts'

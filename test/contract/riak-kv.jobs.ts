@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonValue } from '../../src/kernel/json.ts'
 import type { Location } from '../../src/kernel/location.ts'
-import type { RegisteredModule } from '../../src/embedded/mapreduce/functions.ts'
+import type { RegisteredModule } from '../../src/embedded/mapreduce/flow.ts'
 import type { MapReducePhase } from '../../src/riak/riak-kv.ts'
 import { text, type Suite } from './suite.ts'
 

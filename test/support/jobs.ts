@@ -5,7 +5,7 @@ import { JobFailedError, type JobFailure } from '../../src/embedded/mapreduce/jo
 import { writeJson } from '../../src/embedded/mapreduce/json-writer.ts'
 import type { Job } from '../../src/embedded/mapreduce/job.ts'
 import type { JobRun } from '../../src/embedded/mapreduce/map-reduce.ts'
-import { parseJsonJob } from '../../src/embedded/mapreduce/parse-job.ts'
+import { parseJsonJob } from '../../src/embedded/mapreduce/parse-json-job.ts'
 import { asValues } from '../../src/embedded/mapreduce/rows.ts'
 
 export interface JobInJson {

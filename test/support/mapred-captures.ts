@@ -7,7 +7,7 @@ import type {
   MapFunction,
   ReduceFunction,
   RegisteredModules,
-} from '../../src/embedded/mapreduce/functions.ts'
+} from '../../src/embedded/mapreduce/flow.ts'
 import { captureNames, readCapture } from './captures.ts'
 import { bytes, bucketId, withType } from './open-embedded.ts'
 import type { JsonValue } from '../../src/kernel/json.ts'

@@ -1,7 +1,7 @@
 import { expectTypeOf, test } from 'vitest'
 import type { JobInput, JobPhase } from '../../mapreduce/job.ts'
 import type { RingpostModule } from '../../mapreduce/ringpost-mapreduce.ts'
-import type { RegisteredModule } from '../../src/embedded/mapreduce/functions.ts'
+import type { RegisteredModule } from '../../src/embedded/mapreduce/flow.ts'
 import type { MapReduceJob, MapReducePhase } from '../../src/riak/riak-kv.ts'
 
 test('the reference module fits what the embedded node registers', () => {

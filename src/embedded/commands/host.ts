@@ -7,7 +7,7 @@
 import type { SystemPorts } from '../../runtime/system-ports.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import type { LabTexts } from '../laboratory/lab-app.ts'
-import type { RegisteredModules } from '../mapreduce/functions.ts'
+import type { RegisteredModules } from '../mapreduce/flow.ts'
 import type { BucketPropsMap } from '../ring/bucket-props.ts'
 
 /** The variables that the commands read. */

@@ -17,7 +17,6 @@ import {
   tuple,
   tupleElements,
   pairOf,
-  type Float,
   type Term,
 } from '../terms/external-term.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
@@ -26,7 +25,7 @@ import type { MapTarget } from './job.ts'
 import { contentTerms, objectTerm } from './object-term.ts'
 import { memberOf, binaryText, structOf } from './props.ts'
 import { compareTerms, termId } from './term-order.ts'
-import type { Turns } from './turns.ts'
+import { type Turns, stepsBetweenLooks } from './flow.ts'
 
 /** The object of an input; undefined: not found. */
 export interface MapArgument {
@@ -70,40 +69,33 @@ function absent(target: MapTarget, arg: Term): Term {
   throw new ErlangError(atom('function_clause'))
 }
 
-/** After so many elements the time is checked. */
-const elementsBetweenLooks = 1_000
-
-async function overAll(
-  list: readonly Term[],
-  turns: Turns,
-  step: (element: Term) => void,
-): Promise<void> {
-  for (const [at, element] of list.entries()) {
-    if (at > 0 && at % elementsBetweenLooks === 0 && turns.isOver()) await turns.next()
-    step(element)
-  }
-}
-
 /** `{not_found,…}` does not count as a value. */
 function isDatum(term: Term): boolean {
   const elements = tupleElements(term)
   return !((elements.length === 2 || elements.length === 3) && isAtomOf(elements[0], 'not_found'))
 }
 
-function floatOf(term: number | bigint | Float): number {
-  return isFloat(term) ? term.float : Number(term)
-}
-
 /** @returns undefined where one of them is no number. */
 function add(a: Term, b: Term): Term | undefined {
   if (isInteger(a) && isInteger(b)) return integer(BigInt(a) + BigInt(b))
-  const isNumbers = (isInteger(a) || isFloat(a)) && (isInteger(b) || isFloat(b))
-  return isNumbers ? { float: floatOf(a) + floatOf(b) } : undefined
+  const [x, y] = [a, b].map((term) =>
+    isInteger(term) ? Number(term) : isFloat(term) ? term.float : undefined,
+  )
+  return x === undefined || y === undefined ? undefined : { float: x + y }
+}
+
+/** A reduce that turns each element into another, or into none. */
+function mapping(change: (term: Term) => Term | undefined): BuiltInReduce {
+  return async (list, turns) => {
+    const changed: (Term | undefined)[] = []
+    await turns.each(list, (term) => changed.push(change(term)))
+    return changed.filter((term) => term !== undefined)
+  }
 }
 
 const reduceSum: BuiltInReduce = async (list, turns) => {
   let sum: Term = 0
-  await overAll(list, turns, (term) => {
+  await turns.each(list, (term) => {
     if (isDatum(term)) sum = add(term, sum) ?? noSum()
   })
   return [sum]
@@ -111,7 +103,7 @@ const reduceSum: BuiltInReduce = async (list, turns) => {
 
 const reduceCountInputs: BuiltInReduce = async (list, turns) => {
   let count: Term = 0
-  await overAll(list, turns, (term) => {
+  await turns.each(list, (term) => {
     // Riak takes an integer for the count of an earlier call, so integer values are miscounted as in Riak.
     count = add(isInteger(term) ? term : 1, count) ?? count
   })
@@ -120,17 +112,11 @@ const reduceCountInputs: BuiltInReduce = async (list, turns) => {
 
 const reduceSetUnion: BuiltInReduce = async (list, turns) => {
   const set = new Map<string, Term>()
-  await overAll(list, turns, (term) => {
+  await turns.each(list, (term) => {
     const id = termId(term)
     if (!set.has(id)) set.set(id, term)
   })
   return [...set.values()]
-}
-
-const reduceIdentity: BuiltInReduce = async (list, turns) => {
-  const pairs: Term[] = []
-  await overAll(list, turns, (term) => pairs.push(bucketAndKey(term)))
-  return pairs.reverse()
 }
 
 function bucketAndKey(term: Term): Term {
@@ -143,7 +129,7 @@ function bucketAndKey(term: Term): Term {
 
 const reducePlistSum: BuiltInReduce = async (list, turns) => {
   const sums = new Map<string, { readonly key: Term; value: Term }>()
-  await overAll(isTuple(list[0]) ? list : flatten(list), turns, (term) => {
+  await turns.each(isTuple(list[0]) ? list : flatten(list), (term) => {
     const [key, value] = pairOf(term)
     if (key === undefined || value === undefined) throw new ErlangError(atom('function_clause'))
     const id = termId(key)
@@ -162,14 +148,6 @@ function noSum(): never {
   throw new ErlangError(atom('badarith'))
 }
 
-const reduceStringToInteger: BuiltInReduce = async (list, turns) => {
-  const integers: Term[] = []
-  await overAll(list, turns, (term) => {
-    if (isDatum(term)) integers.push(integerOf(term))
-  })
-  return integers
-}
-
 function integerOf(term: Term): Term {
   if (isInteger(term)) return term
   const chars = term instanceof Uint8Array ? [...term] : isList(term) ? term : undefined
@@ -182,7 +160,7 @@ function integerOf(term: Term): Term {
 
 /** A merge sort, which can pause. */
 const reduceSort: BuiltInReduce = async (list, turns) => {
-  if (list.length <= elementsBetweenLooks) return list.toSorted(compareTerms)
+  if (list.length <= stepsBetweenLooks) return list.toSorted(compareTerms)
   const half = Math.floor(list.length / 2)
   const a = await reduceSort(list.slice(0, half), turns)
   if (turns.isOver()) await turns.next()
@@ -194,17 +172,20 @@ const reduceSort: BuiltInReduce = async (list, turns) => {
     const [left, right] = [a[atA], b[atB]]
     const isLeft = right === undefined || (left !== undefined && compareTerms(left, right) <= 0)
     merged.push((isLeft ? a[atA++] : b[atB++]) ?? [])
-    if (merged.length % elementsBetweenLooks === 0 && turns.isOver()) await turns.next()
+    if (merged.length % stepsBetweenLooks === 0 && turns.isOver()) await turns.next()
   }
   return merged
 }
 
 export const builtInReduces: ReadonlyMap<string, BuiltInReduce> = new Map<string, BuiltInReduce>([
-  ['reduce_identity', reduceIdentity],
+  [
+    'reduce_identity',
+    async (list, turns) => (await mapping(bucketAndKey)(list, turns)).toReversed(),
+  ],
   ['reduce_set_union', reduceSetUnion],
   ['reduce_sum', reduceSum],
   ['reduce_plist_sum', reducePlistSum],
   ['reduce_sort', reduceSort],
   ['reduce_count_inputs', reduceCountInputs],
-  ['reduce_string_to_integer', reduceStringToInteger],
+  ['reduce_string_to_integer', mapping((term) => (isDatum(term) ? integerOf(term) : undefined))],
 ])

@@ -13,11 +13,12 @@ import type { Cluster } from '../quorum/request.ts'
 import type { BucketId, ListOptions, NodeIndexQuery, NodeIndexResult } from '../objects/requests.ts'
 import type { JavascriptEngine } from '../javascript/javascript-engine.ts'
 import type { VnodeTransport } from '../vnode/vnode-transport.ts'
-import type { RegisteredModules } from './functions.ts'
 import type { Rows } from './rows.ts'
-import type { Turns } from './turns.ts'
 import type { MakePattern } from './key-filters.ts'
 import { JobFailedError } from './job-errors.ts'
+import type { Location } from '../../kernel/location.ts'
+import type { JsonValue } from '../../kernel/json.ts'
+import type { Clock } from '../../kernel/ports.ts'
 
 export interface JobResults {
   readonly phase: number
@@ -94,5 +95,123 @@ export class HeldBytes {
   /** Frees everything: the job is over. */
   giveAll(): void {
     this.give(this.#bytes)
+  }
+}
+
+/*
+ * Functions that a phase names by module and function, like functions of Erlang modules in a real Riak.
+ *
+ * Riak's own (`riak_kv_mapreduce`) are built in; others are registered when the node is opened. They are pure,
+ * take and return JSON, and never see an Erlang term.
+ *
+ * Source: basho/riak_kv src/riak_kv_mapreduce.erl (arities 3 and 2).
+ */
+
+/** One value of a stored object; a tombstone's is empty. */
+export interface MapValue {
+  readonly value: Uint8Array
+  readonly isTombstone: boolean
+}
+
+/** The argument of a map function: an object, or a key that was not found. */
+export interface MapInput extends Location {
+  /** Siblings, at least one; undefined: not found. */
+  readonly values: readonly MapValue[] | undefined
+  readonly keyData: JsonValue | undefined
+}
+
+/** @param arg - the phase's argument, if any. May throw: the job then fails in Riak's form. */
+export type MapFunction = (input: MapInput, arg: JsonValue | undefined) => readonly JsonValue[]
+
+/** Called again with its own output and further inputs, in any order. */
+export type ReduceFunction = (
+  values: readonly JsonValue[],
+  arg: JsonValue | undefined,
+) => readonly JsonValue[]
+
+export interface RegisteredModule {
+  readonly map: Readonly<Record<string, MapFunction>>
+  readonly reduce: Readonly<Record<string, ReduceFunction>>
+}
+
+export type RegisteredModules = ReadonlyMap<string, RegisteredModule>
+
+/*
+ * Divides the thread's time between requests and jobs.
+ *
+ *     turn of the event loop:  requests … │ one job, `mapReduceSliceMs` at most │ requests … │ next job
+ *
+ * When a job's turn is over it waits for the next one, behind the other jobs. It also asks for a turn after every
+ * wait for the disk, a timer or another thread.
+ *
+ * Invariant: one job runs in each turn, whatever the number of jobs.
+ *
+ * Erlang's scheduler interrupts a process after some reductions; here a job has to pause by itself.
+ */
+
+/** After so much work on the main thread, other requests get a turn. */
+const mapReduceSliceMs = 5
+
+/** After so many short steps the time is checked. */
+export const stepsBetweenLooks = 1_000
+
+/** Gives one turn in each round of the event loop, in the order of requests. */
+export class TurnQueue {
+  readonly clock: Clock
+  readonly #waiting: (() => void)[] = []
+
+  constructor(clock: Clock) {
+    this.clock = clock
+  }
+
+  turn(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#waiting.push(resolve)
+      if (this.#waiting.length === 1) this.#handOutSoon()
+    })
+  }
+
+  #handOutSoon(): void {
+    this.clock.afterTurn(() => {
+      this.#waiting.shift()?.()
+      if (this.#waiting.length > 0) this.#handOutSoon()
+    })
+  }
+}
+
+/** The turns of one job. */
+export class Turns {
+  readonly #queue: TurnQueue
+  #endsAtMs = 0
+
+  constructor(queue: TurnQueue) {
+    this.#queue = queue
+  }
+
+  /** The turn has used up its time: call `await next()`. */
+  isOver(): boolean {
+    return this.#queue.clock.monotonicMs() >= this.#endsAtMs
+  }
+
+  /** Runs work that yields wherever it may pause. */
+  async run<T>(work: Generator<void, T>): Promise<T> {
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done === true) return step.value
+      if (this.isOver()) await this.next()
+    }
+  }
+
+  /** For a long list of short steps. */
+  async each<T>(list: readonly T[], step: (element: T) => void): Promise<void> {
+    for (const [at, element] of list.entries()) {
+      if (at > 0 && at % stepsBetweenLooks === 0 && this.isOver()) await this.next()
+      step(element)
+    }
+  }
+
+  /** Waits for the next turn; call it after any other wait, too. */
+  async next(): Promise<void> {
+    await this.#queue.turn()
+    this.#endsAtMs = this.#queue.clock.monotonicMs() + mapReduceSliceMs
   }
 }

@@ -12,18 +12,17 @@ import type {
   JavascriptFunction,
   JavascriptResult,
 } from '../javascript/javascript-engine.ts'
-import type { JobContext } from './flow.ts'
+import type { JobContext, Turns } from './flow.ts'
 import type { JavascriptCode } from './phase-functions.ts'
 import { readObjects } from './read-objects.ts'
 import { bucketTerm, undefinedTerm, type InputKey } from './job.ts'
-import type { Turns } from './turns.ts'
 import { isUtf8 } from 'node:buffer'
-
 import { utf8 } from '../../kernel/bytes.ts'
 import { encodeVclock } from '../objects/vclock.ts'
 import { parseIntTerm } from '../objects/index-entries.ts'
 import type { ObjectValue, RiakObject } from '../objects/riak-object.ts'
 import type { JsonValue } from '../../kernel/json.ts'
+import { endOfString } from './json-reader.ts'
 
 /** A JavaScript call ends at most this long after its job. */
 const mapReduceJavascriptGraceMs = 100
@@ -120,16 +119,6 @@ export async function jsonElements(list: string, turns: Turns): Promise<readonly
   const last = list.slice(from, end)
   if (last.trim() !== '') elements.push(last)
   return elements
-}
-
-/** @returns the index of its closing quote. */
-function endOfString(text: string, from: number): number {
-  for (let at = text.indexOf('"', from + 1); at !== -1; at = text.indexOf('"', at + 1)) {
-    let slashes = 0
-    while (text.charCodeAt(at - 1 - slashes) === 0x5c) slashes++
-    if (slashes % 2 === 0) return at
-  }
-  return text.length
 }
 
 /*

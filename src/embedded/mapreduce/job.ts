@@ -9,10 +9,21 @@
  * Source: basho/riak_kv src/riak_kv_mrc_pipe.erl (types of a job).
  */
 
-import { noBytes } from '../../kernel/bytes.ts'
+import { noBytes, compareBytes } from '../../kernel/bytes.ts'
 import { defaultType } from '../ring/preflist.ts'
-import { atom, isAtomOf, isList, tuple, pairOf, type Term } from '../terms/external-term.ts'
+import {
+  atom,
+  isAtomOf,
+  isList,
+  tuple,
+  pairOf,
+  type Term,
+  isInteger,
+} from '../terms/external-term.ts'
 import type { BucketId } from '../objects/requests.ts'
+import { parseIntTerm } from '../objects/index-entries.ts'
+import { binaryText } from './props.ts'
+import { invalidJob } from './job-errors.ts'
 
 export interface JobBucket extends BucketId {
   /** The job named the type `default` itself: to Riak that is another bucket, which only jobs can name. */
@@ -139,4 +150,41 @@ const nowhere: InputKey = { type: defaultType, bucket: noBytes, key: noBytes, is
 
 export function isNull(term: Term): boolean {
   return isAtomOf(term, 'null')
+}
+
+/*
+ * Inputs from a secondary index: the field and its terms, checked as Riak checks them. Pure.
+ * Source: basho/riak_kv src/riak_index.erl `parse_fields/1`.
+ */
+
+/** A term in the form of a query: text, integers in decimal. @returns undefined where it does not parse. */
+function termText(field: string, value: Term): Uint8Array | undefined {
+  if (field.endsWith('_int')) {
+    if (isInteger(value)) return Buffer.from(String(value))
+    const isText = value instanceof Uint8Array && parseIntTerm(value) !== undefined
+    return isText ? value : undefined
+  }
+  return value instanceof Uint8Array ? value : undefined
+}
+
+/** @param terms - one: an exact match; two: a range. @throws JobFailedError that names all errors. */
+export function indexInputs(of: JobBucket, index: Term, terms: readonly Term[]): JobInputs {
+  const given = binaryText(index) ?? ''
+  const name = given.toLowerCase()
+  const field = Buffer.from(name, 'latin1')
+  const isKnown = name === '$bucket' || name === '$key' || /_(?:bin|int)$/.test(name)
+  if (!isKnown) throw invalidJob('inputs', [tuple(atom('unknown_field_type'), field)])
+  const texts = terms.map((term) => termText(name, term))
+  const bad = terms.filter((_term, at) => texts[at] === undefined)
+  if (bad.length > 0) {
+    const reasons = bad.map((term) => tuple(atom('field_parsing_failed'), tuple(field, term)))
+    throw invalidJob('inputs', reasons)
+  }
+  // The ends of a range may come in either order.
+  const [first = noBytes, second = first] = texts
+  const isInOrder = name.endsWith('_int')
+    ? (parseIntTerm(first) ?? 0n) <= (parseIntTerm(second) ?? 0n)
+    : compareBytes(first, second) <= 0
+  const [from, to] = isInOrder ? [first, second] : [second, first]
+  return { kind: 'index', of, field, from, to, isRange: compareBytes(from, to) !== 0 }
 }

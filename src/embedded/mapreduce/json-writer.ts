@@ -14,7 +14,7 @@
  */
 
 import { isUtf8 } from 'node:buffer'
-import { utf8, latin1 } from '../../kernel/bytes.ts'
+import { utf8 } from '../../kernel/bytes.ts'
 import {
   atom,
   chars,
@@ -122,23 +122,13 @@ export function jsonIolist(term: Term): Term {
   if (term instanceof Uint8Array) return iolistString(term)
   if (isAtom(term)) {
     const word = writeAtom(term.atom)
-    return word.startsWith('"') ? iolistString(Buffer.from(term.atom)) : Buffer.from(word)
+    return word.startsWith('"') ? iolistString(term) : Buffer.from(word)
   }
   if (isFloat(term)) return chars(jsonFloat(term.float))
   if (isList(term)) return isProplist(term) ? iolistObject(term) : iolistArray(term)
   const props = structOf(term)
   if (props !== undefined) return iolistObject(props)
   throw badTerm(term)
-}
-
-function isSafe(text: string): boolean {
-  return /^[\u0020-\u007e]*$/.test(text) && !/["\\]/.test(text)
-}
-
-/** Plain text stays a binary; other text becomes a list of escaped characters, quotes included. */
-function iolistString(bytes: Uint8Array): Term {
-  const plain = latin1(bytes)
-  return isSafe(plain) ? [0x22, bytes, 0x22] : escapedChars(jsonString(bytes))
 }
 
 /** Each escaped character is a list of its own; characters beyond U+FFFF are two. */
@@ -163,16 +153,15 @@ function iolistObject(props: readonly Term[]): Term {
   const members = props.flatMap((prop, at) => {
     const [name, value] = pairOf(prop)
     if (name === undefined || value === undefined) throw noClause(prop)
-    return [...comma(at), iolistName(name), 0x3a, jsonIolist(value)]
+    return [...comma(at), iolistString(name), 0x3a, jsonIolist(value)]
   })
   return [0x7b, ...members, 0x7d]
 }
 
-function iolistName(name: Term): Term {
-  if (name instanceof Uint8Array) return iolistString(name)
-  if (isInteger(name)) return [0x22, chars(String(name)), 0x22]
-  if (isAtom(name)) return iolistString(Buffer.from(name.atom))
-  const text = isList(name) ? charsOf(name) : undefined
-  if (text === undefined) throw noClause()
-  return isSafe(text) ? [0x22, name, 0x22] : escapedChars(asciiJson(JSON.stringify(text)))
+/** Plain text stays as it is, between quotes; other text becomes a list of escaped characters. */
+function iolistString(term: Term): Term {
+  const text = writeName(term)
+  if (text.includes('\\')) return escapedChars(text)
+  const plain = isAtom(term) ? Buffer.from(term.atom) : isInteger(term) ? chars(String(term)) : term
+  return [0x22, plain, 0x22]
 }

@@ -11,21 +11,23 @@
  * Source: basho/riak_kv src/riak_kv_mapred_filters.erl.
  */
 
-import { utf8 } from '../../kernel/bytes.ts'
+import { utf8, latin1, toBytes } from '../../kernel/bytes.ts'
 import {
   atom,
   integer,
-  isAtom,
   isAtomOf,
   isFloat,
   isInteger,
   isList,
   type Term,
+  isByte,
 } from '../terms/external-term.ts'
 import { ErlangError } from './job-errors.ts'
 import { compareTerms, termId } from './term-order.ts'
 import { unquote } from '../../kernel/text.ts'
 import { printTerm } from '../terms/print-term.ts'
+import type { Clock } from '../../kernel/ports.ts'
+import { InvalidQueryError, termFilter } from '../query/term-filter.ts'
 
 /** Tests many texts against one pattern, within a time limit; undefined where the pattern is invalid. */
 export type MakePattern = (pattern: string) => ((text: Uint8Array) => boolean) | undefined
@@ -49,14 +51,6 @@ function broken(): never {
   throw new BrokenFilterError('a filter has the wrong arguments')
 }
 
-function first(args: readonly Term[]): Term {
-  return args[0] ?? broken()
-}
-
-function second(args: readonly Term[]): Term {
-  return args[1] ?? broken()
-}
-
 function clause(): never {
   throw new ErlangError(atom('function_clause'))
 }
@@ -68,97 +62,62 @@ function badArgument(): never {
 const truth = (is: boolean): Term => atom(String(is))
 const isTrue = (term: Term): boolean => isAtomOf(term, 'true')
 
-function compared(judge: (order: number) => boolean): Maker {
-  return (args) => {
-    const other = first(args)
-    return (value) => truth(judge(compareTerms(value, other)))
-  }
+/** A filter that compares the value with its argument. */
+function compared(holds: (value: Term, other: Term) => boolean): Maker {
+  return ([other = broken()]) =>
+    (value) =>
+      truth(holds(value, other))
 }
 
 /** Exactly equal: 1 is not 1.0. */
-function isSame(a: Term, b: Term): boolean {
-  if (typeof a === 'object' && typeof b === 'object' && isFloat(a) !== isFloat(b)) return false
-  const isMixed = typeof a !== typeof b
-  return !isMixed && compareTerms(a, b) === 0
-}
+const isSame = (a: Term, b: Term): boolean => isFloat(a) === isFloat(b) && compareTerms(a, b) === 0
 
-function equal(wanted: boolean): Maker {
-  return (args) => {
-    const other = first(args)
-    return (value) => truth(isSame(value, other) === wanted)
+/** A filter that reads a text of this form as a number. */
+function parsed(form: RegExp, number: (text: string) => Term): Maker {
+  return () => (value) => {
+    const text = plainText(charsOf(value)) ?? ''
+    return form.test(text) ? number(text) : badArgument()
   }
 }
 
-const stringToInt: Maker = () => (value) => {
-  const text = plainText(charsOf(value)) ?? ''
-  if (!/^[+-]?[0-9]+$/.test(text)) return badArgument()
-  return integer(BigInt(text.replace('+', '')))
-}
-
-const stringToFloat: Maker = () => (value) => {
-  const text = plainText(charsOf(value)) ?? ''
-  // Erlang's floats need a fraction: "1" is none.
-  if (!/^[+-]?[0-9]+\.[0-9]+(?:[eE][+-]?[0-9]+)?$/.test(text)) return badArgument()
-  const float = Number(text)
-  return Number.isFinite(float) ? { float } : badArgument()
-}
-
-const intToString: Maker = () => (value) =>
-  isInteger(value) ? Buffer.from(String(value)) : badArgument()
-
-const floatToString: Maker = () => (value) =>
-  isFloat(value) ? Buffer.from(floatText(value.float)) : badArgument()
+const finite = (float: number): Term => (Number.isFinite(float) ? { float } : badArgument())
 
 function cased(letters: RegExp, shift: number): Maker {
   // Erlang's `string` changes the case of latin1 letters, byte by byte.
   const change = (text: string): string =>
     text.replace(letters, (char) => String.fromCharCode(char.charCodeAt(0) + shift))
-  return () => (value) => mapLetters(charsOf(value), change)
+  return () => (value) =>
+    charsOf(value).map((char) =>
+      typeof char === 'number' ? change(String.fromCharCode(char)).charCodeAt(0) : char,
+    )
 }
 
-const tokenize: Maker = (args) => {
-  const separators = charsOf(first(args))
-  const wanted = second(args)
-  return (value) => {
-    const tokens = tokensOf(charsOf(value), separators)
+const tokenize: Maker =
+  ([separators = broken(), wanted = broken()]) =>
+  (value) => {
+    const tokens = tokensOf(charsOf(value), charsOf(separators))
     const found = typeof wanted === 'number' && wanted > 0 ? tokens[wanted - 1] : undefined
-    return found === undefined ? clause() : (bytesOf(found) ?? badArgument())
+    return found === undefined ? clause() : (textBytes(found) ?? badArgument())
   }
-}
 
-const urldecode: Maker = () => (value) => {
-  const chars = charsOf(value)
-  const whole = plainText(chars)
-  if (whole === undefined) return chars
+const urldecode: Filter = (value) => {
   // Up to a character that ends a parameter in a URL's query.
-  const [text = ''] = whole.split(/[&;]/)
-  return codes(unquote(text))
+  const text = plainText(charsOf(value))?.split(/[&;]/)[0]
+  return text === undefined ? charsOf(value) : codes(unquote(text))
 }
 
-const between: Maker = (args) => {
-  const low = first(args)
-  const high = second(args)
-  const inclusive = args[2]
-  const flag = isAtom(inclusive) ? inclusive.atom : 'true'
-  if (args.length === 3 && (!isAtom(inclusive ?? []) || !/^(?:true|false)$/.test(flag))) broken()
-  const isInclusive = args.length !== 3 || flag === 'true'
+const between: Maker = ([low = broken(), high = broken(), ...more]) => {
+  const [inclusive = truth(true)] = more.length === 1 ? more : []
+  if (!isTrue(inclusive) && !isAtomOf(inclusive, 'false')) broken()
   return (value) => {
-    const above = compareTerms(value, low)
-    const below = compareTerms(value, high)
-    return truth(isInclusive ? above >= 0 && below <= 0 : above > 0 && below < 0)
+    const [above, below] = [compareTerms(value, low), compareTerms(value, high)]
+    return truth(isTrue(inclusive) ? above >= 0 && below <= 0 : above > 0 && below < 0)
   }
 }
 
-const matches: Maker = (args, pattern) => {
-  const source = textBytes(first(args)) ?? broken()
-  const isMatch = pattern(source.toString('latin1')) ?? broken()
+const matches: Maker = ([source = broken()], pattern) => {
+  const isMatch = pattern(latin1(textBytes(source) ?? broken())) ?? broken()
   return (value) => truth(isMatch(textBytes(value) ?? badArgument()))
-}
-
-/** The bytes that a pattern is tested against; undefined where the value is neither binary nor text. */
-function textBytes(value: Term): Buffer | undefined {
-  if (value instanceof Uint8Array) return Buffer.from(value)
-  return isList(value) ? bytesOf(value) : undefined
 }
 
 const setMember: Maker = (args) => {
@@ -166,21 +125,24 @@ const setMember: Maker = (args) => {
   return (value) => truth(members.has(termId(charsOf(value))))
 }
 
-const similarTo: Maker = (args) => {
-  const other = charIds(charsOf(first(args)))
-  const most = second(args)
-  return (value) => truth(compareTerms(levenshtein(charIds(charsOf(value)), other), most) <= 0)
+const similarTo: Maker = ([other = broken(), most = broken()]) => {
+  const ids = charIds(charsOf(other))
+  return (value) => truth(compareTerms(levenshtein(charIds(charsOf(value)), ids), most) <= 0)
 }
 
-const startsWith: Maker = (args) => {
-  const part = charIds(charsOf(first(args)))
-  return (value) => truth(isPrefix(part, charsOf(value)))
+/** @param from - where in the value the argument must stand. */
+function containing(from: (spareChars: number) => number): Maker {
+  return ([part = broken()]) => {
+    const wanted = charIds(charsOf(part))
+    return (value) => {
+      const ids = charIds(charsOf(value))
+      const start = from(ids.length - wanted.length)
+      return truth(wanted.every((id, at) => id === ids[start + at]))
+    }
+  }
 }
 
-const endsWith: Maker = (args) => {
-  const part = charIds(charsOf(first(args))).toReversed()
-  return (value) => truth(isPrefix(part, charsOf(value).toReversed()))
-}
+type Judge = (value: Term) => boolean
 
 /** Combines several chains; each must return true or false. */
 function logical(judge: (chains: readonly Judge[], value: Term) => boolean): Maker {
@@ -189,8 +151,6 @@ function logical(judge: (chains: readonly Judge[], value: Term) => boolean): Mak
     return (value) => truth(judge(chains, value))
   }
 }
-
-type Judge = (value: Term) => boolean
 
 function judgeOf(exprs: Term, pattern: MakePattern): Judge {
   const chain = compose(isList(exprs) ? exprs : broken(), pattern)
@@ -201,35 +161,33 @@ function judgeOf(exprs: Term, pattern: MakePattern): Judge {
   }
 }
 
-const not: Maker = (args, pattern) => {
-  const judge = judgeOf(first(args), pattern)
-  return (value) => truth(!judge(value))
-}
+const neither = logical((chains, value) => !chains.some((chain) => chain(value)))
 
 const makers: ReadonlyMap<string, Maker> = new Map<string, Maker>([
-  ['int_to_string', intToString],
-  ['string_to_int', stringToInt],
-  ['float_to_string', floatToString],
-  ['string_to_float', stringToFloat],
+  ['int_to_string', () => (value) => (isInteger(value) ? toBytes(String(value)) : badArgument())],
+  ['string_to_int', parsed(/^[+-]?\d+$/, (text) => integer(BigInt(text)))],
+  ['float_to_string', () => (of) => (isFloat(of) ? toBytes(floatText(of.float)) : badArgument())],
+  // Erlang's floats need a fraction: "1" is none.
+  ['string_to_float', parsed(/^[+-]?\d+\.\d+(?:[eE][+-]?\d+)?$/, (text) => finite(Number(text)))],
   ['to_upper', cased(/[a-z\u00e0-\u00f6\u00f8-\u00fe]/g, -32)],
   ['to_lower', cased(/[A-Z\u00c0-\u00d6\u00d8-\u00de]/g, 32)],
   ['tokenize', tokenize],
-  ['urldecode', urldecode],
-  ['greater_than', compared((order) => order > 0)],
-  ['less_than', compared((order) => order < 0)],
-  ['greater_than_eq', compared((order) => order >= 0)],
-  ['less_than_eq', compared((order) => order <= 0)],
+  ['urldecode', () => urldecode],
+  ['greater_than', compared((a, b) => compareTerms(a, b) > 0)],
+  ['less_than', compared((a, b) => compareTerms(a, b) < 0)],
+  ['greater_than_eq', compared((a, b) => compareTerms(a, b) >= 0)],
+  ['less_than_eq', compared((a, b) => compareTerms(a, b) <= 0)],
   ['between', between],
   ['matches', matches],
-  ['neq', equal(false)],
-  ['eq', equal(true)],
+  ['neq', compared((a, b) => !isSame(a, b))],
+  ['eq', compared(isSame)],
   ['set_member', setMember],
   ['similar_to', similarTo],
-  ['starts_with', startsWith],
-  ['ends_with', endsWith],
+  ['starts_with', containing(() => 0)],
+  ['ends_with', containing((spareChars) => spareChars)],
   ['and', logical((chains, value) => chains.every((chain) => chain(value)))],
   ['or', logical((chains, value) => chains.some((chain) => chain(value)))],
-  ['not', not],
+  ['not', ([chain = broken()], pattern) => neither([chain], pattern)],
 ])
 
 function compose(exprs: readonly Term[], pattern: MakePattern): Filter {
@@ -292,32 +250,19 @@ function floatText(float: number): string {
 
 /** The text, if it consists of bytes only; else undefined. */
 function plainText(chars: Chars): string | undefined {
-  const isPlain = chars.every((char) => typeof char === 'number' && char >= 0 && char <= 255)
-  return isPlain ? Buffer.from(chars as readonly number[]).toString('latin1') : undefined
+  return chars.every(isByte) ? latin1(Uint8Array.from(chars)) : undefined
 }
 
-/** The bytes of an `iolist`; undefined where it is none. */
-function bytesOf(chars: Chars): Buffer | undefined {
-  const parts = chars.map(partOf)
+/** The bytes of a binary or an `iolist`; undefined for anything else. */
+function textBytes(value: Term): Uint8Array | undefined {
+  if (!isList(value)) return value instanceof Uint8Array ? value : undefined
+  const parts = value.map((char) => (isByte(char) ? Uint8Array.of(char) : textBytes(char)))
   return parts.every((part) => part !== undefined) ? Buffer.concat(parts) : undefined
-}
-
-function partOf(char: Chars[number]): Uint8Array | undefined {
-  if (char instanceof Uint8Array) return char
-  if (typeof char === 'number' && char >= 0 && char <= 255) return Uint8Array.of(char)
-  return isList(char) ? bytesOf(char) : undefined
 }
 
 /** An id for each character, to compare texts by. */
 function charIds(chars: Chars): readonly (number | string)[] {
   return chars.map((char) => (typeof char === 'number' ? char : termId(char)))
-}
-
-/** Changes each latin1 character alone. */
-function mapLetters(chars: Chars, change: (text: string) => string): Chars {
-  return chars.map((char) =>
-    typeof char === 'number' ? change(String.fromCharCode(char)).charCodeAt(0) : char,
-  )
 }
 
 /** The parts between separators, without empty ones. */
@@ -330,12 +275,6 @@ function tokensOf(chars: Chars, separators: Chars): readonly Chars[] {
     else tokens.at(-1)?.push(char)
   }
   return tokens.filter((token) => token.length > 0)
-}
-
-function isPrefix(part: readonly (number | string)[], of: Chars): boolean {
-  if (part.length > of.length) return false
-  const ids = charIds(of.slice(0, part.length))
-  return part.every((id, at) => id === ids[at])
 }
 
 /*
@@ -362,4 +301,48 @@ export function levenshtein(a: Characters, b: Characters): number {
     above = line
   }
   return above[b.length] ?? 0
+}
+
+/*
+ * Patterns of key filters, with a time limit.
+ *
+ * A pattern with few open repetitions and no repeated group takes at most quadratic time, so for short texts it
+ * runs directly. Any other runs under the time limit of `../query/term-filter.ts`.
+ *
+ * Source: basho/riak_kv src/riak_kv_mapred_filters.erl `matches/1`.
+ */
+
+/** Texts up to this length are short. */
+const shortBytes = 512
+const openRepetitionsMax = 2
+
+function isHarmless(pattern: string): boolean {
+  // Removes escapes and classes, which contain no repetition.
+  const bare = pattern.replace(/\\[^]/g, 'x').replace(/\[\^?\]?[^\]]*\]/g, 'x')
+  const open = bare.match(/[*+]|\{\d*,\d*\}/g)?.length ?? 0
+  return open <= openRepetitionsMax && !/\)[*+?{]/.test(bare) && !/\\[1-9]/.test(pattern)
+}
+
+/** On bytes: one character each. */
+export function patternsWith(clock: Clock): MakePattern {
+  return (text) => {
+    const filter = unlessInvalid(() => termFilter(text, clock))
+    const plain = filter && isHarmless(text) ? new RegExp(text) : undefined
+    const isMatch = (of: Uint8Array): boolean => {
+      if (plain !== undefined && of.length <= shortBytes) return plain.test(latin1(of))
+      const found = unlessInvalid(() => filter?.([of])[0])
+      if (found === undefined) throw new ErlangError(atom('match_limit'))
+      return found
+    }
+    return filter && isMatch
+  }
+}
+
+function unlessInvalid<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof InvalidQueryError) return undefined
+    throw error
+  }
 }

@@ -10,14 +10,13 @@ import { utf8, equalBytes } from '../../kernel/bytes.ts'
 import { atom, isAtomOf, tuple, type Term } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import type { MapArgument } from './built-ins.ts'
-import type { Flow, JobContext } from './flow.ts'
-import type { MapFunction } from './functions.ts'
+import type { Flow, JobContext, MapFunction } from './flow.ts'
 import { callJavascript, codeOf, errorTerm, jsonElements, objectJson } from './javascript-calls.ts'
 import { ErlangError, inputFailed, inputRefused, workerNotStarted } from './job-errors.ts'
 import { targetOf, undefinedTerm, type MapTarget } from './job.ts'
 import { objectTerm } from './object-term.ts'
 import type { MapCall, PhaseCall } from './phase-functions.ts'
-import { ReadAhead, readObjects } from './read-objects.ts'
+import { readObjects, nextReadCount } from './read-objects.ts'
 import { asTerms, jsonOfTerm, termOfJson } from './rows.ts'
 import { ahead } from '../../kernel/async.ts'
 import { writeJson } from './json-writer.ts'
@@ -30,6 +29,9 @@ const mapReduceJavascriptChars = 1_048_576
 const mapReduceJavascriptCalls = 2
 /** The largest object that is passed to JavaScript, as JSON. */
 export const javascriptObjectBytesMax = 4_194_304
+
+/** Reads at once before any size is known. */
+const firstReads = 8
 
 export interface MapPhase {
   readonly number: number
@@ -49,10 +51,10 @@ export function inputOf({ target, object }: MapArgument): Term {
 /** The results of a map phase. */
 export async function* runMap(context: JobContext, map: MapPhase, source: Flow): Flow {
   const { call } = map.phase
-  const reading = new ReadAhead()
+  const reading = { count: firstReads }
   const reads = ahead(targetBatches(context, map, source, reading), 2, async (targets) => {
     const inputs = await readObjects(context.world, targets)
-    reading.onRead(inputs)
+    reading.count = nextReadCount(reading.count, inputs)
     return inputs
   })
   const made =
@@ -70,7 +72,7 @@ async function* targetBatches(
   context: JobContext,
   map: MapPhase,
   source: Flow,
-  reading: ReadAhead,
+  reading: { readonly count: number },
 ): AsyncGenerator<readonly MapTarget[]> {
   for await (const rows of source) {
     const targets = asTerms(rows).map((input) => targetOf(input) ?? noTarget(map, input))

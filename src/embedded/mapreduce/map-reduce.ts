@@ -19,6 +19,8 @@ import {
   type JobWorld,
   HeldBytes,
   type HeldTotal,
+  TurnQueue,
+  Turns,
 } from './flow.ts'
 import { inputsOf } from './inputs.ts'
 import { JobFailedError } from './job-errors.ts'
@@ -26,7 +28,6 @@ import type { Job } from './job.ts'
 import { runMap } from './map-phase.ts'
 import { callsOf, wantsPrereduce, type PhaseCall } from './phase-functions.ts'
 import { runPrereduce, runReduce } from './reduce-phase.ts'
-import { TurnQueue, Turns } from './turns.ts'
 
 /** Jobs at the same time in a node; further ones are refused as overload. */
 export const mapReduceJobsMax = 64
@@ -47,9 +48,15 @@ export interface MapReduce {
   stop(): void
 }
 
+interface SharedByJobs {
+  readonly world: JobWorld
+  readonly clock: Clock
+  readonly queue: TurnQueue
+  readonly total: HeldTotal
+}
+
 export function createMapReduce(world: JobWorld, clock: Clock, counters: JobCounters): MapReduce {
-  const queue = new TurnQueue(clock)
-  const total: HeldTotal = { bytes: 0 }
+  const shared: SharedByJobs = { world, clock, queue: new TurnQueue(clock), total: { bytes: 0 } }
   const running = new Set<JobRun>()
   let isStopped = false
   const admitted = (job: Job): readonly PhaseCall[] => {
@@ -63,10 +70,9 @@ export function createMapReduce(world: JobWorld, clock: Clock, counters: JobCoun
     }
   }
   return {
-    turns: () => new Turns(queue),
+    turns: () => new Turns(shared.queue),
     start: (job) => {
-      const calls = admitted(job)
-      const run = new JobRun(world, clock, queue, total, job, calls, (ended) => {
+      const run = new JobRun(shared, job, admitted(job), (ended) => {
         if (running.delete(ended)) counters.onEnd()
       })
       running.add(run)
@@ -109,10 +115,7 @@ export class JobRun {
   #wake: (() => void) | undefined
 
   constructor(
-    world: JobWorld,
-    clock: Clock,
-    queue: TurnQueue,
-    total: HeldTotal,
+    { world, clock, queue, total }: SharedByJobs,
     job: Job,
     calls: readonly PhaseCall[],
     onEnd: (run: JobRun) => void,

@@ -3,7 +3,7 @@
  *
  *     {"inputs": I, "query": [{"map": {…}}, {"reduce": {…}}, {"link": {…}}], "timeout": ms}
  *
- * Pure. Long lists of inputs are checked a part at a time (`checkInputs` of `parse-job.ts`).
+ * It works in turns, so that a job of megabytes does not block the thread.
  *
  * Source: basho/riak_kv src/riak_kv_mapred_json.erl `parse_request/1`.
  */
@@ -22,15 +22,59 @@ import {
   type Term,
 } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ErlangError, invalidJob, type JobFailedError } from './job-errors.ts'
-import { bucketOf, type JobBucket, type JobInputs, type Phase, type PhaseFunction } from './job.ts'
-import inputFormats from './input-formats.json' with { type: 'json' }
-import { indexInputs } from './index-inputs.ts'
+import { ErlangError, invalidJob, JobFailedError } from './job-errors.ts'
+import {
+  bucketOf,
+  type JobBucket,
+  type JobInputs,
+  type Phase,
+  type PhaseFunction,
+  indexInputs,
+  type Job,
+} from './job.ts'
 import { jsonIolist } from './json-writer.ts'
 import { memberOf, structOf, binaryText, struct } from './props.ts'
+import { readJson } from './json-reader.ts'
+import type { Turns } from './flow.ts'
+import inputFormats from './input-formats.json' with { type: 'json' }
 
 /** Riak's default for a job. */
 const mapReduceTimeoutMsDefault = 60_000
+
+/** The request; a list of 100,000 keys takes some 5 MiB. */
+const mapReduceJobBytesMax = 16_777_216
+
+/** @throws JobFailedError, ErlangError */
+export async function parseJsonJob(bytes: Uint8Array, turns: Turns): Promise<Job> {
+  if (bytes.length > mapReduceJobBytesMax) throw new JobFailedError({ kind: 'too-large' })
+  const props = structOf(await readInTurns(bytes, turns))
+  if (props === undefined) throw new JobFailedError({ kind: 'not-json' })
+  const timeoutMs = timeoutOf(memberOf(props, 'timeout'))
+  const inputs = memberOf(props, 'inputs')
+  const query = memberOf(props, 'query')
+  if (inputs === undefined || query === undefined) {
+    throw new JobFailedError({ kind: 'missing-field' })
+  }
+  const checked = await checkInputs(inputs, turns)
+  return { inputs: checked, phases: parseQuery(query), timeoutMs }
+}
+
+async function readInTurns(bytes: Uint8Array, turns: Turns): Promise<Term> {
+  const read = await turns.run(readJson(bytes))
+  if (read.kind === 'term') return read.term
+  if (read.kind === 'invalid') throw new JobFailedError({ ...read, kind: 'invalid-json' })
+  throw new JobFailedError({ kind: read.kind === 'bad-utf8' ? 'not-json' : 'too-large' })
+}
+
+async function checkInputs(inputs: Term, turns: Turns): Promise<JobInputs> {
+  const other = otherInputs(inputs)
+  if (other !== undefined) return other
+  const given = isList(inputs) ? inputs : []
+  if (given.length === 0) throw invalidJob('inputs', chars('No inputs were given.\n'))
+  const list: Term[] = []
+  await turns.each(given, (input) => list.push(keyInput(input)))
+  return { kind: 'keys', list }
+}
 
 /** What Riak's parser says: texts, and terms as JSON. */
 const saying = (...parts: readonly (string | Term)[]): Term =>
@@ -94,11 +138,7 @@ function structInputs(props: readonly Term[], whole: Term): JobInputs {
     const end = of('end')
     const isRange = start !== undefined && end !== undefined
     const terms = key !== undefined ? [key] : isRange ? [start, end] : undefined
-    if (terms !== undefined) {
-      const found = indexInputs(jsonBucket(bucket), index, terms)
-      if (found.kind === 'refused') throw invalidJob('inputs', found.reasons)
-      return found
-    }
+    if (terms !== undefined) return indexInputs(jsonBucket(bucket), index, terms)
   }
   const filters = of('key_filters')
   if (bucket === undefined || filters === undefined) throw invalidInput(whole)
@@ -252,8 +292,7 @@ function namedFunction(module: Uint8Array, name: Uint8Array, spec: readonly Term
     const said = `Could not convert "${what}" field value to an atom in:   `
     throw refuseQuery(said, struct(spec), '\n')
   }
-  const text = (bytes: Uint8Array): string => latin1(bytes)
-  return { kind: 'modfun', module: text(module), function: text(name) }
+  return { kind: 'modfun', module: latin1(module), function: latin1(name) }
 }
 
 /** Anything but a number above 0 counts as none. */

@@ -23,9 +23,8 @@ import {
   type Term,
 } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
-import { indexInputs } from './index-inputs.ts'
-import { invalidJob, JobFailedError } from './job-errors.ts'
 import {
+  indexInputs,
   bucketOf,
   isNull,
   undefinedTerm,
@@ -34,6 +33,7 @@ import {
   type Phase,
   type PhaseFunction,
 } from './job.ts'
+import { invalidJob, JobFailedError } from './job-errors.ts'
 import { timeoutOf } from './parse-json-job.ts'
 import { optionOf } from './props.ts'
 
@@ -116,9 +116,7 @@ function tupleInputs(elements: readonly Term[]): JobInputs | undefined {
   if (tag.atom !== 'index' || of === undefined || rest.length < 1 || rest.length > 2) {
     return undefined
   }
-  const found = indexInputs(of, third, rest)
-  if (found.kind === 'refused') throw invalidJob('inputs', found.reasons)
-  return found
+  return indexInputs(of, third, rest)
 }
 
 function parsePhases(term: Term): readonly Phase[] {

@@ -11,8 +11,7 @@ import { printAtom } from '../terms/print-term.ts'
 import { ErlangError, JobFailedError } from './job-errors.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import { builtInMaps, builtInReduces, type BuiltInMap, type BuiltInReduce } from './built-ins.ts'
-import type { JobWorld } from './flow.ts'
-import type { MapFunction, ReduceFunction } from './functions.ts'
+import type { JobWorld, MapFunction, ReduceFunction } from './flow.ts'
 import { bucketOf, type InputKey, type Phase, type PhaseFunction } from './job.ts'
 import { memberOf, optionOf, structOf } from './props.ts'
 
@@ -21,31 +20,24 @@ export type JavascriptCode =
   | { readonly kind: 'at-hand'; readonly what: JavascriptFunction }
   | { readonly kind: 'stored'; readonly at: InputKey }
 
-export type MapCall =
-  | { readonly kind: 'built-in'; readonly call: BuiltInMap }
-  | { readonly kind: 'registered'; readonly call: MapFunction }
+/** A function of Riak's own, a registered one, or JavaScript. */
+type Call<BuiltIn, Registered> =
+  | { readonly kind: 'built-in'; readonly call: BuiltIn }
+  | { readonly kind: 'registered'; readonly call: Registered }
   | { readonly kind: 'javascript'; readonly code: JavascriptCode }
-  | {
-      readonly kind: 'link'
-      readonly bucket: Uint8Array | undefined
-      readonly tag: Uint8Array | undefined
-    }
+
+export type MapCall =
+  | Call<BuiltInMap, MapFunction>
+  | Extract<Phase, { readonly kind: 'link' }>
   /** Erlang source: accepted, but never runs. */
   | { readonly kind: 'not-allowed' }
 
-export type ReduceCall =
-  | { readonly kind: 'built-in'; readonly call: BuiltInReduce }
-  | { readonly kind: 'registered'; readonly call: ReduceFunction }
-  | { readonly kind: 'javascript'; readonly code: JavascriptCode }
+export type ReduceCall = Call<BuiltInReduce, ReduceFunction>
 
-export type PhaseCall =
-  | { readonly kind: 'map'; readonly call: MapCall; readonly arg: Term; readonly isKept: boolean }
-  | {
-      readonly kind: 'reduce'
-      readonly call: ReduceCall
-      readonly arg: Term
-      readonly isKept: boolean
-    }
+export type PhaseCall = { readonly arg: Term; readonly isKept: boolean } & (
+  | { readonly kind: 'map'; readonly call: MapCall }
+  | { readonly kind: 'reduce'; readonly call: ReduceCall }
+)
 
 /** @throws ErlangError for a phase that Riak cannot build; JobFailedError `refused` for one that it refuses. */
 export function callsOf(world: JobWorld, phases: readonly Phase[]): readonly PhaseCall[] {
@@ -72,14 +64,17 @@ export function wantsPrereduce(arg: Term): boolean {
 }
 
 function callOf(world: JobWorld, phase: Phase, at: Term): PhaseCall {
-  if (phase.kind === 'link') {
-    const { bucket, tag, isKept } = phase
-    return { kind: 'map', call: { kind: 'link', bucket, tag }, arg: atom('none'), isKept }
+  const { isKept } = phase
+  if (phase.kind === 'link') return { kind: 'map', call: phase, arg: atom('none'), isKept }
+  const { kind, arg, function: of } = phase
+  if (kind === 'map') return { kind, call: mapCall(world, of, at), arg, isKept }
+  if (of.kind === 'modfun') {
+    const call = named(of, builtInReduces, world.modules.get(of.module)?.reduce)
+    return { kind, call: call ?? noFunction(world, of, 'arg', 2, at), arg, isKept }
   }
-  const { arg, isKept } = phase
-  if (phase.kind === 'map')
-    return { kind: 'map', call: mapCall(world, phase.function, at), arg, isKept }
-  return { kind: 'reduce', call: reduceCall(world, phase.function, at), arg, isKept }
+  const code = of.kind === 'jsanon' || of.kind === 'jsfun' ? javascriptCode(of) : undefined
+  if (code === undefined) throw notBuildable(of)
+  return { kind, call: { kind: 'javascript', code }, arg, isKept }
 }
 
 function refuse(phase: Term, text: string): JobFailedError {
@@ -95,29 +90,13 @@ const phaseSpecForms =
 
 function mapCall(world: JobWorld, of: PhaseFunction, at: Term): MapCall {
   if (of.kind === 'modfun') {
-    const builtIn = of.module === ownModule ? builtInMaps.get(of.function) : undefined
-    if (builtIn !== undefined) return { kind: 'built-in', call: builtIn }
-    const call = own(world.modules.get(of.module)?.map, of.function)
-    if (call !== undefined) return { kind: 'registered', call }
-    throw noFunction(world, of, 'PhaseSpec', 3, at)
+    const call = named(of, builtInMaps, world.modules.get(of.module)?.map)
+    return call ?? noFunction(world, of, 'PhaseSpec', 3, at)
   }
   if (of.kind === 'strfun') return { kind: 'not-allowed' }
   const isCode = world.javascript !== undefined && of.kind !== 'unknown'
   const code = isCode ? javascriptCode(of) : undefined
   if (code === undefined) throw refuse(at, phaseSpecForms)
-  return { kind: 'javascript', code }
-}
-
-function reduceCall(world: JobWorld, of: PhaseFunction, at: Term): ReduceCall {
-  if (of.kind === 'modfun') {
-    const builtIn = of.module === ownModule ? builtInReduces.get(of.function) : undefined
-    if (builtIn !== undefined) return { kind: 'built-in', call: builtIn }
-    const call = own(world.modules.get(of.module)?.reduce, of.function)
-    if (call !== undefined) return { kind: 'registered', call }
-    throw noFunction(world, of, 'arg', 2, at)
-  }
-  const code = of.kind === 'jsanon' || of.kind === 'jsfun' ? javascriptCode(of) : undefined
-  if (code === undefined) throw notBuildable(of)
   return { kind: 'javascript', code }
 }
 
@@ -133,29 +112,38 @@ const knownModules = new Set(
   ).split(' '),
 )
 
-/** Own properties only: clients choose the names, such as `constructor`. */
-function own<F>(functions: Readonly<Record<string, F>> | undefined, name: string): F | undefined {
-  return functions !== undefined && Object.hasOwn(functions, name) ? functions[name] : undefined
+type NamedFunction = Extract<PhaseFunction, { readonly kind: 'modfun' }>
+
+function named<B, R>(
+  { module, function: name }: NamedFunction,
+  builtIns: ReadonlyMap<string, B>,
+  registered: Readonly<Record<string, R>> = {},
+): Call<B, R> | undefined {
+  const builtIn = module === ownModule ? builtIns.get(name) : undefined
+  if (builtIn !== undefined) return { kind: 'built-in', call: builtIn }
+  // Own properties only: clients choose the names, such as `constructor`.
+  const call = Object.hasOwn(registered, name) ? registered[name] : undefined
+  return call === undefined ? undefined : { kind: 'registered', call }
 }
 
 function noFunction(
   world: JobWorld,
-  of: Extract<PhaseFunction, { readonly kind: 'modfun' }>,
+  of: NamedFunction,
   label: string,
   arity: number,
   at: Term,
-): JobFailedError {
+): never {
   const { module, function: name } = of
   const isKnown = module === ownModule || knownModules.has(module)
   if (!isKnown && !world.modules.has(module)) {
-    return refuse(
+    throw refuse(
       at,
       `invalid module named in ${label} function:\n must be a valid module name ` +
         `(failed to load ${printAtom(module)}: embedded)`,
     )
   }
   const called = `${printAtom(module)}:${printAtom(name)}/${arity}`
-  return refuse(at, `${label} specifies ${called}, which is not exported`)
+  throw refuse(at, `${label} specifies ${called}, which is not exported`)
 }
 
 /** @returns undefined where the function is not JavaScript. */

@@ -17,29 +17,17 @@ import { inputsFailed } from './job-errors.ts'
 import type { MapTarget } from './job.ts'
 import { noType } from './inputs.ts'
 
-/** Reads at once before any size is known. */
-const firstReads = 8
 /** Objects that a map phase reads at the same time, and their size together. */
 export const mapReduceReadObjects = 128
 const mapReduceReadBytes = 4_194_304
 
-/** Decides how many objects to read next. */
-export class ReadAhead {
-  #count = firstReads
-
-  get count(): number {
-    return this.#count
-  }
-
-  onRead(objects: readonly MapArgument[]): void {
-    let bytes = 0
-    for (const { object } of objects) {
-      for (const value of object?.values ?? []) bytes += value.value.length
-    }
-    const average = Math.max(1, bytes / Math.max(1, objects.length))
-    const fitting = Math.max(1, Math.floor(mapReduceReadBytes / average))
-    this.#count = Math.min(mapReduceReadObjects, fitting, this.#count * 4)
-  }
+/** How many objects to read next, after these. */
+export function nextReadCount(count: number, objects: readonly MapArgument[]): number {
+  const values = objects.flatMap(({ object }) => object?.values ?? [])
+  const bytes = values.reduce((sum, { value }) => sum + value.length, 0)
+  const average = Math.max(1, bytes / Math.max(1, objects.length))
+  const fitting = Math.max(1, Math.floor(mapReduceReadBytes / average))
+  return Math.min(mapReduceReadObjects, fitting, count * 4)
 }
 
 interface PendingRead {

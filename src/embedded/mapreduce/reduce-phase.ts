@@ -21,13 +21,12 @@ import {
 } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import type { Flow, JobContext } from './flow.ts'
-import type { ReduceFunction } from './functions.ts'
 import { callJavascript, codeOf, errorTerm, jsonElements } from './javascript-calls.ts'
 import { ErlangError, inputFailed, reduceExited, reduceFailed } from './job-errors.ts'
 import { targetOf } from './job.ts'
 import { writeJson } from './json-writer.ts'
 import { jsonArgument, thrownTerm } from './map-phase.ts'
-import type { PhaseCall, ReduceCall } from './phase-functions.ts'
+import type { PhaseCall } from './phase-functions.ts'
 import { memberOf, optionOf, structOf } from './props.ts'
 import { asTerms, asTexts, asValues, termOfJson, weightOf, type Rows } from './rows.ts'
 import type { JsonValue } from '../../kernel/json.ts'
@@ -46,13 +45,6 @@ export function batchSizeOf(arg: Term): number {
   if (isInteger(size)) return Number(size)
   // Any other term is greater than any number, in Erlang's order.
   return isFloat(size) ? size.float : Infinity
-}
-
-/** A function and the inputs gathered for its next call. */
-export interface Reducer {
-  add(rows: Rows): Promise<void>
-  /** Makes the last call and returns its output. */
-  end(): Promise<Rows>
 }
 
 export type ReducePhase = Extract<PhaseCall, { readonly kind: 'reduce' }>
@@ -104,12 +96,12 @@ export async function* runPrereduce(
   }
 }
 
-function makeReducer(context: JobContext, number: number, phase: ReducePhase): Reducer {
-  const { call, arg } = phase
+function makeReducer(context: JobContext, number: number, { call, arg }: ReducePhase) {
+  const batchSize = batchSizeOf(arg)
   switch (call.kind) {
     case 'built-in':
       return new BatchReducer<Term>(context, {
-        batchSize: batchSizeOf(arg),
+        batchSize,
         take: asTerms,
         give: (list) => ({ kind: 'terms', list }),
         call: (list, last) =>
@@ -119,16 +111,35 @@ function makeReducer(context: JobContext, number: number, phase: ReducePhase): R
       })
     case 'registered':
       return new BatchReducer<JsonValue>(context, {
-        batchSize: batchSizeOf(arg),
+        batchSize,
         take: asValues,
         give: (list) => ({ kind: 'values', list }),
         call: (list, last) => {
-          const input = last === undefined ? undefined : termOfJson(last)
-          return callRegistered(number, call.call, list, jsonArgument(arg), input)
+          let output: unknown
+          try {
+            output = call.call(list, jsonArgument(arg))
+          } catch (error) {
+            throw failed(number, error, last === undefined ? undefined : termOfJson(last))
+          }
+          if (Array.isArray(output)) return output as readonly JsonValue[]
+          throw reduceExited(number, atom('non_list_result'))
         },
       })
-    case 'javascript':
-      return javascriptReducer(context, number, call, arg)
+    case 'javascript': {
+      let what: JavascriptFunction | undefined
+      const argText = writeJson(arg)
+      return new BatchReducer<string>(context, {
+        batchSize,
+        take: asTexts,
+        give: (list) => ({ kind: 'texts', list }),
+        call: async (list) => {
+          what ??= await codeOf(context, call.code, (reason) => reduceExited(number, reason))
+          const [answer] = await callJavascript(context, what, [`[[${list.join(',')}],${argText}]`])
+          if (answer?.kind === 'list') return jsonElements(answer.json, context.turns)
+          throw reduceExited(number, answer === undefined ? atom('no_vms') : errorTerm(answer))
+        },
+      })
+    }
   }
 }
 
@@ -140,7 +151,8 @@ interface ReducerOptions<T> {
   readonly call: (list: readonly T[], last: T | undefined) => Promise<readonly T[]> | readonly T[]
 }
 
-class BatchReducer<T> implements Reducer {
+/** A function and the inputs gathered for its next call. */
+class BatchReducer<T> {
   readonly #context: JobContext
   readonly #options: ReducerOptions<T>
   #output: readonly T[] = []
@@ -168,6 +180,7 @@ class BatchReducer<T> implements Reducer {
     }
   }
 
+  /** Makes the last call and returns its output. */
   async end(): Promise<Rows> {
     const isNeeded = this.#waiting.length > 0 || !this.#hasRun
     if (isNeeded) {
@@ -203,42 +216,4 @@ function failed(number: number, error: unknown, last: Term | undefined): Error {
   // Erlang takes a thrown value for the callback's answer, and an invalid one.
   if (type === 'throw') return reduceExited(number, tuple(atom('bad_return_value'), reason))
   return reduceFailed(number, reason)
-}
-
-function callRegistered(
-  number: number,
-  call: ReduceFunction,
-  list: readonly JsonValue[],
-  arg: JsonValue | undefined,
-  last: Term | undefined,
-): readonly JsonValue[] {
-  let output: unknown
-  try {
-    output = call(list, arg)
-  } catch (error) {
-    throw failed(number, error, last)
-  }
-  if (Array.isArray(output)) return output as readonly JsonValue[]
-  throw reduceExited(number, atom('non_list_result'))
-}
-
-function javascriptReducer(
-  context: JobContext,
-  number: number,
-  call: Extract<ReduceCall, { readonly kind: 'javascript' }>,
-  arg: Term,
-): Reducer {
-  let what: JavascriptFunction | undefined
-  const argText = writeJson(arg)
-  return new BatchReducer<string>(context, {
-    batchSize: batchSizeOf(arg),
-    take: asTexts,
-    give: (list) => ({ kind: 'texts', list }),
-    call: async (list) => {
-      what ??= await codeOf(context, call.code, (reason) => reduceExited(number, reason))
-      const [answer] = await callJavascript(context, what, [`[[${list.join(',')}],${argText}]`])
-      if (answer?.kind === 'list') return jsonElements(answer.json, context.turns)
-      throw reduceExited(number, answer === undefined ? atom('no_vms') : errorTerm(answer))
-    },
-  })
 }

@@ -4,7 +4,7 @@ import type { Clock, Random, Disk, Log, TlsIdentity } from '../../kernel/ports.t
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import type { HandoffRing } from '../handoff/handoff-manager.ts'
 import type { JavascriptEngine } from '../javascript/javascript-engine.ts'
-import type { RegisteredModules } from '../mapreduce/functions.ts'
+import type { RegisteredModules } from '../mapreduce/flow.ts'
 import type { Peers } from '../peers/peers.ts'
 import type { RingCluster } from '../ring/membership.ts'
 

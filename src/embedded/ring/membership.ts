@@ -60,7 +60,7 @@ export const joinService: Service<JoinRequest, RingState | undefined> = service(
 
 export const claimantService: Service<ClaimantRequest, ClaimantAnswer> = service(
   'ring-claimant',
-  z.custom(),
+  z.custom<ClaimantRequest>(),
 )
 
 export type JoinAnswer =

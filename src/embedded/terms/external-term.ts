@@ -162,7 +162,7 @@ function writeCount(tag: 104 | 110, count: number, to: ByteWriter): void {
   else to.uint8(tag + 1).uint32(count)
 }
 
-function isByte(term: Term): term is number {
+export function isByte(term: Term): term is number {
   return typeof term === 'number' && Number.isInteger(term) && term >= 0 && term <= 255
 }
 

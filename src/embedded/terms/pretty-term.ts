@@ -12,8 +12,7 @@
  */
 
 import type { Term } from './external-term.ts'
-import { measureTerm, oneLine, unlimited } from './print-term.ts'
-import type { Chain, Dots, NumbersPiece, Piece } from './print-term.ts'
+import { measureTerm, oneLine, unlimited, dots, type Group, type Piece } from './print-term.ts'
 
 const lineChars = 80
 
@@ -29,27 +28,32 @@ export function prettyTerm(term: Term, options: PrettyOptions = {}): string {
   const { column = 1, limitChars = unlimited } = options
   const piece = measureTerm(term, limitChars)
   if (piece.length < lineChars - column) return oneLine(piece)
-  const indent = ' '.repeat(column - 1)
-  for (const tagIndent of [-1, 4]) {
-    const text = new Layout(piece.length, tagIndent, true).attempt(piece, column, indent)
-    if (text !== undefined)
-      return new Layout(piece.length, tagIndent, false).lay(piece, column, indent, 0, 0)
+  const start = { col: column, depth: 0, width: 0 }
+  const isGood = (tagIndent: number): boolean => {
+    const trial = new Layout(piece.length, tagIndent, true)
+    trial.lay(piece, start)
+    return !trial.isTooWide
   }
-  return new Layout(piece.length, 1, false).lay(piece, column, indent, 0, 0)
+  return new Layout(piece.length, [toComma, 4].find(isGood) ?? 1, false).lay(piece, start)
 }
 
-/** An attempt came to an indentation beyond half the line. */
-class NoGoodError extends Error {
-  override readonly name = 'NoGoodError'
+/** What follows a tag stands behind its comma. */
+const toComma = Infinity
+
+/** Where a piece begins. */
+interface Position {
+  readonly col: number
+  /** Brackets that close behind it, and must fit on its line. */
+  readonly depth: number
+  /** Characters on its line so far. */
+  readonly width: number
 }
 
-/** Brackets that close behind an element and must fit on its line. */
-function closing(rest: boolean, depth: number): number {
-  return rest ? 0 : depth + 1
-}
+const newLine = (col: number): string => `\n${' '.repeat(col - 1)}`
 
-/** `col`: first column of the piece; `depth`: brackets that close behind it; `width`: characters on its line. */
 class Layout {
+  /** It came to an indentation beyond half the line. */
+  isTooWide = false
   readonly #most: number
   readonly #tagIndent: number
   readonly #isTrial: boolean
@@ -60,158 +64,89 @@ class Layout {
     this.#isTrial = isTrial
   }
 
-  /** @returns undefined where this indentation goes too far to the right. */
-  attempt(piece: Piece, col: number, indent: string): string | undefined {
-    try {
-      return this.lay(piece, col, indent, 0, 0)
-    } catch (error) {
-      if (error instanceof NoGoodError) return undefined
-      throw error
-    }
+  lay(piece: Piece, at: Position): string {
+    if (piece.kind === 'text' || this.#fits(piece.length, at)) return oneLine(piece)
+    if (piece.kind === 'numbers') return this.#numbers(piece.numbers, { ...at, col: at.col + 2 })
+    const inside = { ...at, col: at.col + 1, width: at.width + 1 }
+    if (piece.kind === 'list') return `[${this.#elements(piece, 0, inside)}]`
+    const [tag] = piece.items
+    if (!piece.isTagged || tag === undefined) return `{${this.#elements(piece, 0, inside)}}`
+    const isBehind = tag.length + 2 <= this.#tagIndent
+    const start = at.col + Math.min(tag.length + 2, this.#tagIndent)
+    // Erlang allows one column less behind a comma.
+    const reach = start + Number(isBehind)
+    this.isTooWide ||= this.#most + reach > lineChars && reach > lineChars / 2
+    const behind = { ...at, col: at.col + tag.length + 2, width: inside.width + tag.length }
+    const rest = isBehind
+      ? `,${this.#elements(piece, 1, { ...behind, width: behind.width + 1 })}`
+      : this.#tail(piece, 1, start, behind)
+    return `{${oneLine(tag)}${rest}}`
   }
 
-  lay(piece: Piece, col: number, indent: string, depth: number, width: number): string {
-    if (this.#fits(piece.length, col, depth, width)) return oneLine(piece)
-    switch (piece.kind) {
-      case 'text':
-        return piece.text
-      case 'numbers':
-        return this.#numbers(piece, col + 2, `${indent}  `, depth, width)
-      case 'list':
-        return `[${this.#list(piece.chain, 0, col + 1, `${indent} `, depth, '|', width + 1)}]`
-      case 'tuple': {
-        const inside = piece.isTagged
-          ? this.#taggedTuple(piece.chain, col, indent, depth, width + 1)
-          : this.#list(piece.chain, 0, col + 1, `${indent} `, depth, ',', width + 1)
-        return `{${inside}}`
-      }
-    }
-  }
-
-  #fits(length: number, col: number, depth: number, width: number): boolean {
+  #fits(length: number, { col, depth, width }: Position): boolean {
     return length < lineChars - col - depth && length + width + depth <= this.#most
   }
 
-  #taggedTuple(chain: Chain, col: number, indent: string, depth: number, width: number): string {
-    const [tag] = chain.items
-    if (tag === undefined) return '...'
-    const toComma = tag.length + 2
-    const tagIndent = this.#tagIndent
-    if (tagIndent > 0 && toComma > tagIndent) {
-      const inner = col + tagIndent
-      this.#require(this.#most + inner <= lineChars || inner <= lineChars / 2)
-      const spaces = indent + ' '.repeat(tagIndent)
-      const from = { at: 1, start: inner, col: col + toComma, width: width + tag.length }
-      return oneLine(tag) + this.#tail(chain, from, spaces, depth, ',')
-    }
-    const inner = col + toComma
-    this.#require(this.#most + inner < lineChars || inner < lineChars / 2)
-    const spaces = indent + ' '.repeat(toComma)
-    const rest = this.#list(chain, 1, inner, spaces, depth, ',', width + tag.length + 1)
-    return `${oneLine(tag)},${rest}`
-  }
-
-  #require(isGood: boolean): void {
-    if (this.#isTrial && !isGood) throw new NoGoodError('too far to the right')
-  }
-
-  /** Elements from `at` on, each beginning in column `start`. */
-  #list(
-    chain: Chain,
-    at: number,
-    start: number,
-    indent: string,
-    depth: number,
-    separator: string,
-    width: number,
-  ): string {
-    const item = chain.items[at]
+  /** The elements from `from` on, each new line in the column of the first. */
+  #elements(group: Group, from: number, at: Position): string {
+    const item = group.items[from]
     if (item === undefined) return '...'
-    const inside = closing(at + 1 < chain.items.length, depth)
-    const first = this.#element(item, start, indent, inside, width)
-    const col = start + first.width
-    const from = { at: at + 1, start, col, width: width + first.width }
-    return first.text + this.#tail(chain, from, indent, depth, separator)
+    const first = this.#element(item, { ...at, depth: closing(group, from, at) })
+    const behind = { ...at, col: at.col + first.width, width: at.width + first.width }
+    return first.text + this.#tail(group, from + 1, at.col, behind)
   }
 
-  #tail(
-    chain: Chain,
-    from: { readonly at: number; start: number; col: number; width: number },
-    indent: string,
-    depth: number,
-    separator: string,
-  ): string {
+  /** The same behind other elements. @param start - the column of a new line. */
+  #tail(group: Group, from: number, start: number, at: Position): string {
     let text = ''
-    let { col, width } = from
-    for (let at = from.at; at < chain.items.length; at++) {
-      const item = chain.items[at]
-      if (item === undefined) break
-      const inside = closing(at + 1 < chain.items.length, depth)
+    let { col, width } = at
+    for (const [n, item] of group.items.slice(from).entries()) {
+      const depth = closing(group, from + n, at)
       const length = item.length + 1
-      if (item.kind === 'text' && this.#hasRoom(length, col, inside, width)) {
+      // Where nothing closes, a comma must fit.
+      if (item.kind === 'text' && this.#fits(length, { col, depth: Math.max(1, depth), width })) {
         text += `,${item.text}`
         col += length
         width += length
         continue
       }
-      const element = this.#element(item, from.start, indent, inside, 0)
-      text += `,\n${indent}${element.text}`
-      col = from.start + element.width
+      const element = this.#element(item, { col: start, depth, width: 0 })
+      text += `,${newLine(start)}${element.text}`
+      col = start + element.width
       width = element.width
     }
-    return text + this.#end(chain.tail, { start: from.start, col, width }, indent, depth, separator)
-  }
-
-  #hasRoom(length: number, col: number, inside: number, width: number): boolean {
-    const closes = inside === 0 ? 1 : inside
-    const isShort = inside === 0 ? length + 1 < lineChars - col : length < lineChars - col - inside
-    return isShort && width + length + closes <= this.#most
-  }
-
-  #end(
-    tail: Piece | Dots | undefined,
-    from: { readonly start: number; readonly col: number; readonly width: number },
-    indent: string,
-    depth: number,
-    separator: string,
-  ): string {
-    if (tail === undefined) return ''
-    if (tail.kind === 'dots') return `${separator}...`
-    const length = tail.length + 1
-    const isOnLine = tail.kind === 'text' && this.#fits(length, from.col, depth + 1, from.width)
-    if (isOnLine) return `${separator}${tail.text}`
-    const col = this.#isTrial ? from.col : from.start
-    return `${separator}\n${indent}${this.lay(tail, col, indent, depth + 1, 0)}`
+    const { tail } = group
+    if (tail === undefined) return text
+    text += group.kind === 'list' ? '|' : ','
+    const depth = at.depth + 1
+    const isOnLine = tail.kind === 'text' && this.#fits(tail.length + 1, { col, depth, width })
+    if (tail === dots || isOnLine) return text + oneLine(tail)
+    return (
+      text + newLine(start) + this.lay(tail, { col: this.#isTrial ? col : start, depth, width: 0 })
+    )
   }
 
   /** `width` is a whole line where the next element must begin a new one. */
-  #element(
-    piece: Piece,
-    col: number,
-    indent: string,
-    depth: number,
-    width: number,
-  ): { readonly text: string; readonly width: number } {
-    if (piece.kind === 'text' && this.#fits(piece.length, col, depth, width)) {
-      return { text: piece.text, width: piece.length }
-    }
-    return { text: this.lay(piece, col, indent, depth, width), width: lineChars }
+  #element(piece: Piece, at: Position): { readonly text: string; readonly width: number } {
+    const isWord = piece.kind === 'text' && this.#fits(piece.length, at)
+    return { text: this.lay(piece, at), width: isWord ? piece.length : lineChars }
   }
 
-  #numbers(piece: NumbersPiece, col: number, indent: string, depth: number, width: number): string {
+  #numbers(numbers: readonly string[], { col, depth, width }: Position): string {
     const room = Math.max(8, Math.min(lineChars - col, this.#most - 4 - width) - depth)
-    const last = piece.numbers.length - 1
-    let text = ''
     let left = room
-    for (const [at, number] of piece.numbers.entries()) {
-      const part = at < last ? `${number},` : number
+    const parts = numbers.map((number, at) => {
+      const part = at < numbers.length - 1 ? `${number},` : number
       left -= part.length
-      if (left < 0) {
-        text += `\n${indent}`
-        left = room - part.length
-      }
-      text += part
-    }
-    return `<<${text}>>`
+      if (left >= 0) return part
+      left = room - part.length
+      return newLine(col) + part
+    })
+    return `<<${parts.join('')}>>`
   }
+}
+
+/** Brackets that close behind an element. */
+function closing({ items }: Group, index: number, { depth }: Position): number {
+  return index + 1 < items.length ? 0 : depth + 1
 }

@@ -1,74 +1,54 @@
 /**
  * Terms as Erlang prints them: on one line, and how long they are. Pure.
  *
- *     term ──measure──▶ piece ──deepen, until the limit is met──▶ piece ──lay out──▶ text
- *
- * A piece knows its length on one line. A piece that was cut off can be measured again, deeper. Without a limit
- * nothing is cut off. With a limit, the depth is the smallest at which the text is longer than the limit: so a
- * text may be somewhat longer, and what is left out is shown as `...`.
+ * A piece knows its length on one line. Without a limit nothing is cut off. With one, the term is measured to the
+ * smallest depth at which its text is longer than the limit, and what is left out is shown as `...`.
  *
  * Not here: `~p`'s line breaks after 80 columns (`pretty-term.ts`).
  *
  * Source: Erlang/OTP stdlib io_lib.erl, io_lib_pretty.erl (what `~p` prints; `{chars_limit, N}`).
  */
 
-import { isAtom, isFloat, isImproper, isInteger, isTermMap, isTuple } from './external-term.ts'
-import type { Term, TermMap, Tuple } from './external-term.ts'
+import {
+  isAtom,
+  isFloat,
+  isImproper,
+  isInteger,
+  isTermMap,
+  isTuple,
+  type Term,
+} from './external-term.ts'
 
 /** On one line. @example printTerm(tuple(atom('r_val_unsatisfied'), 2, 1)) // '{r_val_unsatisfied,2,1}' */
 export function printTerm(term: Term): string {
   return oneLine(measureTerm(term))
 }
 
-/** Measures again: `deeper` levels more, within `limit` characters. */
-type Deepen = (limit: number, deeper: number) => Piece
-
-export type Piece = TextPiece | NumbersPiece | GroupPiece
-
-interface Measured {
+export type Piece = {
   /** Characters on one line. */
   readonly length: number
-  /** Characters of `...` in it: 0 where everything is shown. */
-  readonly dots: number
-  /** undefined: its parts can be measured again instead. */
-  readonly deepen: Deepen | undefined
-}
+  /** More of it would be shown at a greater depth. */
+  readonly isCut: boolean
+} & (
+  | { readonly kind: 'text'; readonly text: string }
+  /** A binary, `<<1,2,3>>`: it may be broken after a comma. The last number may be `...`. */
+  | { readonly kind: 'numbers'; readonly numbers: readonly string[] }
+  | Group
+)
 
-/** Never broken over lines. */
-export interface TextPiece extends Measured {
-  readonly kind: 'text'
-  readonly text: string
-}
-
-/** A binary as numbers: `<<1,2,3>>`, may be broken after a comma. */
-export interface NumbersPiece extends Measured {
-  readonly kind: 'numbers'
-  /** Without the brackets; the last may be `...`. */
-  readonly numbers: readonly string[]
-}
-
-export interface GroupPiece extends Measured {
+export interface Group {
   readonly kind: 'list' | 'tuple'
   /** A tuple of more than one element whose first is an atom. */
   readonly isTagged: boolean
-  readonly chain: Chain
-}
-
-/** Elements, and what follows: nothing, the tail of an improper list, or dots. */
-export interface Chain {
   readonly items: readonly Piece[]
-  readonly tail: Piece | Dots | undefined
+  /** What follows them: the tail of an improper list, or `dots`. */
+  readonly tail: Piece | undefined
 }
 
-export interface Dots {
-  readonly kind: 'dots'
-  readonly deepen: (limit: number, deeper: number) => Chain
-}
+export const dots: Piece = text('...', true)
 
 /** No limit, of characters or depth. */
 export const unlimited = -1
-
-const dotsLength = 3
 
 /** A limit less what is used up; none stays none. */
 function less(limit: number, used: number): number {
@@ -79,175 +59,87 @@ function less(limit: number, used: number): number {
 /** @param limitChars - may be passed by some characters; `unlimited`: everything is shown. */
 export function measureTerm(term: Term, limitChars: number = unlimited): Piece {
   if (limitChars < 0) return measure(term, unlimited, unlimited)
-  const first = measure(term, 1, limitChars)
-  if (first.dots === 0 || first.length > limitChars) return first
-  return deepenTwofold(first, limitChars)
-}
-
-/** Go deeper in growing steps until it is too long, then back to where it just is. */
-function deepenTwofold(from: Piece, limit: number): Piece {
-  let lower = from
-  let depth = 1
-  for (let step = 4; ; step *= 2) {
-    const piece = deepened(lower, limit, step)
-    if (piece.dots === 0 || piece.length === lower.length) return piece
-    if (piece.length > limit) return searchDepth(lower, piece, limit, depth, depth + step)
-    lower = piece
-    depth += step
+  // Deeper in growing steps until it is too long, then back to where it just is.
+  let [lower, low] = [measure(term, 1, limitChars), 1]
+  if (!lower.isCut || lower.length > limitChars) return lower
+  let [upper, high] = [measure(term, 5, limitChars, lower), 5]
+  while (upper.isCut && upper.length !== lower.length && upper.length <= limitChars) {
+    ;[lower, low, high] = [upper, high, high + 2 * (high - low)]
+    upper = measure(term, high, limitChars, lower)
   }
-}
-
-function searchDepth(from: Piece, to: Piece, limit: number, low: number, high: number): Piece {
-  let lower = from
-  let upper = to
-  let least = low
-  let most = high
-  while (most - least > 1) {
-    const middle = Math.floor((least + most) / 2)
-    const piece = deepened(lower, limit, middle - least)
-    if (piece.length > limit) {
-      upper = piece
-      most = middle
-    } else {
-      lower = piece
-      least = middle
-    }
+  if (!upper.isCut || upper.length === lower.length) return upper
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2)
+    const piece = measure(term, middle, limitChars, lower)
+    if (piece.length > limitChars) [upper, high] = [piece, middle]
+    else [lower, low] = [piece, middle]
   }
-  return lower.length === limit ? lower : upper
+  return lower.length === limitChars ? lower : upper
 }
 
-function deepened(piece: Piece, limit: number, deeper: number): Piece {
-  if (piece.deepen !== undefined) return piece.deepen(limit, deeper)
-  if (piece.dots === 0 || (piece.kind !== 'list' && piece.kind !== 'tuple')) return piece
-  return group(piece.kind, piece.isTagged, deepenedChain(piece.chain, less(limit, 2), deeper))
+function text(of: string, isCut = false): Piece {
+  return { kind: 'text', text: of, length: of.length, isCut }
 }
 
-function deepenedChain(chain: Chain, limit: number, deeper: number): Chain {
-  const items: Piece[] = []
-  let left = limit
-  const { tail } = chain
-  for (const [at, item] of chain.items.entries()) {
-    const isLast = at === chain.items.length - 1 && tail === undefined
-    if (!isLast) left = less(left, 1)
-    const piece = deepened(item, left, deeper)
-    left = less(left, piece.length)
-    items.push(piece)
-  }
-  if (tail === undefined) return { items, tail }
-  if (tail.kind !== 'dots') return { items, tail: deepened(tail, left, deeper) }
-  const rest = tail.deepen(left, deeper)
-  return { items: [...items, ...rest.items], tail: rest.tail }
-}
-
-function text(of: string): TextPiece {
-  return { kind: 'text', text: of, length: of.length, dots: 0, deepen: undefined }
-}
-
-function cutText(of: string, length: number, deepen: Deepen): TextPiece {
-  return { kind: 'text', text: of, length, dots: dotsLength, deepen }
-}
-
-function group(
-  kind: 'list' | 'tuple',
-  isTagged: boolean,
-  chain: Chain,
-  deepen?: Deepen,
-): GroupPiece {
-  let length = 2 + Math.max(0, chain.items.length - 1)
-  let dots = 0
-  for (const item of chain.items) {
-    length += item.length
-    dots += item.dots
-  }
-  const { tail } = chain
-  if (tail !== undefined) {
-    if (chain.items.length > 0) length++
-    length += tail.kind === 'dots' ? dotsLength : tail.length
-    dots += tail.kind === 'dots' ? dotsLength : tail.dots
-  }
-  return { kind, isTagged, chain, length, dots, deepen: dots > 0 ? deepen : undefined }
-}
-
-/** @param depth - ≥ 1, or below 0: no limit. */
-function measure(term: Term, depth: number, limit: number): Piece {
+/**
+ * @param depth - ≥ 1, or below 0: no limit.
+ * @param before - the term at a lesser depth: what that shows of a tuple stays, whatever the limit.
+ */
+function measure(term: Term, depth: number, limit: number, before?: Piece): Piece {
+  if (before?.isCut === false) return before
   if (isInteger(term)) return text(String(term))
   if (term instanceof Uint8Array) return measureBinary(term, depth, limit)
   if (isAtom(term)) return text(printAtom(term.atom))
   if (isFloat(term)) return text(printFloat(term.float))
-  if (isTuple(term)) return measureTuple(term, depth, limit)
-  if (isTermMap(term)) return measureMap(term, depth)
-  if (isImproper(term)) return measureList(term, term.head, term.tail, depth, limit)
-  return term.length === 0 ? text('[]') : measureList(term, term, undefined, depth, limit)
-}
-
-function measureTuple(term: Tuple, depth: number, limit: number): Piece {
-  const elements = term.tuple
-  const [first] = elements
-  if (first === undefined) return text('{}')
-  if (depth === 1) return cutText('{...}', 5, (to, deeper) => measureTuple(term, 1 + deeper, to))
-  const isTagged = elements.length > 1 && isAtom(first)
-  return group('tuple', isTagged, measureChain(elements, 0, undefined, depth, less(limit, 2)))
-}
-
-function measureMap(term: TermMap, depth: number): Piece {
-  if (term.map.length === 0) return text('#{}')
-  if (depth === 1) return cutText('#{...}', 6, (_to, deeper) => measureMap(term, 1 + deeper))
-  // Maps are small where Riak prints any: they are shown whole, on one line.
-  const pairs = term.map.map((pair) => pair.map((part) => oneLine(measureTerm(part))).join(' => '))
-  return text(`#{${pairs.join(',')}}`)
-}
-
-function measureList(
-  whole: Term,
-  elements: readonly Term[],
-  tail: Term | undefined,
-  depth: number,
-  limit: number,
-): Piece {
+  if (isTuple(term)) {
+    if (term.tuple.length === 0) return text('{}')
+    if (depth === 1) return text('{...}', true)
+    const shown = before?.kind === 'tuple' ? before.items : []
+    return measureGroup('tuple', term.tuple, undefined, depth, limit, shown)
+  }
+  if (isTermMap(term)) {
+    if (depth === 1 && term.map.length > 0) return text('#{...}', true)
+    // Maps are small where Riak prints any: they are shown whole, on one line.
+    return text(`#{${term.map.map((pair) => pair.map(printTerm).join(' => ')).join(',')}}`)
+  }
+  const [elements, tail] = isImproper(term) ? [term.head, term.tail] : [term]
+  if (elements.length === 0) return text('[]')
   const charsMax = limit < 0 ? Infinity : less(limit, 2)
   const codes = depth === 1 ? undefined : printablePrefix(elements, charsMax)
   // An improper list is shown as text only where its end is not.
-  if (codes !== undefined && (tail === undefined || codes.length === charsMax)) {
-    const quoted = quoteLatin1(codes)
-    // Deeper does not make it longer: no dots are counted.
-    const isWhole = tail === undefined && codes.length === elements.length
-    return text(isWhole ? quoted : `${quoted}...`)
-  }
-  const chain = measureChain(elements, 0, tail, depth, less(limit, 2))
-  return group('list', false, chain, (to, deeper) => measure(whole, depth + deeper, to))
+  if (codes === undefined || (tail !== undefined && codes.length < charsMax))
+    return measureGroup('list', elements, tail, depth, limit)
+  // A greater depth does not make a text longer, so it does not count as cut.
+  const isWhole = tail === undefined && codes.length === elements.length
+  return text(quoteLatin1(codes) + (isWhole ? '' : '...'))
 }
 
-function measureChain(
+/** Each element is measured one level less deep than the one before. */
+function measureGroup(
+  kind: Group['kind'],
   elements: readonly Term[],
-  from: number,
-  tail: Term | undefined,
+  end: Term | undefined,
   depth: number,
   limit: number,
-): Chain {
+  shown: readonly Piece[] = [],
+): Piece {
   const items: Piece[] = []
-  let level = depth
-  let left = limit
-  let at = from
-  const dots = (): Dots => {
-    const stoppedAt = at
-    const stoppedLevel = level
-    return {
-      kind: 'dots',
-      deepen: (to, deeper) => measureChain(elements, stoppedAt, tail, stoppedLevel + deeper, to),
-    }
-  }
-  for (; at < elements.length; at++) {
-    if (level === 1 || left === 0) return { items, tail: dots() }
-    const isLast = at === elements.length - 1 && tail === undefined
+  let left = less(limit, 2)
+  const isSpent = (): boolean => depth - items.length === 1 || left === 0
+  for (const element of elements) {
+    if (isSpent() && items.length >= shown.length) break
+    const isLast = items.length === elements.length - 1 && end === undefined
     if (!isLast) left = less(left, 1)
-    const piece = measure(elements[at] ?? [], level - 1, left)
+    const piece = measure(element, depth - items.length - 1, left, shown[items.length])
     left = less(left, piece.length)
-    level--
     items.push(piece)
   }
-  if (tail === undefined) return { items, tail }
-  if (level === 1 || left === 0) return { items, tail: dots() }
-  return { items, tail: measure(tail, level - 1, left) }
+  let tail = items.length < elements.length ? dots : undefined
+  if (end !== undefined) tail = isSpent() ? dots : measure(end, depth - items.length - 1, left)
+  const parts = tail === undefined ? items : [...items, tail]
+  const length = parts.reduce((sum, part) => sum + part.length + 1, 1)
+  const isTagged = kind === 'tuple' && elements.length > 1 && isAtom(elements[0])
+  return { kind, isTagged, items, tail, length, isCut: parts.some((part) => part.isCut) }
 }
 
 /** @returns the characters that are shown as a string; undefined where it is no text. */
@@ -266,13 +158,11 @@ const charsPerLevel = 4
 
 function measureBinary(bytes: Uint8Array, depth: number, limit: number): Piece {
   if (bytes.length === 0) return text('<<>>')
-  const again: Deepen = (to, deeper) => measureBinary(bytes, depth + deeper, to)
-  if (depth === 1) return cutText('<<...>>', 7, again)
+  if (depth === 1) return text('<<...>>', true)
   const shown = printableBytes(bytes, depth - 1, less(limit, 6))
-  if (shown === 0) return measureNumbers(bytes, depth, limit, again)
-  const quoted = quoteLatin1(bytes.subarray(0, shown))
-  if (shown === bytes.length) return text(`<<${quoted}>>`)
-  return cutText(`<<${quoted}...>>`, 7 + quoted.length, again)
+  if (shown === 0) return measureNumbers(bytes, depth, limit)
+  const isCut = shown < bytes.length
+  return text(`<<${quoteLatin1(bytes.subarray(0, shown))}${isCut ? '...' : ''}>>`, isCut)
 }
 
 /** @returns how many bytes are shown as a string; 0 where it is no text. */
@@ -285,41 +175,28 @@ function printableBytes(bytes: Uint8Array, depth: number, limit: number): number
   return depth > 0 && count >= depth ? count : 0
 }
 
-function measureNumbers(
-  bytes: Uint8Array,
-  depth: number,
-  limit: number,
-  again: Deepen,
-): NumbersPiece {
+function measureNumbers(bytes: Uint8Array, depth: number, limit: number): Piece {
   const numbers: string[] = []
-  let length = 4
-  let level = depth
   let left = less(limit, 4)
-  for (const [at, byte] of bytes.entries()) {
-    if (level === 1 || left === 0) {
-      numbers.push('...')
-      length += dotsLength
-      return { kind: 'numbers', numbers, length, dots: dotsLength, deepen: again }
-    }
-    const number = String(byte)
-    numbers.push(number)
-    const isLast = at === bytes.length - 1
-    length += number.length + (isLast ? 0 : 1)
-    left = less(left, number.length + 1)
-    level--
+  for (const byte of bytes) {
+    if (depth - numbers.length === 1 || left === 0) break
+    numbers.push(String(byte))
+    left = less(left, String(byte).length + 1)
   }
-  return { kind: 'numbers', numbers, length, dots: 0, deepen: undefined }
+  const isCut = numbers.length < bytes.length
+  if (isCut) numbers.push('...')
+  return { kind: 'numbers', numbers, length: numbers.join(',').length + 4, isCut }
 }
 
 export function oneLine(piece: Piece): string {
   if (piece.kind === 'text') return piece.text
   if (piece.kind === 'numbers') return `<<${piece.numbers.join(',')}>>`
   const [open, separator, close] = piece.kind === 'list' ? ['[', '|', ']'] : ['{', ',', '}']
-  const { items, tail } = piece.chain
+  const { items, tail } = piece
   const parts = items.map(oneLine).join(',')
   if (tail === undefined) return `${open}${parts}${close}`
-  const rest = tail.kind === 'dots' ? '...' : oneLine(tail)
-  return `${open}${parts}${items.length > 0 ? separator : ''}${rest}${close}`
+
+  return `${open}${parts}${items.length > 0 ? separator : ''}${oneLine(tail)}${close}`
 }
 
 /** Words that must be quoted although they look like atoms. */

@@ -8,7 +8,7 @@
 import { EventEmitter } from 'node:events'
 import { blogTenant } from '../../../src/commands/store/tenant.ts'
 import { PbConnection } from '../../../src/embedded/listen/pb/pb-connection.ts'
-import type { RegisteredModules } from '../../../src/embedded/mapreduce/functions.ts'
+import type { RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { openRiakNode, type RiakNode } from '../../../src/embedded/node/node.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import type { Clock, Disk } from '../../../src/kernel/ports.ts'

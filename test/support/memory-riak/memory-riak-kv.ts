@@ -3,7 +3,7 @@
 import { OperationError, type StoreError } from '../../../src/kernel/errors.ts'
 import type { Location } from '../../../src/kernel/location.ts'
 import type { Clock, Random, Disk } from '../../../src/kernel/ports.ts'
-import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/functions.ts'
+import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { checkTimeout } from '../../../src/riak/client/connect-riak.ts'
 import { type CallKind, noCalls, callKinds } from '../../../src/riak/riak-kv.ts'
 import { MemoryFaults, type CallPlace } from './memory-faults.ts'

@@ -24,7 +24,7 @@ import {
   type MapEntry,
 } from '../../datatype/data-map.ts'
 import { setStep } from '../../datatype/data-set.ts'
-import { JsonReader } from '../../mapreduce/json-reader.ts'
+import { readJson } from '../../mapreduce/json-reader.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import { atom, isInteger, isList, tuple, pairOf, type Term } from '../../terms/external-term.ts'
 import { printTerm } from '../../terms/print-term.ts'
@@ -135,10 +135,12 @@ function parseOperation(
   kind: DataKind,
   body: Uint8Array,
 ): { readonly by: Term; readonly context: Uint8Array | undefined } {
-  const read = new JsonReader(body).read(() => false)
-  if (read?.kind === 'bad-utf8') throw new BadOperation('Malformed JSON submitted, invalid UTF-8')
-  if (read?.kind !== 'term')
-    throw undecodable(read?.kind === 'invalid' ? read.reason : atom('depth'))
+  const reading = readJson(body)
+  let step = reading.next()
+  while (step.done !== true) step = reading.next()
+  const read = step.value
+  if (read.kind === 'bad-utf8') throw new BadOperation('Malformed JSON submitted, invalid UTF-8')
+  if (read.kind !== 'term') throw undecodable(read.kind === 'invalid' ? read.reason : atom('depth'))
   const pairs = structOf(read.term)
   if (pairs === undefined) return { by: changeOf(kind, read.term, 1), context: undefined }
   const isContext = (pair: Term): boolean => memberName(pair) === 'context'

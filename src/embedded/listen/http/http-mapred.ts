@@ -26,7 +26,7 @@ import type { Random, HttpAnswer, Log } from '../../../kernel/ports.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import type { JobRun } from '../../mapreduce/map-reduce.ts'
-import { parseJsonJob } from '../../mapreduce/parse-job.ts'
+import { parseJsonJob } from '../../mapreduce/parse-json-job.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { base62 } from '../../node/stamps.ts'
 import { PermissionError } from '../../security/security.ts'
@@ -35,7 +35,6 @@ import { forbidden, type Demand } from './http-entrance.ts'
 import { chooseMediaType } from './http-negotiate.ts'
 import { answer, crashPage, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
-import type { JobResults } from '../../mapreduce/flow.ts'
 import { weightOf, type Rows } from '../../mapreduce/rows.ts'
 import { ListWriter, splitMixed, presentRows } from '../../mapreduce/write-results.ts'
 
@@ -102,16 +101,8 @@ async function runJob(
   const run = node.mapReduce.start(job)
   client.run = run
   if (client.isGone) run.abort()
-  return request.parameter('chunked') === 'true' ? chunked(run, random) : whole(run)
-}
-
-async function whole(run: JobRun): Promise<HttpAnswer> {
-  try {
-    const body = await collectLists(run)
-    return answer(200, [...json, ...body.headers], body.body)
-  } finally {
-    run.abort()
-  }
+  if (request.parameter('chunked') === 'true') return chunked(run, random)
+  return whole(run).finally(() => run.abort())
 }
 
 function chunked(run: JobRun, random: Random): HttpAnswer {
@@ -206,14 +197,8 @@ const wholeBytesMax = 1_048_576
 /** Texts are gathered to about this size before they are sent. */
 const pieceBytes = 65_536
 
-interface WholeBody {
-  /** The length of a body that is sent in pieces. */
-  readonly headers: readonly (readonly [name: string, value: string])[]
-  readonly body: Uint8Array | AsyncIterable<Uint8Array>
-}
-
 /** All results of a job. @throws JobFailedError; ErlangError where they are no JSON */
-async function collectLists(run: JobRun): Promise<WholeBody> {
+async function whole(run: JobRun): Promise<HttpAnswer> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
     const rows = presentRows(results.rows, run.hasPhases)
@@ -224,63 +209,36 @@ async function collectLists(run: JobRun): Promise<WholeBody> {
   }
   const phases = [...byPhase].toSorted(([a], [b]) => a - b).map(([, batches]) => batches)
   // With several kept phases the answer has a list for each phase with results.
-  if (run.keeps < 2) return bodyOf(await listText(run, phases[0] ?? []))
-  const lists: Buffer[] = [Buffer.from('[')]
-  for (const [at, batches] of phases.entries()) {
-    if (at > 0) lists.push(Buffer.from(','))
-    lists.push(...(await listText(run, batches)))
+  const isNested = run.keeps > 1
+  const pieces: Buffer[] = isNested ? [toBytes('[')] : []
+  for (const [at, batches] of (isNested ? phases : [phases[0] ?? []]).entries()) {
+    for await (const piece of listPieces(run, batches, at > 0 ? ',' : '')) pieces.push(piece)
   }
-  return bodyOf([...lists, Buffer.from(']')])
-}
-
-function bodyOf(pieces: readonly Buffer[]): WholeBody {
+  if (isNested) pieces.push(toBytes(']'))
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
-  if (length <= wholeBytesMax) return { headers: [], body: Buffer.concat(pieces) }
-  return { headers: [['Content-Length', String(length)]], body: Readable.from(pieces) }
+  if (length <= wholeBytesMax) return answer(200, json, Buffer.concat(pieces))
+  return answer(200, [...json, ['Content-Length', String(length)]], Readable.from(pieces))
 }
 
-async function listText(run: JobRun, batches: readonly Rows[]): Promise<Buffer[]> {
+/** The rows as one JSON list, in pieces. @param before, after - text around it. */
+async function* listPieces(
+  run: JobRun,
+  batches: readonly Rows[],
+  before = '',
+  after = '',
+): AsyncGenerator<Buffer, void> {
   const writer = new ListWriter()
-  const gathered = new Gathered()
+  let text = before
   for (const rows of batches) {
     for (const piece of writer.elements(rows)) {
-      gathered.add(piece)
+      text += piece
       if (run.turns.isOver()) await run.turns.next()
+      if (text.length < pieceBytes) continue
+      yield toBytes(text)
+      text = ''
     }
   }
-  gathered.add(writer.end())
-  return gathered.take()
-}
-
-/** Joins short texts into few buffers. */
-class Gathered {
-  #buffers: Buffer[] = []
-  #texts: string[] = []
-  #chars = 0
-
-  add(text: string): void {
-    this.#texts.push(text)
-    this.#chars += text.length
-    if (this.#chars >= pieceBytes) this.#close()
-  }
-
-  get chars(): number {
-    return this.#chars
-  }
-
-  take(): Buffer[] {
-    this.#close()
-    const buffers = this.#buffers
-    this.#buffers = []
-    return buffers
-  }
-
-  #close(): void {
-    if (this.#chars === 0) return
-    this.#buffers.push(Buffer.from(this.#texts.join(''), 'latin1'))
-    this.#texts = []
-    this.#chars = 0
-  }
+  yield toBytes(text + writer.end() + after)
 }
 
 /** Yields the parts and the closing line, or the job's error as the last. */
@@ -288,7 +246,9 @@ async function* partsOf(run: JobRun, boundary: string): AsyncGenerator<Uint8Arra
   try {
     for (let results = await run.next(); results !== undefined; results = await run.next()) {
       const rows = presentRows(results.rows, run.hasPhases)
-      for (const some of splitMixed(rows)) yield* part(run, { ...results, rows: some }, boundary)
+      const head = `\r\n--${boundary}\r\nContent-Type: application/json\r\n\r\n`
+      const before = `${head}{"phase":${results.phase},"data":`
+      for (const some of splitMixed(rows)) yield* listPieces(run, [some], before, '}')
     }
     yield Buffer.from(`\r\n--${boundary}--\r\n`)
   } catch (error) {
@@ -296,22 +256,4 @@ async function* partsOf(run: JobRun, boundary: string): AsyncGenerator<Uint8Arra
   } finally {
     run.abort()
   }
-}
-
-async function* part(
-  run: JobRun,
-  results: JobResults,
-  boundary: string,
-): AsyncGenerator<Uint8Array, void> {
-  const writer = new ListWriter()
-  const gathered = new Gathered()
-  const head = `\r\n--${boundary}\r\nContent-Type: application/json\r\n\r\n`
-  gathered.add(`${head}{"phase":${results.phase},"data":`)
-  for (const piece of writer.elements(results.rows)) {
-    gathered.add(piece)
-    if (run.turns.isOver()) await run.turns.next()
-    if (gathered.chars === 0) yield* gathered.take()
-  }
-  gathered.add(`${writer.end()}}`)
-  yield* gathered.take()
 }

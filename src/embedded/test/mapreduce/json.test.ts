@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { atom, decodeTerm, tuple } from '../../terms/external-term.ts'
 import { prettyTerm } from '../../terms/pretty-term.ts'
 import {
-  JsonReader,
+  readJson,
   mapReduceJsonValuesMax,
   mapReduceEscapedBytesMax,
   type JsonRead,
@@ -25,11 +25,15 @@ const golden = JSON.parse(
   }[]
 }
 
-function read(text: string | Uint8Array): JsonRead {
-  const whole = new JsonReader(Buffer.from(text)).read(() => false)
-  expect(whole).toBeDefined()
-  return whole!
+function readCounting(text: string | Uint8Array): { result: JsonRead; stops: number } {
+  const reading = readJson(Buffer.from(text))
+  for (let stops = 0; ; stops++) {
+    const step = reading.next()
+    if (step.done === true) return { result: step.value, stops }
+  }
 }
+
+const read = (text: string | Uint8Array): JsonRead => readCounting(text).result
 
 /** What mochijson2 gave: a term, or that it fails. Its own errors are left out: ours name line and column. */
 function shown(result: JsonRead): string {
@@ -78,16 +82,13 @@ describe("Riak's JSON, read", () => {
     )
   })
 
-  test('reading in pieces gives what reading in one go gives', () => {
+  test('a long text is read in pieces, and whole', () => {
     const text = JSON.stringify(
       Array.from({ length: 5_000 }, (_, at) => ['bucket', `key ${at}`, at]),
     )
-    const reader = new JsonReader(Buffer.from(text))
-    let stops = 0
-    let result = reader.read(() => true)
-    for (; result === undefined; result = reader.read(() => true)) stops++
+    const { result, stops } = readCounting(text)
     expect(stops).toBeGreaterThan(5)
-    expect(result).toEqual(read(text))
+    expect(result.kind === 'term' && writeJson(result.term)).toBe(text)
   })
 
   test('nesting beyond the bound is refused, not overflowed (a million brackets)', () => {

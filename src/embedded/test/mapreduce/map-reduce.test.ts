@@ -3,7 +3,7 @@ import { javascriptObjectBytesMax } from '../../mapreduce/map-phase.ts'
 import { mapReduceJobsMax } from '../../mapreduce/map-reduce.ts'
 import { mapReduceReadObjects } from '../../mapreduce/read-objects.ts'
 import type { EmbeddedRiakNode } from '../../node/node.ts'
-import type { RegisteredModules } from '../../mapreduce/functions.ts'
+import type { RegisteredModules } from '../../mapreduce/flow.ts'
 import type { JavascriptCall, JavascriptEngine } from '../../javascript/javascript-engine.ts'
 import {
   builtIn,

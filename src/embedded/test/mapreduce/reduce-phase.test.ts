@@ -1,13 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Term } from '../../terms/external-term.ts'
-import { type Flow, type JobContext, HeldBytes } from '../../mapreduce/flow.ts'
-import type { ReduceFunction } from '../../mapreduce/functions.ts'
+import {
+  type Flow,
+  type JobContext,
+  HeldBytes,
+  type ReduceFunction,
+  TurnQueue,
+  Turns,
+} from '../../mapreduce/flow.ts'
 import { batchSizeOf, runReduce } from '../../mapreduce/reduce-phase.ts'
 import { termOfJson } from '../../mapreduce/rows.ts'
 import { builtInReduces } from '../../mapreduce/built-ins.ts'
 import { compareTerms } from '../../mapreduce/term-order.ts'
-import { TurnQueue, Turns } from '../../mapreduce/turns.ts'
 import { fakeClock } from '../../../../test/support/fake-clock.ts'
 import type { JsonValue } from '../../../kernel/json.ts'
 
