@@ -231,10 +231,10 @@ export function toStoreError(
   const meaning = meanings.find(({ pattern }) => pattern.test(text))
   const isRefusedFirst = meaning !== undefined && !meaning.mayBeStored && from.mayBeStored !== true
   const outcome: Outcome = operation === 'read' || isRefusedFirst ? 'definite' : 'indefinite'
-  const said = `${meaning?.sentence ?? 'Riak refused the request'}: ${cut(text)}`
+  const sentence = `${meaning?.sentence ?? 'Riak refused the request'}: ${cut(text)}`
   return new OperationError(
     meaning?.code ?? 'BLOG_REFUSED_BY_RIAK',
-    `${call}: ${diskRefusal(text)?.refusal ?? said}`,
+    `${call}: ${diskRefusal(text)?.refusal ?? sentence}`,
     outcome,
     { node },
   )

@@ -323,7 +323,7 @@ export type FieldSpec = readonly [
   rule?: 'repeated',
 ]
 
-type ValueOf<T> = T extends keyof Scalars
+type FieldValue<T> = T extends keyof Scalars
   ? Scalars[T]
   : T extends keyof FieldTable
     ? Message<T>
@@ -333,9 +333,9 @@ type ValueOf<T> = T extends keyof Scalars
 export type Message<M extends keyof FieldTable> = {
   readonly [F in keyof FieldTable[M]]?:
     | (FieldTable[M][F] extends readonly [number, infer T, 'repeated']
-        ? readonly ValueOf<T>[]
+        ? readonly FieldValue<T>[]
         : FieldTable[M][F] extends readonly [number, infer T]
-          ? ValueOf<T>
+          ? FieldValue<T>
           : never)
     | undefined
 }

@@ -1,7 +1,7 @@
 /** Coordinators that die, or seem to, in the middle of a write. */
 
 import { expect, test } from 'vitest'
-import { counterIn } from '../../src/embedded/datatype/data-answer.ts'
+import { counterIn } from '../../src/embedded/datatype/data-values.ts'
 import { SmallCluster, textsOf, type SmallClusterOptions } from '../support/small-cluster.ts'
 
 /** The first coordinator stores what it is asked to, and nobody hears of it. */

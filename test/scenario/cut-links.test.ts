@@ -1,8 +1,7 @@
 /** Whole nodes that lose sight of each other, and clients that write on every side. */
 
 import { afterEach, expect, test, vi } from 'vitest'
-
-import { counterIn } from '../../src/embedded/datatype/data-answer.ts'
+import { counterIn } from '../../src/embedded/datatype/data-values.ts'
 import { seededRandom } from '../support/prng.ts'
 import { LabCluster, labBucket } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'

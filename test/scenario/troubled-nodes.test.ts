@@ -5,7 +5,7 @@
  */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { vnodeQueueMax } from '../../src/embedded/vnode/vnode-queues.ts'
+import { vnodeQueueMax } from '../../src/embedded/vnode/local-vnodes.ts'
 import { LabCluster, labBucket } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'

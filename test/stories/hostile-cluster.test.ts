@@ -8,7 +8,7 @@
 import { randomInt } from 'node:crypto'
 import { readFileSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { clusterCookie } from '../../src/embedded/laboratory/cookie.ts'
+import { clusterCookie } from '../../src/embedded/laboratory/place.ts'
 import { logFileOf } from '../../src/embedded/laboratory/node-process.ts'
 import { readNodeFiles, type NodeFile } from '../../src/embedded/commands/node-file.ts'
 import { seededRandom } from '../support/prng.ts'
@@ -27,8 +27,8 @@ import {
   run,
   runToEnd,
   until,
+  type Run,
 } from '../support/program.ts'
-import type { Run } from '../support/program.ts'
 import { connect } from '../support/riak-client.ts'
 import { rounds } from '../support/rounds.ts'
 

@@ -62,7 +62,7 @@ export function fakeRiakNode(overrides: Partial<RiakNode> = {}): RiakNode {
       setProps: () => Promise.reject(new RiakError('[{n_val,not_integer}]')),
       resetProps: () => Promise.resolve(),
       typeProps: () => {
-        throw new RiakError('no_type')
+        throw new RiakError('Invalid bucket type: <<"nosuch">>')
       },
       setTypeProps: () => Promise.resolve(),
     },

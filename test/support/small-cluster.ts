@@ -5,9 +5,8 @@
  */
 
 import { expect } from 'vitest'
-import { counterIn } from '../../src/embedded/datatype/data-answer.ts'
+import { counterIn, type DataOp } from '../../src/embedded/datatype/data-values.ts'
 import { emptyData } from '../../src/embedded/datatype/data-type.ts'
-import type { DataOp } from '../../src/embedded/datatype/data-values.ts'
 import type { Buckets } from '../../src/embedded/ring/buckets.ts'
 import type { PropValue } from '../../src/embedded/ring/bucket-props.ts'
 import { claimFresh } from './fresh-ring.ts'

@@ -9,17 +9,16 @@
 
 import { open, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
-
 import { backupRecords, restoreRecords } from '../node/backup.ts'
 import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
 import { nodeList } from '../console/ring-reports.ts'
-import type { OwnCommand } from '../console/control-listener.ts'
+import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
 import { syncFolder } from '../../runtime/whole-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import type { LongAnswers } from './long-answers.ts'
+import { ByteWriter } from '../../kernel/byte-fields.ts'
 
 const head = Buffer.from('RINGPOST-BACKUP-1\n')
 const end = Buffer.alloc(4)
@@ -52,21 +51,13 @@ export function backupAnswers(
 
 /** The command for the control port. @throws CommandError (1) with the usage. */
 export function backupQuestion(
-  [verb, node, cookie, file, scope = 'all', ...more]: readonly string[],
+  [verb, node = '', , file, scope = 'all', ...more]: readonly string[],
   absolute: (path: string) => string,
   id: string,
 ): { readonly node: string; readonly question: readonly string[] } | undefined {
   if (verb !== 'backup' && verb !== 'restore') return undefined
   const isKnown = scope === 'all' || (scope === 'node' && verb === 'backup')
-  if (
-    node === undefined ||
-    cookie === undefined ||
-    file === undefined ||
-    !isKnown ||
-    more.length > 0
-  ) {
-    throw new CommandError(usages[verb])
-  }
+  if (file === undefined || !isKnown || more.length > 0) throw new CommandError(usages[verb])
   return { node, question: [verb, absolute(file), scope, id] }
 }
 
@@ -83,7 +74,10 @@ async function backUp(
   try {
     await handle.write(head)
     for await (const records of backupRecords(node, owner)) {
-      const pieces = records.flatMap((record) => [lengthOf(record), record])
+      const pieces = records.flatMap((record) => [
+        new ByteWriter(4).uint32(record.length).done(),
+        record,
+      ])
       if (pieces.length > 0) await handle.writev(pieces)
       objects += records.length
       bytes += records.reduce((sum, { length }) => sum + length, 0)
@@ -106,24 +100,18 @@ async function backUp(
   )
 }
 
-function lengthOf(record: Uint8Array): Buffer {
-  const length = Buffer.alloc(4)
-  length.writeUInt32BE(record.length)
-  return length
-}
-
 async function restore(node: EmbeddedRiakNode, file: string): Promise<ConsoleAnswer> {
   // First read the whole file: nothing is restored from an incomplete backup.
   const trial = recordsOf(file)
   while ((await trial.next()).done !== true) continue
   const { objects, failures } = await restoreRecords(node, recordsOf(file))
-  const said = [
+  const lines = [
     `Restoring from '${file}' to cluster to which '${node.name}' belongs.`,
     `Restored ${counted(objects, 'record')}.`,
   ]
-  if (failures.size === 0) return plain(...said)
+  if (failures.size === 0) return plain(...lines)
   const why = [...failures].map(([reason, count]) => `${count} could not be restored: ${reason}`)
-  return failed([...said, ...why])
+  return failed([...lines, ...why])
 }
 
 /** @throws CommandError if the file is not a backup, or incomplete. */

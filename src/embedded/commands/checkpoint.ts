@@ -15,10 +15,9 @@
 
 import { copyFile, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-
 import { copyDisk, type CheckpointSize } from '../node/checkpoint.ts'
 import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
-import type { OwnCommand } from '../console/control-listener.ts'
+import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
 import { counted } from '../../kernel/counted.ts'
 import type { Disk } from '../../kernel/ports.ts'
 import { syncFolder } from '../../runtime/whole-file.ts'
@@ -26,7 +25,6 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import type { Laboratory, Tenant } from './host.ts'
 import type { SystemPorts } from '../../runtime/system-ports.ts'
-import type { LongAnswers } from './long-answers.ts'
 import { levelFolder, readNodeFile } from './node-file.ts'
 import { isAlive } from '../../terminal/processes.ts'
 import { askNode } from './riak-admin.ts'
@@ -98,12 +96,12 @@ function show({ stdout, exitCode }: ConsoleAnswer, terminal: Terminal): void {
   else throw new CommandError(lines.filter((line) => line !== 'error').join('\n'))
 }
 
-interface Written extends CheckpointSize {
+interface Checkpoint extends CheckpointSize {
   /** ISO 8601 UTC. */
   readonly takenAt: string
 }
 
-async function writeCheckpoint(place: string, source: CheckpointSource): Promise<Written> {
+async function writeCheckpoint(place: string, source: CheckpointSource): Promise<Checkpoint> {
   await judgePlace(place)
   await removeIncomplete(place)
   const partial = `${place}.partial-${process.pid}`
@@ -164,7 +162,7 @@ async function removeIncomplete(place: string): Promise<void> {
 
 function describe(
   place: string,
-  { records, bytes, takenAt }: Written,
+  { records, bytes, takenAt }: Checkpoint,
   tenant: Tenant | undefined,
 ): string {
   const size = `${counted(records, 'record')}, ${(bytes / 1e6).toFixed(1)} MB`

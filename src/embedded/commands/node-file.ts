@@ -89,14 +89,6 @@ export async function readNodeFile(dataFolder: string): Promise<NodeFile | undef
   return (await readNodeFiles(dataFolder))[0]
 }
 
-/** @returns undefined where a node that ends has just removed its file. */
-async function uidOf(path: string): Promise<number | undefined> {
-  return stat(path).then(
-    ({ uid }) => uid,
-    () => undefined,
-  )
-}
-
 /** All nodes that run on this data folder, sorted by name. */
 export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFile[]> {
   const folder = riakFolder(dataFolder)
@@ -113,7 +105,9 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
   const files: NodeFile[] = []
   for (const path of paths) {
     const file = await readNodeFileAt(path)
-    if (file !== undefined && trusted.includes((await uidOf(path)) ?? -1)) files.push(file)
+    // A node that ends may just have removed its file.
+    const owner = file && (await stat(path).catch(() => undefined))
+    if (file && owner && trusted.includes(owner.uid)) files.push(file)
   }
   const collator = new Intl.Collator('en', { numeric: true })
   return files

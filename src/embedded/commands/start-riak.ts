@@ -5,7 +5,7 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import { startEmbeddedNode } from './embedded-node.ts'
 import { listenForEnding } from '../../terminal/ending.ts'
-import { clusterCookie } from '../laboratory/cookie.ts'
+import { clusterCookie } from '../laboratory/place.ts'
 import { nodeNamed, portsOf, firstNode } from './node-file.ts'
 import type { Laboratory } from './host.ts'
 

@@ -55,7 +55,9 @@ export function readOptions(args: readonly string[]): CliqueOptions {
 
 export function printReport(report: Report, format: Format = 'human'): ConsoleAnswer {
   if (format === 'json') {
-    const parts = report.map((part) => ('text' in part ? json('text', part.text) : jsonTable(part)))
+    const parts = report.map((part) =>
+      'text' in part ? JSON.stringify({ type: 'text', ...part }) : jsonTable(part),
+    )
     return ok(`[${parts.join(',')}]`)
   }
   const lines = report.flatMap((part) => {
@@ -82,10 +84,6 @@ function csv(rows: readonly Row[]): string[] {
   const columns = Object.keys(rows[0] ?? {})
   const lines = rows.map((row) => columns.map((name) => String(row[name]).trim()).join(','))
   return [columns.join(','), ...lines].map((line) => `${line}\r`)
-}
-
-function json(kind: string, value: string): string {
-  return `{"type":${JSON.stringify(kind)},${JSON.stringify(kind)}:${JSON.stringify(value)}}`
 }
 
 function jsonTable({ rows }: { readonly rows: readonly Row[] }): string {

@@ -233,17 +233,8 @@ function printPlan({ changes, transitions }: Plan): ConsoleAnswer {
 
 function printChange(node: string, change: Change): string {
   const name = printAtom(node)
-  switch (change.kind) {
-    case 'join':
-    case 'leave':
-    case 'force-remove':
-      return `${change.kind.padEnd(14)} ${name}`
-    case 'replace':
-    case 'force-replace':
-      return `${change.kind.padEnd(14)} ${name} with ${printAtom(change.by)}`
-    case 'set-location':
-      return `set-location  ${name} to ${change.place}`
-  }
+  if (change.kind === 'set-location') return `set-location  ${name} to ${change.place}`
+  return `${change.kind.padEnd(14)} ${name}${'by' in change ? ` with ${printAtom(change.by)}` : ''}`
 }
 
 type Move = readonly [from: string, to: string]

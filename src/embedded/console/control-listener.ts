@@ -11,11 +11,12 @@
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
+import { z } from 'zod'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../kernel/ports.ts'
-import type { ConsoleAnswer } from './answer.ts'
+import { failed, type ConsoleAnswer } from './answer.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
-import { parsedJson, isJsonObject } from '../../kernel/json.ts'
+import { parsedJson } from '../../kernel/json.ts'
 
 /** Connections of riak-admin. */
 export const controlConnectionsMax = 64
@@ -91,7 +92,7 @@ function readLine(socket: Connection, receive: (line: string) => void): void {
 }
 
 async function answer(options: ControlListenerOptions, line: string): Promise<string | undefined> {
-  const request = parse(line)
+  const request = controlRequest.safeParse(parsedJson(line)).data
   if (request === undefined || !isSame(request.secret, options.secret)) {
     options.log.write('warn', 'a control connection was refused')
     return undefined
@@ -99,30 +100,57 @@ async function answer(options: ControlListenerOptions, line: string): Promise<st
   try {
     const { argv } = request
     const own = options.own?.get(argv[0] ?? '')
-    const said = own === undefined ? runConsole(options.node, argv) : own(argv)
-    return JSON.stringify(await said)
+    return JSON.stringify(await (own === undefined ? runConsole(options.node, argv) : own(argv)))
   } catch (error) {
     options.log.write('error', 'a riak-admin command failed', { command: request.argv[0], error })
-    const failure: ConsoleAnswer = {
-      stdout: 'The command failed, see log for details\nerror\n',
-      exitCode: 1,
-    }
-    return JSON.stringify(failure)
+    return JSON.stringify(failed(['The command failed, see log for details']))
   }
 }
 
-function parse(
-  line: string,
-): { readonly secret: string; readonly argv: readonly string[] } | undefined {
-  const parsed = parsedJson(line)
-  if (!isJsonObject(parsed)) return undefined
-  const { secret, argv } = parsed
-  if (typeof secret !== 'string' || !Array.isArray(argv)) return undefined
-  return argv.every((word) => typeof word === 'string') ? { secret, argv } : undefined
-}
+const controlRequest = z.object({ secret: z.string(), argv: z.array(z.string()) })
 
 /** Compares digests, which all have one length. */
 function isSame(sent: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(sent), digest(secret))
+}
+
+/*
+ * Commands that take longer than a request to the control port may: the first request starts the work, and the client
+ * repeats the request until it is done. One at a time.
+ */
+
+/** The client repeats the request after this. */
+const pollMs = 200
+/** So many answers are kept for clients that have not asked again. */
+const answersMax = 16
+
+export class LongAnswers {
+  readonly #answers = new Map<string, ConsoleAnswer>()
+  #running: { readonly id: string; readonly what: string } | undefined
+
+  /**
+   * @param id - a unique id of this piece of work.
+   * @param what - the answer for other clients meanwhile: `a backup is being written to PLACE`.
+   * @param begin - never rejects.
+   */
+  answer(id: string, what: string, begin: () => Promise<ConsoleAnswer>): ConsoleAnswer {
+    const known = this.#answers.get(id)
+    if (known !== undefined) {
+      this.#answers.delete(id)
+      return known
+    }
+    if (this.#running === undefined) {
+      this.#running = { id, what }
+      void begin().then((answer) => {
+        this.#running = undefined
+        this.#answers.set(id, answer)
+        const [oldest] = this.#answers.keys()
+        if (this.#answers.size > answersMax && oldest !== undefined) this.#answers.delete(oldest)
+      })
+    } else if (this.#running.id !== id) {
+      return failed([`${this.#running.what}: wait until it is done`])
+    }
+    return { stdout: '', exitCode: 0, retryAfterMs: pollMs }
+  }
 }

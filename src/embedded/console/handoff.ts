@@ -59,10 +59,17 @@ export async function handoff(
   }
 }
 
-function unreachable(nodes: ReadonlyMap<string, unknown>): Report {
-  const away = [...nodes].filter(([, answer]) => answer === undefined).map(([name]) => name)
-  return away.length === 0 ? [] : [{ text: `(unreachable): ${away.toSorted().join(' ')}\n` }]
+/** The nodes that did not answer. */
+export function silentIn(answers: ReadonlyMap<string, unknown>): readonly string[] {
+  return [...answers.keys()].filter((node) => answers.get(node) === undefined)
 }
+
+function unreachable(answers: ReadonlyMap<string, unknown>): Report {
+  const away = silentIn(answers).toSorted()
+  return away.length === 0 ? [] : [{ text: `(unreachable): ${away.join(' ')}\n` }]
+}
+
+type Move = Readonly<{ kind: HandoffKind; from: string; to: string }>
 
 /** Each transfer counts for its sender and its receiver. */
 function summary(
@@ -70,40 +77,33 @@ function summary(
   ring: RingState,
   { format }: CliqueOptions,
 ): ConsoleAnswer {
-  const active = [...reports].flatMap(([from, report]) =>
-    (report?.active ?? []).map(({ kind, to }) => ({ kind, from, to })),
-  )
-  const known = [
-    ...ring.transfers
-      .filter(({ isComplete }) => !isComplete)
-      .map(({ from, to }) => ({ kind: 'ownership', from, to }) as const),
-    ...[...reports].flatMap(([from, report]) =>
-      (report?.waiting ?? []).map(({ to }) => ({ kind: 'hinted', from, to }) as const),
+  const sent = (list: (report: HandoffReport) => readonly Omit<Move, 'from'>[]): readonly Move[] =>
+    [...reports].flatMap(([from, report]) =>
+      (report ? list(report) : []).map((to) => ({ ...to, from })),
+    )
+  const active = sent((report) => report.active)
+  const known: readonly Move[] = [
+    ...ring.transfers.flatMap((move) =>
+      move.isComplete ? [] : [{ ...move, kind: 'ownership' } as const],
     ),
+    ...sent(({ waiting }) => waiting.map(({ to }) => ({ kind: 'hinted', to }))),
   ]
-  const rows = [...reports.keys()].toSorted().flatMap((node): Row[] => {
-    if (reports.get(node) === undefined) return []
-    const of = (
-      list: readonly { readonly kind: HandoffKind; readonly from: string; readonly to: string }[],
-      kind: HandoffKind,
-    ): number =>
-      list.filter((each) => each.kind === kind && (each.from === node || each.to === node)).length
+  const nodes = [...reports.keys()].filter((node) => reports.get(node) !== undefined)
+  const rows = nodes.toSorted().map((node): Row => {
+    const count = (moves: readonly Move[], wanted: HandoffKind): number =>
+      moves.filter(({ kind, from, to }) => kind === wanted && [from, to].includes(node)).length
     const cell = (kind: HandoffKind): string => {
-      const now = of(active, kind)
-      const all = of(known, kind)
-      if (now + all === 0) return ' '
-      return `${now} (${all === 0 ? 'Unknown' : all})`
+      const [now, all] = [count(active, kind), count(known, kind)]
+      return now + all === 0 ? ' ' : `${now} (${all === 0 ? 'Unknown' : all})`
     }
-    return [
-      {
-        Node: `  ${node}  `,
-        Total: of(active, 'ownership') + of(active, 'hinted'),
-        Ownership: cell('ownership'),
-        Resize: ' ',
-        Hinted: cell('hinted'),
-        Repair: ' ',
-      },
-    ]
+    return {
+      Node: `  ${node}  `,
+      Total: count(active, 'ownership') + count(active, 'hinted'),
+      Ownership: cell('ownership'),
+      Resize: ' ',
+      Hinted: cell('hinted'),
+      Repair: ' ',
+    }
   })
   const head =
     'Each cell indicates active transfers and, in parenthesis, the number of all known transfers.\n' +
@@ -139,28 +139,24 @@ function details(
   return printReport([...report, ...unreachable(reports)], format)
 }
 
-export const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off')
+/** By their names in `riak.conf`. */
+export function settingsRow({ limit, outbound, inbound, port }: HandoffSettings): Row {
+  return {
+    transfer_limit: limit,
+    'handoff.outbound': outbound ? 'on' : 'off',
+    'handoff.inbound': inbound ? 'on' : 'off',
+    'handoff.port': port,
+  }
+}
 
 function config(settings: SettingsOfNodes, { format }: CliqueOptions): ConsoleAnswer {
-  const rows = [...settings].flatMap(([node, now]): Row[] =>
-    now === undefined
-      ? []
-      : [
-          {
-            node,
-            transfer_limit: now.limit,
-            'handoff.outbound': onOff(now.outbound),
-            'handoff.inbound': onOff(now.inbound),
-            'handoff.port': now.port,
-          },
-        ],
-  )
+  const rows = [...settings].flatMap(([node, now]) => (now ? [{ node, ...settingsRow(now) }] : []))
   const table = rows.length === 0 ? [] : [{ rows }]
   return printReport([...table, ...unreachable(settings)], format)
 }
 
 function changed(settings: SettingsOfNodes, verb: string, isAll: boolean): ConsoleAnswer {
-  const away = [...settings].filter(([, now]) => now === undefined).map(([name]) => name)
+  const away = silentIn(settings)
   if (away.length > 0) return invalid(`Handoff ${verb} failed on nodes: [${away.join(',')}]`)
   return ok(isAll ? 'All nodes successfully updated' : 'Handoff setting successfully updated')
 }

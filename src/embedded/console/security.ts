@@ -8,15 +8,21 @@
  */
 
 import { getCiphers } from 'node:tls'
-import type { Refusals, SecurityAdmin, Refusal } from '../security/security-admin.ts'
+import {
+  type Refusals,
+  type SecurityAdmin,
+  type Refusal,
+  refusalWords,
+} from '../security/security-admin.ts'
 import { type Role, type Source, printCidr } from '../security/security-state.ts'
 import { chars, atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
 import { securityCommands, securityUsageOf } from './usage.ts'
-import { compareText } from '../../kernel/text.ts'
-import { grantsOf, type Grant, type Scope } from '../security/rights.ts'
+import { compareText, unique } from '../../kernel/text.ts'
+import { grantsOf, type Grant } from '../security/rights.ts'
 import { table, wrapNames, type Column } from './table.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 
 type Options = Role['options']
 
@@ -177,28 +183,6 @@ async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promis
  * Source: basho/riak_core src/riak_core_console.erl `security_error_xlate/1`.
  */
 
-const sentences: Readonly<Record<Refusal['reason'], string>> = {
-  duplicate_roles: "Ambiguous names need to be prefixed with 'user/' or 'group/'",
-  illegal_name_char: 'Illegal character(s) in name',
-  invalid_cidr:
-    'A network is written with its mask, such as 10.0.0.0/8, 127.0.0.1/32 or ::1/128, not',
-  no_certificate:
-    'Clients cannot begin TLS with this node, so that nobody could sign in. ' +
-    "A node of 'ringpost riak start --bare' or '--in-memory' can have users.",
-  pam:
-    'pam asks the system of a real node who its users are. ' +
-    'An embedded node knows the sources password, certificate and trust.',
-  reserved_name: 'This name is reserved for system use',
-  role_exists: 'This name is already in use',
-  unknown_group: 'Group not recognized',
-  unknown_groups: 'Group(s) not recognized',
-  unknown_permission: 'Permission not recognized',
-  unknown_role: 'Name not recognized',
-  unknown_roles: 'Name(s) not recognized',
-  unknown_user: 'User not recognized',
-  unknown_users: 'User(s) not recognized',
-}
-
 /** A line for each refusal, and the last one for all. */
 function refusalLines(refusals: Refusals): readonly string[] {
   const terms = refusals.map(termOf)
@@ -211,7 +195,7 @@ function refusalLines(refusals: Refusals): readonly string[] {
 }
 
 function sentenceOf({ reason, names }: Refusal): string {
-  return names === undefined ? sentences[reason] : `${sentences[reason]}: ${names.join(', ')}`
+  return refusalWords[reason] + (names === undefined ? '' : `: ${names.join(', ')}`)
 }
 
 function termOf({ reason, names = [] }: Refusal): Term {
@@ -266,17 +250,15 @@ const sourceColumns: readonly Column[] = [
 
 /** Users with the same source share a row; `all` has its own. */
 function printSources(sources: readonly Source[]): readonly string[] {
-  const rows = new Map<string, { readonly users: string[]; readonly rest: readonly string[] }>()
-  for (const { user, cidr, method, options } of sources) {
-    const rest = [printCidr(cidr), method, printOptions(options)]
-    const id = JSON.stringify([user === 'all', rest])
-    const row = rows.get(id) ?? { users: [], rest }
-    row.users.push(user)
-    rows.set(id, row)
-  }
-  const cells = [...rows.values()].map(({ users, rest }) => [
-    wrapNames(users.toSorted(), 20),
-    ...rest,
+  const restOf = ({ cidr, method, options }: Source) => [
+    printCidr(cidr),
+    method,
+    printOptions(options),
+  ]
+  const rows = groupBy(sources, (source) => JSON.stringify([source.user === 'all', restOf(source)]))
+  const cells = [...rows.values()].map((same) => [
+    wrapNames(same.map(({ user }) => user).toSorted(), 20),
+    ...same.slice(0, 1).flatMap(restOf),
   ])
   return framed(table(sourceColumns, cells))
 }
@@ -314,14 +296,10 @@ function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
 }
 
 function together(grants: readonly Grant[]): readonly Grant[] {
-  const scopes = new Map<string, { readonly on: Scope | undefined; readonly names: Set<string> }>()
-  for (const { on, permissions } of grants) {
-    const id = JSON.stringify([on?.type, on?.bucket])
-    const scope = scopes.get(id) ?? { on, names: new Set() }
-    for (const name of permissions) scope.names.add(name)
-    scopes.set(id, scope)
-  }
-  return [...scopes.values()].map(({ on, names }) => ({ role: '', on, permissions: [...names] }))
+  const scopes = groupBy(grants, ({ on }) => JSON.stringify([on?.type, on?.bucket]))
+  return [...scopes.values()].map((same) => {
+    return { role: '', on: same[0]?.on, permissions: unique(same.flatMap((of) => of.permissions)) }
+  })
 }
 
 function printOptions(options: Role['options']): string {

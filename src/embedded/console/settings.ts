@@ -9,7 +9,7 @@
 import { membersOf, type RingState } from '../ring/ring-state.ts'
 import { usage, type ConsoleAnswer } from './answer.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
-import { onOff, type HandoffAdmin } from './handoff.ts'
+import { type HandoffAdmin, settingsRow } from './handoff.ts'
 
 interface NodeFacts {
   readonly ringSize: number
@@ -52,15 +52,8 @@ export async function configuration(
   const settings = await admin.handoffSettings({}, isAll ? undefined : node)
   const rows = [...settings].flatMap(([name, now]): Row[] => {
     if (now === undefined) return []
-    const values: Readonly<Record<string, string | number>> = {
-      nodename: name,
-      ring_size: options.ringSize,
-      storage_backend: options.backend,
-      transfer_limit: now.limit,
-      'handoff.inbound': onOff(now.inbound),
-      'handoff.outbound': onOff(now.outbound),
-      'handoff.port': now.port,
-    }
+    const facts = { nodename: name, ring_size: options.ringSize, storage_backend: options.backend }
+    const values: Row = { ...facts, ...settingsRow(now) }
     return [{ node: name, ...Object.fromEntries(keys.map((key) => [key, values[key] ?? ''])) }]
   })
   return rows.length === 0 ? invalid(`Node ${node} is down`) : printReport([{ rows }], format)

@@ -53,29 +53,19 @@ export function wrapNames(names: readonly string[], width: number): string {
 
 /** @example humanTime(72_000) // '1.20 min' */
 export function humanTime(ms: number, digits = 2): string {
-  const units = [
-    [1_000, 'ms'],
-    [60, 's'],
-    [60, 'min'],
-    [24, 'hr'],
-    [Infinity, 'd'],
-  ] as const
-  let value = ms
-  for (const [next, unit] of units) {
-    if (value < next) return `${value.toFixed(digits)} ${unit}`
-    value /= next
-  }
-  return `${value.toFixed(digits)} d`
+  return inUnits(ms, digits, { ms: 1, s: 1_000, min: 60_000, hr: 3_600_000, d: 86_400_000 })
 }
 
 /** @example humanSize(2_048) // '2.00 KB' */
 export function humanSize(bytes: number): string {
-  const units = ['B', 'KB', 'MB', 'GB', 'TB']
-  const step = Math.max(
-    0,
-    units.findLastIndex((_, power) => bytes >= 1_024 ** power),
-  )
-  return `${(bytes / 1_024 ** step).toFixed(2)} ${units[step] ?? ''}`
+  return inUnits(bytes, 2, { B: 1, KB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30, TB: 2 ** 40 })
+}
+
+/** @param units - ascending from 1. */
+function inUnits(value: number, digits: number, units: Readonly<Record<string, number>>): string {
+  const [unit, size = 1] =
+    Object.entries(units).findLast(([, size]) => Math.max(1, value) >= size) ?? []
+  return `${(value / size).toFixed(digits)} ${unit}`
 }
 
 /*

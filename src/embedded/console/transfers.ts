@@ -8,7 +8,12 @@ import { printAtom } from '../terms/print-term.ts'
 import type { ActiveHandoff } from '../handoff/handoff-manager.ts'
 import { ringIndex } from '../ring/preflist.ts'
 import { failed, ok, type ConsoleAnswer } from './answer.ts'
-import type { HandoffAdmin, HandoffReports, SettingsOfNodes } from './handoff.ts'
+import {
+  type HandoffAdmin,
+  type HandoffReports,
+  type SettingsOfNodes,
+  silentIn,
+} from './handoff.ts'
 import { centred, humanSize, humanTime, rule, titled } from './table.ts'
 import { nodeList } from './ring-reports.ts'
 
@@ -17,7 +22,7 @@ const barWidth = 43
 
 export function transfers(reports: HandoffReports, size: number, nowMs: number): ConsoleAnswer {
   const nodes = [...reports].toSorted(([a], [b]) => compareText(a, b))
-  const down = nodes.filter(([, report]) => report === undefined).map(([node]) => node)
+  const down = silentIn(reports).toSorted()
   const waiting = nodes.toReversed().flatMap(([node, report]) => {
     const count = report?.waiting.length ?? 0
     return count === 0 ? [] : [`${printAtom(node)} waiting to handoff ${count} partitions`]
@@ -97,13 +102,13 @@ export function transferLimits(settings: SettingsOfNodes): ConsoleAnswer {
   const limits = nodes.flatMap(([node, now]) =>
     now === undefined ? [] : [`${String(now.limit).padStart(5)}        ${printAtom(node)}`],
   )
-  const away = nodes.filter(([, now]) => now === undefined)
+
   return ok(
     titled('Transfer Limit'),
     'Limit        Node',
     rule,
     ...limits,
-    ...away.map(([node]) => `(offline)    ${printAtom(node)}`),
+    ...silentIn(new Map(nodes)).map((node) => `(offline)    ${printAtom(node)}`),
     rule,
     "Note: You can change transfer limits with 'riak-admin transfer_limit <limit>'",
     "      and 'riak-admin transfer_limit <node> <limit>'",
@@ -120,13 +125,11 @@ export async function setTransferLimit(
   const limit = Number(text)
   const done = await admin.handoffSettings({ limit }, node)
   if (node !== undefined) {
-    const isSet = done.get(node)?.limit === limit
     const name = printAtom(node)
-    return isSet
-      ? ok(`Set transfer limit for ${name} to ${limit}`)
-      : ok(`Failed to set transfer limit for ${name}`)
+    if (done.get(node)?.limit !== limit) return ok(`Failed to set transfer limit for ${name}`)
+    return ok(`Set transfer limit for ${name} to ${limit}`)
   }
-  const away = [...done].filter(([, now]) => now === undefined).map(([name]) => name)
+  const away = silentIn(done)
   return ok(
     `Setting transfer limit to ${limit} across the cluster`,
     ...(away.length === 0 ? [] : [nodeList('Failed to set limit for: ', away)]),

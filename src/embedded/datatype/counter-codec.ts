@@ -13,9 +13,18 @@
  * basho/riak_dt src/riak_dt_pncounter.erl, riak_dt.erl.
  */
 
-import { TermError, encodeTerm, type Term } from '../terms/external-term.ts'
+import {
+  TermError,
+  encodeTerm,
+  type Term,
+  listOf,
+  elementsOf,
+  binaryOf,
+  integerOf,
+} from '../terms/external-term.ts'
 import { counterFrom, mergeCounters, type CounterEntry, type PnCounter } from './pn-counter.ts'
-import { readTerm, listOf, elementsOf, binaryOf, integerOf } from './stored-terms.ts'
+import { readTerm } from './stored-terms.ts'
+import { ByteWriter } from '../../kernel/byte-fields.ts'
 
 export type CounterForm = 'counter' | 'old'
 
@@ -44,20 +53,17 @@ export function encodeCounter(form: CounterForm, counter: PnCounter): Buffer {
   }
   const ups = encodeSums(counter, ({ up }) => up)
   const downs = encodeSums(counter, ({ down }) => down)
-  const head = Buffer.of(datatypeTag, 1, counterTag, 1)
-  return Buffer.concat([head, uint32(ups.length), ups, uint32(downs.length), downs])
+  return new ByteWriter()
+    .raw(Buffer.of(datatypeTag, 1, counterTag, 1))
+    .block(ups)
+    .block(downs)
+    .done()
 }
 
 function encodeSums(counter: PnCounter, sumOf: (entry: CounterEntry) => bigint): Buffer {
   const present = counter.filter((entry) => sumOf(entry) > 0n)
   const term = present.map((entry) => ({ tuple: [entry.actor, sumOf(entry)] }))
   return Buffer.concat([Buffer.of(sumTag, 1), encodeTerm(term)])
-}
-
-function uint32(value: number): Buffer {
-  const bytes = Buffer.allocUnsafe(4)
-  bytes.writeUInt32BE(value)
-  return bytes
 }
 
 /** @param bytes - behind the module's name. @throws {TermError} */

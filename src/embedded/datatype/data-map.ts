@@ -19,6 +19,9 @@ import {
   tuple,
   tupleElements,
   type Term,
+  binaryOf,
+  elementsOf,
+  listOf,
 } from '../terms/external-term.ts'
 import {
   emptySet,
@@ -44,6 +47,7 @@ import {
   type Change,
   type Deferred,
   type Events,
+  NotPresentError,
 } from './events.ts'
 import {
   fieldCounter,
@@ -54,8 +58,7 @@ import {
   type Flag,
   type Register,
 } from './map-fields.ts'
-import { NotPresentError } from './not-present.ts'
-import { binaryOf, elementsOf, listOf, pairsOf } from './stored-terms.ts'
+import { pairsOf } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 import { compareText } from '../../kernel/text.ts'
 

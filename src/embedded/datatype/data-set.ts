@@ -10,7 +10,15 @@
  * INRIA RR-8083 (2012).
  */
 
-import { atom, isAtomOf, tuple, type Term } from '../terms/external-term.ts'
+import {
+  atom,
+  isAtomOf,
+  tuple,
+  type Term,
+  binaryOf,
+  elementsOf,
+  listOf,
+} from '../terms/external-term.ts'
 import {
   defer,
   deferredFromTerm,
@@ -27,9 +35,9 @@ import {
   type Change,
   type Deferred,
   type Events,
+  NotPresentError,
 } from './events.ts'
-import { NotPresentError } from './not-present.ts'
-import { binaryOf, elementsOf, listOf, pairsOf } from './stored-terms.ts'
+import { pairsOf } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 export interface DataSet {

@@ -9,7 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_crdt.erl, include/riak_kv_types.hrl; basho/riak_dt include/riak_dt_tags.hrl.
  */
 
-import { TermError, type Term } from '../terms/external-term.ts'
+import { TermError, type Term, binaryOf, integerOf, listOf } from '../terms/external-term.ts'
 import {
   counterContentType,
   counterModule,
@@ -32,7 +32,7 @@ import {
   type HyperLogLog,
 } from './hyperloglog.ts'
 import { emptyCounter, incrementCounter, mergeCounters, type PnCounter } from './pn-counter.ts'
-import { binaryOf, integerOf, listOf, readTerm } from './stored-terms.ts'
+import { readTerm } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 type GrowingSet = ReadonlySet<string>

@@ -11,10 +11,19 @@
  * Source: basho/riak_dt src/riak_dt_vclock.erl.
  */
 
-import { encodeTerm, TermError, tuple, tupleElements, type Term } from '../terms/external-term.ts'
-import { listOf, pairsOf, readTerm } from './stored-terms.ts'
+import {
+  encodeTerm,
+  TermError,
+  tuple,
+  tupleElements,
+  type Term,
+  listOf,
+  atom,
+} from '../terms/external-term.ts'
+import { pairsOf, readTerm } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 import { compareText } from '../../kernel/text.ts'
+import { printTerm } from '../terms/print-term.ts'
 
 /** Number of each actor's last event, ≥ 1. */
 export type Events = ReadonlyMap<string, number>
@@ -148,4 +157,18 @@ export function encodeContext(events: Events): Uint8Array {
 /** @throws {TermError} on bytes that are no context. */
 export function decodeContext(bytes: Uint8Array): Events {
   return eventsFromTerm(readTerm(bytes))
+}
+
+/** A removal of what is not there, by a client that did not say what it had seen. */
+export class NotPresentError extends Error {
+  /** In Riak's words: `{precondition,{not_present,…}}`. */
+  readonly text: string
+
+  /** @param removed - an element, or the name and module of a field. */
+  constructor(removed: Term) {
+    const text = printTerm(tuple(atom('precondition'), tuple(atom('not_present'), removed)))
+    super(text)
+    this.name = 'NotPresentError'
+    this.text = text
+  }
 }

@@ -19,8 +19,10 @@ import {
   tuple,
   tupleElements,
   type Term,
+  binaryOf,
+  elementsOf,
+  listOf,
 } from '../terms/external-term.ts'
-import { binaryOf, elementsOf, listOf } from './stored-terms.ts'
 
 export interface HyperLogLog {
   /** 4 to 16; there are 2 to the power of it registers. */

@@ -7,7 +7,17 @@
  * Source: basho/riak_dt src/riak_dt_emcntr.erl, riak_dt_od_flag.erl, riak_dt_lwwreg.erl.
  */
 
-import { atom, isAtomOf, TermError, tuple, type Term } from '../terms/external-term.ts'
+import {
+  atom,
+  isAtomOf,
+  TermError,
+  tuple,
+  type Term,
+  binaryOf,
+  elementsOf,
+  integerOf,
+  listOf,
+} from '../terms/external-term.ts'
 import {
   defer,
   eventsFromTerm,
@@ -24,7 +34,7 @@ import {
   type Deferred,
   type Events,
 } from './events.ts'
-import { binaryOf, elementsOf, integerOf, listOf, pairsOf } from './stored-terms.ts'
+import { pairsOf } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 /** What a map needs of each kind of field: `S` is its state, `V` what clients read. */

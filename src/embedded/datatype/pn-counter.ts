@@ -8,13 +8,12 @@
  *
  * Invariants: one entry an actor, ascending by actor, so that equal counters have equal bytes; numbers
  * never fall. They are bigint: an Erlang integer has no end.
- * Not here: bytes (`counter-codec.ts`), objects and their siblings (`counter-values.ts`).
+ * Not here: bytes (`counter-codec.ts`), objects and their siblings (`data-values.ts`).
  *
  * Source: basho/riak_dt src/riak_dt_pncounter.erl; Shapiro et al., INRIA RR-7506 (2011), §3.1.3.
  */
 
-import { compareBytes } from '../../kernel/bytes.ts'
-import { mergeByActor } from './merge-by-actor.ts'
+import { compareBytes, equalBytes } from '../../kernel/bytes.ts'
 
 export interface CounterEntry {
   /** The vnode's actor id, as in the object's clock. */
@@ -37,30 +36,19 @@ export function counterValue(counter: PnCounter): bigint {
 /** @param by - negative: a decrement; 0 changes nothing and adds no entry. */
 export function incrementCounter(counter: PnCounter, actor: Uint8Array, by: bigint): PnCounter {
   if (by === 0n) return counter
-  const at = counter.findIndex((entry) => compareBytes(entry.actor, actor) >= 0)
-  const place = at === -1 ? counter.length : at
-  const entry = counter[place]
-  const isOwn = entry !== undefined && compareBytes(entry.actor, actor) === 0
-  const { up, down } = isOwn ? entry : { up: 0n, down: 0n }
+  const { up = 0n, down = 0n } = counter.find((entry) => equalBytes(entry.actor, actor)) ?? {}
   const raised = by > 0n ? { actor, up: up + by, down } : { actor, up, down: down - by }
-  return counter.toSpliced(place, isOwn ? 1 : 0, raised)
+  return mergeCounters(counter, [raised])
 }
 
 /** Commutative, associative, idempotent. */
 export function mergeCounters(a: PnCounter, b: PnCounter): PnCounter {
-  return mergeByActor(a, b, larger)
+  return counterFrom([...a, ...b])
 }
 
 /** Takes entries in any order, and keeps the larger numbers of each actor. */
 export function counterFrom(entries: readonly CounterEntry[]): PnCounter {
-  const counter: CounterEntry[] = []
-  for (const entry of entries.toSorted((a, b) => compareBytes(a.actor, b.actor))) {
-    const last = counter.at(-1)
-    const isTwin = last !== undefined && compareBytes(last.actor, entry.actor) === 0
-    if (isTwin) counter[counter.length - 1] = larger(last, entry)
-    else counter.push(entry)
-  }
-  return counter
+  return oneByActor(entries, larger)
 }
 
 function larger(a: CounterEntry, b: CounterEntry): CounterEntry {
@@ -69,4 +57,21 @@ function larger(a: CounterEntry, b: CounterEntry): CounterEntry {
     up: a.up > b.up ? a.up : b.up,
     down: a.down > b.down ? a.down : b.down,
   }
+}
+
+/**
+ * One entry an actor, ascending by actor: of counters, and of the clocks of objects.
+ * @param keep - the entry to keep of two with the same actor.
+ */
+export function oneByActor<E extends { readonly actor: Uint8Array }>(
+  entries: readonly E[],
+  keep: (a: E, b: E) => E,
+): readonly E[] {
+  const single: E[] = []
+  for (const entry of entries.toSorted((a, b) => compareBytes(a.actor, b.actor))) {
+    const last = single.at(-1)
+    if (last === undefined || !equalBytes(last.actor, entry.actor)) single.push(entry)
+    else single[single.length - 1] = keep(last, entry)
+  }
+  return single
 }

@@ -15,11 +15,11 @@ import {
   decodeTerm,
   isAtomOf,
   isImproper,
-  isInteger,
   isList,
-  isTuple,
   TermError,
   type Term,
+  listOf,
+  elementsOf,
 } from '../terms/external-term.ts'
 
 /** A dictionary within maps within maps: each takes twelve levels. */
@@ -45,29 +45,6 @@ function inflated(bytes: Uint8Array): Uint8Array {
   }
 }
 
-/** The elements of a tuple of this size. @throws {TermError} on anything else. */
-export function elementsOf(term: Term | undefined, size: number): readonly Term[] {
-  if (!isTuple(term) || term.tuple.length !== size) {
-    throw new TermError(`no tuple of ${size}`)
-  }
-  return term.tuple
-}
-
-export function listOf(term: Term | undefined): readonly Term[] {
-  if (!isList(term)) throw new TermError('no list')
-  return term
-}
-
-export function binaryOf(term: Term | undefined): Uint8Array {
-  if (!(term instanceof Uint8Array)) throw new TermError('no binary')
-  return term
-}
-
-export function integerOf(term: Term | undefined): bigint {
-  if (!isInteger(term)) throw new TermError('no integer')
-  return BigInt(term)
-}
-
 /** The pairs of a dictionary in either form. @throws {TermError} on anything else. */
 export function pairsOf(term: Term | undefined): readonly (readonly [key: Term, value: Term])[] {
   if (isList(term)) {
@@ -78,12 +55,10 @@ export function pairsOf(term: Term | undefined): readonly (readonly [key: Term, 
   }
   const [name, , , , , , , , segments] = elementsOf(term, 9)
   if (!isAtomOf(name, 'dict')) throw new TermError('no dictionary')
-  return tupleOf(segments).flatMap(tupleOf).flatMap(listOf).map(dictPair)
-}
-
-function tupleOf(term: Term | undefined): readonly Term[] {
-  if (!isTuple(term)) throw new TermError('no tuple')
-  return term.tuple
+  return elementsOf(segments)
+    .flatMap((segment) => elementsOf(segment))
+    .flatMap(listOf)
+    .map(dictPair)
 }
 
 /** `[key | value]`: a longer list where the value is a list itself. */

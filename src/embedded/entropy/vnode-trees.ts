@@ -121,7 +121,7 @@ export class PartitionTrees {
     this.#kept.set(partition, { trees: new Map(loaded), builtMs })
   }
 
-  #place(at: Bkey): { readonly id: string; readonly place: TreePlace } | undefined {
+  #place(at: Bkey): { readonly id: string; readonly place: TreeLocation } | undefined {
     const { buckets, ringSize } = this.#options
     const settings = buckets.settings(at)
     if (settings === undefined) return undefined
@@ -186,13 +186,13 @@ export function emptyTree(): HashTree {
 }
 
 /** The place of an object in the trees, from the hash that places it on the ring. */
-export interface TreePlace {
+export interface TreeLocation {
   readonly segment: number
   readonly seed: number
 }
 
 /** @param hash - `hashKey`, 20 bytes; its first bytes choose the tree. */
-function placeInTree(hash: Buffer): TreePlace {
+function placeInTree(hash: Buffer): TreeLocation {
   return { segment: hash.readUInt16BE(4) % segmentCount, seed: hash.readUInt32BE(8) }
 }
 
@@ -214,6 +214,6 @@ function hashClock(seed: number, clock: Vclock): number {
 }
 
 /** Adds an object to the tree, or removes it. */
-function toggle(tree: HashTree, { segment, seed }: TreePlace, clock: Vclock): void {
+function toggle(tree: HashTree, { segment, seed }: TreeLocation, clock: Vclock): void {
   tree[segment] = ((tree[segment] ?? 0) ^ hashClock(seed, clock)) >>> 0
 }

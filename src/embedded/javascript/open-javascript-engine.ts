@@ -20,13 +20,16 @@
 
 import type { Clock, Log, Threads, Timer } from '../../kernel/ports.ts'
 import { EngineThread, type ThreadAnswer } from './engine-thread.ts'
-import type {
-  JavascriptCall,
-  JavascriptEngine,
-  JavascriptError,
-  JavascriptResult,
+import {
+  type JavascriptCall,
+  type JavascriptEngine,
+  type JavascriptError,
+  type JavascriptResult,
+  inRiaksWords,
+  javascriptError,
+  readLines,
+  type ReadLines,
 } from './javascript-engine.ts'
-import { inRiaksWords, javascriptError, readLines, type ReadLines } from './result-lines.ts'
 
 /** Number of engines, each in its own thread. */
 const javascriptWorkers = 2
@@ -87,9 +90,7 @@ export function openJavascriptEngine(
 class ThreadPool implements JavascriptEngine {
   readonly #deps: EngineDeps
   readonly #workers: number
-  readonly #callMsMax: number
-  readonly #quickMs: number
-  readonly #file: URL | undefined
+  readonly #options: EngineOptions
   readonly #fresh: Task[] = []
   readonly #slow: Task[] = []
   /** In the order in which their calls began. */
@@ -104,9 +105,7 @@ class ThreadPool implements JavascriptEngine {
   constructor(deps: EngineDeps, options: EngineOptions) {
     this.#deps = deps
     this.#workers = options.workers ?? javascriptWorkers
-    this.#callMsMax = options.callMsMax ?? javascriptCallMsMax
-    this.#quickMs = options.quickMs ?? javascriptQuickMs
-    this.#file = options.file
+    this.#options = options
   }
 
   call(call: JavascriptCall): Promise<readonly JavascriptResult[]> {
@@ -183,7 +182,7 @@ class ThreadPool implements JavascriptEngine {
   }
 
   #openLane(): Lane {
-    const thread = new EngineThread(this.#deps, this.#file)
+    const thread = new EngineThread(this.#deps, this.#options.file)
     return { thread, task: undefined, job: undefined, timers: [], stopped: undefined }
   }
 
@@ -196,6 +195,7 @@ class ThreadPool implements JavascriptEngine {
 
   async #run(lane: Lane, task: Task): Promise<void> {
     const { clock } = this.#deps
+    const { quickMs = javascriptQuickMs, callMsMax = javascriptCallMsMax } = this.#options
     lane.task = task
     lane.stopped = undefined
     this.#busy.push(lane)
@@ -203,11 +203,11 @@ class ThreadPool implements JavascriptEngine {
     lane.job = job
     const call = { what, argumentLists, job: this.#jobName(job) }
     const answer = await lane.thread.run(call, () => {
-      const quick = clock.after(this.#quickMs, () => {
+      const quick = clock.after(quickMs, () => {
         task.isSlow = true
         this.#relieve()
       })
-      const limit = clock.after(this.#callMsMax, () => this.#stop(lane))
+      const limit = clock.after(callMsMax, () => this.#stop(lane))
       lane.timers = [quick, limit]
     })
     for (const timer of lane.timers) timer.cancel()
@@ -226,7 +226,7 @@ class ThreadPool implements JavascriptEngine {
       return
     }
     const read = readAnswer(task.call, answer, stopped)
-    for (const line of read.said)
+    for (const line of read.logged)
       this.#deps.log.write('info', 'a JavaScript phase says', { ...line })
     if (answer.kind === 'lost' && !this.#isClosed) {
       this.#deps.log.write('warn', 'a JavaScript engine was ended', { reason: answer.reason })
@@ -265,7 +265,7 @@ function readAnswer(
 ): ReadLines {
   if (answer.kind === 'lost') {
     const error = stopped ? timeoutError : javascriptError('unavailable', answer.reason)
-    return { results: [error], said: [] }
+    return { results: [error], logged: [] }
   }
   const { lines, end, reason } = answer.answer
   const read = readLines(lines, what.kind === 'source' ? what.source : '')

@@ -1,7 +1,7 @@
 /**
  * The sandboxes of one thread: runs each call in a new one, or in the one that its job and function had before.
  *
- *     call ──▶ sandbox: runtime, context, prelude, the phase's function ──lines──▶ result-lines.ts
+ *     call ──▶ sandbox: runtime, context, prelude, the phase's function ──lines──▶ javascript-engine.ts
  *              kept for the next call of the same job and function, unless a call failed
  *
  * Making a sandbox takes half a millisecond: little beside a batch of 64 values, much beside a reduce call of
@@ -14,8 +14,8 @@
  * Source: basho/riak_kv src/riak_kv_js_vm.erl (`define_anon_js`, `invoke_js`).
  */
 
-import type { JavascriptFunction } from './javascript-engine.ts'
-import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
+import { isDeepStrictEqual } from 'node:util'
+import { type JavascriptFunction, phaseFile } from './javascript-engine.ts'
 import {
   newQuickJSWASMModuleFromVariant,
   newVariant,
@@ -25,11 +25,10 @@ import {
   type QuickJSContext,
   type QuickJSHandle,
 } from 'quickjs-emscripten-core'
-
 import { assert } from '../../kernel/errors.ts'
-import { phaseFile } from './result-lines.ts'
 import { riakBuiltinNames, riakBuiltins } from './riak-builtins.ts'
 import { sandboxPrelude } from './sandbox-prelude.ts'
+import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
 
 /** An engine with more memory is replaced, because WebAssembly memory never shrinks. */
 const javascriptMemoryBytesKept = 67_108_864
@@ -73,7 +72,7 @@ export async function openSandboxPool(): Promise<SandboxPool> {
   let kept: readonly KeptSandbox[] = []
 
   function takeSandbox({ job, what }: SandboxCall): Sandbox {
-    const found = kept.find((each) => each.job === job && isSame(each.what, what))
+    const found = kept.find((each) => each.job === job && isDeepStrictEqual(each.what, what))
     kept = kept.filter((each) => each !== found)
     return found?.sandbox ?? openSandbox(loaded.quickjs, what)
   }
@@ -109,12 +108,6 @@ export async function openSandboxPool(): Promise<SandboxPool> {
       }
     },
   }
-}
-
-function isSame(one: JavascriptFunction, other: JavascriptFunction): boolean {
-  return one.kind === 'source'
-    ? other.kind === 'source' && one.source === other.source
-    : other.kind === 'name' && one.name === other.name
 }
 
 /*

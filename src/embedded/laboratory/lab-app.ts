@@ -12,6 +12,7 @@
  */
 
 import { readFile } from 'node:fs/promises'
+import { z } from 'zod'
 import { utf8 } from '../../kernel/bytes.ts'
 import { jsonBytes } from '../../kernel/json.ts'
 import type { HttpAnswer, HttpNetwork, HttpRequest, Listening } from '../../kernel/ports.ts'
@@ -147,6 +148,7 @@ export function createLab(
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
   const answerTo = async (request: HttpRequest, url: URL): Promise<HttpAnswer> => {
     const { method } = request
+    const text = z.string()
     const file = files.get(url.pathname)
     if (file !== undefined && method === 'GET') {
       const [name, type] = file
@@ -158,34 +160,24 @@ export function createLab(
       case 'GET /text':
         return json(await texts.read(url.searchParams.get('node') ?? ''))
       case 'POST /text': {
-        const { node, body, revision, by } = fieldsOf(request)
-        if (!isText(node) || !isText(body) || !isText(revision) || !isText(by)) {
-          return json({ said: 'a field is missing' }, 400)
-        }
-        return json(await texts.write(node, body, revision, by))
+        const form = fieldsOf(request, { node: text, body: text, revision: text, by: text })
+        if (form === undefined) return json({ said: 'a field is missing' }, 400)
+        return json(await texts.write(form.node, form.body, form.revision, form.by))
       }
       case 'POST /settle': {
-        const { node, clash, choice } = fieldsOf(request)
-        const asked = labChoices.find((known) => known === choice)
-        if (asked === undefined || !isText(node) || !isText(clash)) {
-          return json({ said: 'choose one of the two texts, or both' }, 400)
-        }
-        return json(await texts.settle(node, clash, asked))
+        const form = fieldsOf(request, { node: text, clash: text, choice: z.enum(labChoices) })
+        if (form === undefined) return json({ said: 'choose one of the two texts, or both' }, 400)
+        return json(await texts.settle(form.node, form.clash, form.choice))
       }
       case 'POST /together': {
-        const { node, by, report } = fieldsOf(request)
-        if (!isText(node) || !isText(by) || !isText(report)) {
-          return json({ said: 'a field is missing' }, 400)
-        }
-        return json((await texts.together?.meet(node, by, report)) ?? {})
+        const form = fieldsOf(request, { node: text, by: text, report: text })
+        if (form === undefined) return json({ said: 'a field is missing' }, 400)
+        return json((await texts.together?.meet(form.node, form.by, form.report)) ?? {})
       }
       case 'POST /act': {
-        const { verb, nodes: named } = fieldsOf(request)
-        const asked = labVerbs.find((known) => known === verb)
-        if (asked === undefined || !Array.isArray(named) || !named.every(isText)) {
-          return json({ said: 'no such verb' }, 400)
-        }
-        return json({ said: await nodes.act(asked, named) })
+        const form = fieldsOf(request, { verb: z.enum(labVerbs), nodes: z.array(text) })
+        if (form === undefined) return json({ said: 'no such verb' }, 400)
+        return json({ said: await nodes.act(form.verb, form.nodes) })
       }
       default: {
         const script = texts.together?.script(url.pathname)
@@ -221,11 +213,9 @@ function json(value: unknown, status = 200): HttpAnswer {
   return answer(status, 'application/json', jsonBytes(value))
 }
 
-function fieldsOf({ body }: HttpRequest): Readonly<Record<string, unknown>> {
+/** @returns undefined where a field is missing, or of another kind. */
+function fieldsOf<Shape extends z.ZodRawShape>({ body }: HttpRequest, shape: Shape) {
   const text = utf8(body)
   if (text.length > textCharsMax) throw new Error('that is too long for the Lab')
-  const parsed: unknown = JSON.parse(text)
-  return typeof parsed === 'object' && parsed !== null ? { ...parsed } : {}
+  return z.object(shape).safeParse(JSON.parse(text)).data
 }
-
-const isText = (value: unknown): value is string => typeof value === 'string'

@@ -68,9 +68,9 @@ async function act(
   verb: LabVerb,
   nodes: readonly string[],
 ): Promise<string> {
-  const said: string[] = []
+  const sentences: string[] = []
   const say = (text: string): void => {
-    said.push(text)
+    sentences.push(text)
   }
   const terminal = { print: say, tell: say, ask: say, isInteractive: false }
   const whole = { ...lab, terminal }
@@ -92,7 +92,7 @@ async function act(
     if (!(error instanceof CommandError) && !(error instanceof OperationError)) throw error
     say(error.message)
   }
-  return said.join('; ')
+  return sentences.join('; ')
 }
 
 /** Without nodes that have left the cluster, whose data is still on the disk. */

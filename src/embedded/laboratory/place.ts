@@ -19,9 +19,11 @@ import {
 import { CommandError } from '../../terminal/command-error.ts'
 import { blogFolder, namedFolder } from '../../terminal/variables.ts'
 import { ownCommand, shellWord, shortPath } from '../../terminal/terminal.ts'
-import { readFile, rm } from 'node:fs/promises'
+import { readFile, rm, mkdir, writeFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { folderTrouble } from '../../terminal/folder-trouble.ts'
+import type { Random } from '../../kernel/ports.ts'
+import { parsedJson } from '../../kernel/json.ts'
 
 const ownFolder = './lab'
 
@@ -127,11 +129,8 @@ const schema: z.ZodType<LaboratorySettings> = z.object({
 const fileOf = (dataFolder: string): string => join(riakFolder(dataFolder), 'laboratory.json')
 
 export async function readSettings(dataFolder: string): Promise<LaboratorySettings | undefined> {
-  try {
-    return schema.safeParse(JSON.parse(await readFile(fileOf(dataFolder), 'utf8'))).data
-  } catch {
-    return undefined
-  }
+  return schema.safeParse(parsedJson(await readFile(fileOf(dataFolder), 'utf8').catch(() => '')))
+    .data
 }
 
 export async function removeSettings(dataFolder: string): Promise<void> {
@@ -147,4 +146,42 @@ export async function writeSettings(
   } catch (error) {
     throw folderTrouble(dataFolder, error)
   }
+}
+
+/* The secret that the nodes of a cluster share: from a file, or made at the first start. */
+
+export function ownCookieFile(dataFolder: string): string {
+  return join(riakFolder(dataFolder), 'cookie')
+}
+
+/**
+ * @param file - `--cookie-file`; undefined: the one in the data folder, which is created if it is missing.
+ * @throws CommandError (2) if the file cannot be read, or the secret is too short.
+ */
+export async function clusterCookie(
+  dataFolder: string,
+  file: string | undefined,
+  random: Random,
+): Promise<Uint8Array> {
+  const path = file ?? ownCookieFile(dataFolder)
+  if (file === undefined) {
+    await mkdir(riakFolder(dataFolder), { recursive: true, mode: 0o700 }).catch(
+      (error: unknown) => {
+        throw folderTrouble(dataFolder, error)
+      },
+    )
+    const made = Buffer.from(random.bytes(24)).toString('base64url')
+    // `wx`: if several nodes start at the same time, one creates the file, and all read it.
+    await writeFile(path, `${made}\n`, { mode: 0o600, flag: 'wx' }).catch(() => undefined)
+  }
+  const text = await readFile(path, 'utf8').catch((error: unknown) => {
+    const why = error instanceof Error ? error.message : String(error)
+    throw new CommandError(`the cookie file ${path} cannot be read: ${why}`, 2)
+  })
+  const cookie = text.trim()
+  if (cookie.length >= 8) return Buffer.from(cookie)
+  throw new CommandError(
+    `the cookie in ${path} is shorter than 8 characters: anybody could guess it`,
+    2,
+  )
 }

@@ -23,11 +23,8 @@ import {
 } from '../commands/node-file.ts'
 import { askNode } from '../commands/riak-admin.ts'
 import { shellWord } from '../../terminal/terminal.ts'
-import { clusterCookie } from './cookie.ts'
-import { createLabNodes } from './lab-nodes.ts'
-import { endNode, spawnNode, whenUp } from './node-process.ts'
-import { askReport, type NodeReport } from '../commands/node-report.ts'
 import {
+  clusterCookie,
   isOfBlog,
   nodeCommand,
   readSettings,
@@ -35,6 +32,9 @@ import {
   writeSettings,
   type LaboratorySettings,
 } from './place.ts'
+import { createLabNodes } from './lab-nodes.ts'
+import { endNode, spawnNode, whenUp } from './node-process.ts'
+import { askReport, type NodeReport } from '../commands/node-report.ts'
 import type { Host, Laboratory } from '../commands/host.ts'
 
 export interface StartNodesOptions extends Laboratory {

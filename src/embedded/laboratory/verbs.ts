@@ -233,7 +233,7 @@ export async function attachTo(lab: Laboratory, text: string): Promise<void> {
     const argv = line.trim().split(/\s+/)
     if (line.trim() === 'exit' || line.trim() === 'q().') break
     if (argv[0] !== '') {
-      const tell = (said: string): void => lab.terminal.print(said.trimEnd())
+      const tell = (output: string): void => lab.terminal.print(output.trimEnd())
       const answer = await askNode(lab.environment.dataFolder, argv, tell, name)
       lab.terminal.print(answer?.stdout.trimEnd() ?? `${shortName(name)} does not answer`)
     }

@@ -58,29 +58,14 @@ export async function callJavascript(
 
 /** Riak's form of a JavaScript error: the fields of the engine's report, or an atom. */
 export function errorTerm(error: JavascriptError): Term {
-  const member = (name: string, value: Term): Term => tuple(Buffer.from(name), value)
-  switch (error.fault) {
-    case 'timeout':
-    case 'overload':
-      return atom(error.fault)
-    case 'not-a-list':
-      return atom('non_list_result')
-    case 'undefined':
-      // Riak's driver words this error itself, not the engine.
-      return [
-        member('error', Buffer.from(error.message)),
-        member('lineno', 0),
-        member('source', Buffer.from(error.source)),
-      ]
-    case 'exception':
-    case 'too-large':
-    case 'unavailable':
-      return [
-        member('lineno', error.lineno),
-        member('message', Buffer.from(error.message)),
-        member('source', Buffer.from(error.source)),
-      ]
-  }
+  const { fault, lineno } = error
+  if (fault === 'timeout' || fault === 'overload') return atom(fault)
+  if (fault === 'not-a-list') return atom('non_list_result')
+  const [message, source] = [Buffer.from(error.message), Buffer.from(error.source)]
+  // Riak's driver words `undefined` itself, not the engine.
+  const report =
+    fault === 'undefined' ? { error: message, lineno: 0, source } : { lineno, message, source }
+  return Object.entries(report).map(([name, value]) => tuple(Buffer.from(name), value))
 }
 
 /*

@@ -57,11 +57,11 @@ export async function* runMap(context: JobContext, map: MapPhase, source: Flow):
     reading.count = nextReadCount(reading.count, inputs)
     return inputs
   })
-  const made =
+  const results =
     call.kind === 'javascript'
       ? javascriptRows(context, map, call, reads)
       : ownRows(context, map, reads)
-  for await (const rows of made) {
+  for await (const rows of results) {
     if (rows.list.length === 0) continue
     if (map.phase.isKept) await context.keep({ phase: map.number, rows })
     yield rows
@@ -112,20 +112,20 @@ async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow 
     for (const input of inputs) {
       if (turns.isOver()) await turns.next()
       if (call.kind === 'registered') {
-        const made = checked(map, input, () => callRegistered(call.call, input, arg))
-        if (map.feedsMap) requireKeys(map, input, made.map(termOfJson))
-        for (const value of made) values.push(value)
+        const results = checked(map, input, () => callRegistered(call.call, input, arg))
+        if (map.feedsMap) requireKeys(map, input, results.map(termOfJson))
+        for (const value of results) values.push(value)
         continue
       }
       if (call.kind !== 'built-in' && call.kind !== 'link') {
         throw workerNotStarted(map.number, input.target.bkey)
       }
-      const made =
+      const results =
         call.kind === 'link'
           ? links(call, input)
           : checked(map, input, () => call.call(input, arg) as readonly Term[])
-      if (map.feedsMap) requireKeys(map, input, made)
-      for (const term of made) terms.push(term)
+      if (map.feedsMap) requireKeys(map, input, results)
+      for (const term of results) terms.push(term)
     }
     yield call.kind === 'registered'
       ? { kind: 'values', list: values }

@@ -32,11 +32,10 @@ import { runPrereduce, runReduce } from './reduce-phase.ts'
 /** Jobs at the same time in a node; further ones are refused as overload. */
 export const mapReduceJobsMax = 64
 
-/** Counters for `status`, where a job is called a pipeline. */
-export interface JobCounters {
-  onStart(): void
-  onRefused(): void
-  onEnd(): void
+/** For `status`, where a job is called a pipeline. */
+export interface JobStats {
+  readonly active: { pipeline: number }
+  add(measure: 'pipeline_create' | 'pipeline_create_error'): void
 }
 
 export interface MapReduce {
@@ -55,7 +54,7 @@ interface SharedByJobs {
   readonly total: HeldTotal
 }
 
-export function createMapReduce(world: JobWorld, clock: Clock, counters: JobCounters): MapReduce {
+export function createMapReduce(world: JobWorld, clock: Clock, stats: JobStats): MapReduce {
   const shared: SharedByJobs = { world, clock, queue: new TurnQueue(clock), total: { bytes: 0 } }
   const running = new Set<JobRun>()
   let isStopped = false
@@ -65,7 +64,7 @@ export function createMapReduce(world: JobWorld, clock: Clock, counters: JobCoun
       if (isFull) throw new JobFailedError({ kind: 'overload' })
       return callsOf(world, job.phases)
     } catch (error) {
-      counters.onRefused()
+      stats.add('pipeline_create_error')
       throw error
     }
   }
@@ -73,10 +72,11 @@ export function createMapReduce(world: JobWorld, clock: Clock, counters: JobCoun
     turns: () => new Turns(shared.queue),
     start: (job) => {
       const run = new JobRun(shared, job, admitted(job), (ended) => {
-        if (running.delete(ended)) counters.onEnd()
+        if (running.delete(ended)) stats.active.pipeline--
       })
       running.add(run)
-      counters.onStart()
+      stats.add('pipeline_create')
+      stats.active.pipeline++
       return run
     },
     stop: () => {

@@ -13,13 +13,13 @@ import { defaultType } from '../ring/preflist.ts'
 import {
   atom,
   chars,
-  isAtom,
   isFloat,
   isInteger,
   isList,
   tuple,
   pairOf,
   type Term,
+  isAtomOf,
 } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ErlangError, invalidJob, JobFailedError } from './job-errors.ts'
@@ -81,14 +81,8 @@ const saying = (...parts: readonly (string | Term)[]): Term =>
   parts.map((part) => (typeof part === 'string' ? chars(part) : jsonIolist(part)))
 
 function invalidInput(term: Term): JobFailedError {
-  const said = saying(
-    'Unrecognized format of "inputs" field:',
-    '   ',
-    term,
-    '\n\n',
-    ...inputFormats,
-  )
-  return invalidJob('inputs', said)
+  const head = ['Unrecognized format of "inputs" field:', '   ']
+  return invalidJob('inputs', saying(...head, term, '\n\n', ...inputFormats))
 }
 
 /** Checks one input of a list. @throws JobFailedError */
@@ -188,18 +182,13 @@ function parsePhase(phase: Term, isLast: boolean): Phase {
     )
   }
   const keep = memberOf(spec, 'keep')
-  const isKept = keep === undefined ? isLast : truth(keep)
-  if (isKept === undefined) {
+  const isKept = keep === undefined ? isLast : isAtomOf(keep, 'true')
+  if (keep !== undefined && !isKept && !isAtomOf(keep, 'false')) {
     throw refuseQuery('The "keep" field was not a boolean value in:\n   ', phase, '\n')
   }
   if (kind === 'link') return linkPhase(spec, isKept)
   const arg = memberOf(spec, 'arg') ?? atom('none')
   return { kind, function: phaseFunction(spec), arg, isKept }
-}
-
-function truth(term: Term): boolean | undefined {
-  if (!isAtom(term)) return undefined
-  return term.atom === 'true' ? true : term.atom === 'false' ? false : undefined
 }
 
 function linkPhase(spec: readonly Term[], isKept: boolean): Phase {
@@ -289,8 +278,8 @@ const atomCharsMax = 255
 function namedFunction(module: Uint8Array, name: Uint8Array, spec: readonly Term[]): PhaseFunction {
   for (const [what, bytes] of Object.entries({ module, function: name })) {
     if (bytes.length <= atomCharsMax) continue
-    const said = `Could not convert "${what}" field value to an atom in:   `
-    throw refuseQuery(said, struct(spec), '\n')
+    const sentence = `Could not convert "${what}" field value to an atom in:   `
+    throw refuseQuery(sentence, struct(spec), '\n')
   }
   return { kind: 'modfun', module: latin1(module), function: latin1(name) }
 }

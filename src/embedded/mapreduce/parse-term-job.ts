@@ -75,16 +75,16 @@ function parseInputs(term: Term): JobInputs {
 }
 
 function refuseInputs(term: Term): never {
-  const said =
+  const sentence =
     'Inputs must be a binary bucket, a tuple of bucket and key-filters, a list of target tuples, or a search, index, or modfun tuple:'
-  throw invalidJob('inputs', tuple(chars(said), term))
+  throw invalidJob('inputs', tuple(chars(sentence), term))
 }
 
 function keyInputs(list: readonly Term[]): JobInputs {
   const at = list.findIndex((input) => !isTarget(input))
   if (at === -1) return { kind: 'keys', list }
-  const said = chars('Inputs target tuples must be {B,K} or {{B,K},KeyData}:')
-  throw invalidJob('inputs', tuple(said, list.slice(at)))
+  const sentence = chars('Inputs target tuples must be {B,K} or {{B,K},KeyData}:')
+  throw invalidJob('inputs', tuple(sentence, list.slice(at)))
 }
 
 /** `{B,K}`, `{{B,K},KeyData}` or `{{{T,B},K},KeyData}`. */

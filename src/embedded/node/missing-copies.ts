@@ -19,7 +19,13 @@ import { metaKeys } from '../objects/meta-keys.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'
 import type { Peers } from '../peers/peers.ts'
 import { membersOf, partitionsOf, statusOf, type RingState } from '../ring/ring-state.ts'
-import { batchSize, listBuckets, settingsFor, type QueryMachinery } from '../query/coverage.ts'
+import {
+  batchSize,
+  listBuckets,
+  settingsFor,
+  type QueryMachinery,
+  inBatches,
+} from '../query/coverage.ts'
 import { planCoverage } from '../query/coverage-plan.ts'
 import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
@@ -143,7 +149,7 @@ export class MissingCopies {
 
 // Finds the keys that other nodes hold and a node should hold as well.
 
-interface Searched {
+interface CopySearch {
   readonly self: string
   readonly queries: QueryMachinery
   readonly vnodes: LocalVnodes
@@ -152,12 +158,12 @@ interface Searched {
 }
 
 /** @throws RiakError `insufficient_vnodes_available` while a key may be on nodes that are down alone. */
-export async function* findMissing(searched: Searched): AsyncGenerator<readonly Bkey[]> {
-  for (const name of searched.types) {
+export async function* findMissing(search: CopySearch): AsyncGenerator<readonly Bkey[]> {
+  for (const name of search.types) {
     const type = Buffer.from(name)
-    assertSeen(searched.queries, { type, bucket: noBytes })
-    for await (const buckets of listBuckets(searched.queries, type, { timeoutMs: 0 })) {
-      for (const bucket of buckets) yield* missingIn(searched, { type, bucket })
+    assertSeen(search.queries, { type, bucket: noBytes })
+    for await (const buckets of listBuckets(search.queries, type, { timeoutMs: 0 })) {
+      for (const bucket of buckets) yield* missingIn(search, { type, bucket })
     }
   }
 }
@@ -170,25 +176,20 @@ function assertSeen(queries: QueryMachinery, of: BucketId): void {
   if (!ring.members.every(isUp)) throw new RiakError('insufficient_vnodes_available')
 }
 
-async function* missingIn(searched: Searched, of: BucketId): AsyncGenerator<readonly Bkey[]> {
-  const { self, queries } = searched
+async function* missingIn(search: CopySearch, of: BucketId): AsyncGenerator<readonly Bkey[]> {
+  const { self, queries } = search
   assertSeen(queries, of)
   const { ring, isUp } = queries.cluster
   // Every node is asked, also for copies that it holds beside others: one of them may lack some, too.
   for (const [partition, node] of ring.owners.entries()) {
     if (node === self || !isUp(node)) continue
-    let keys: Uint8Array[] = []
-    for await (const key of queries.folds.keys({ partition, node }, { of })) {
-      if (keys.push(key) < batchSize) continue
-      yield await lackedHere(searched, of, keys)
-      keys = []
-    }
-    if (keys.length > 0) yield await lackedHere(searched, of, keys)
+    const keys = queries.folds.keys({ partition, node }, { of })
+    for await (const batch of inBatches(keys, batchSize)) yield await lackedHere(search, of, batch)
   }
 }
 
 async function lackedHere(
-  { self, queries, vnodes }: Searched,
+  { self, queries, vnodes }: CopySearch,
   of: BucketId,
   keys: readonly Uint8Array[],
 ): Promise<readonly Bkey[]> {

@@ -30,10 +30,9 @@ import {
   type QueryMachinery,
 } from '../query/coverage.ts'
 import { runIndexQuery } from '../query/index-query.ts'
-import { checkConditions } from '../quorum/conditions.ts'
+import { checkConditions, runPut, type PutMachinery } from '../quorum/put-fsm.ts'
 import { runDelete, tombstonePauseMs, type DeleteSteps } from '../quorum/delete.ts'
 import { runGet, type GetMachinery } from '../quorum/get-fsm.ts'
-import { runPut, type PutMachinery } from '../quorum/put-fsm.ts'
 import { place, type Cluster } from '../quorum/request.ts'
 import type { BucketTypes } from '../ring/bucket-types.ts'
 import { Buckets } from '../ring/buckets.ts'
@@ -52,14 +51,13 @@ import {
 } from '../objects/requests.ts'
 import { Security } from '../security/security.ts'
 import { Stamps, makeKey } from './stamps.ts'
-import { NodeStats } from './stats.ts'
+import { NodeStats, type Fsm } from './stats.ts'
 import { VnodeActors } from '../vnode/actor.ts'
 import { VnodeBackend } from '../vnode/backend.ts'
 import { bkeyOf, type Bkey } from '../objects/disk-keys.ts'
 import { normaliseIndexes } from '../objects/index-entries.ts'
 import { LocalVnodes } from '../vnode/local-vnodes.ts'
 import type { ObjectContent, RiakObject } from '../objects/riak-object.ts'
-import type { VnodeTransport } from '../vnode/vnode-transport.ts'
 
 const deleteModeDefault = 3_000
 const fsmLimitDefault = 50_000
@@ -116,8 +114,7 @@ export class EmbeddedRiakNode {
   readonly buckets: Buckets
   private readonly cluster: Cluster
   private readonly vnodes: LocalVnodes
-  /** Reaches the vnodes of the whole cluster. */
-  private readonly transport: VnodeTransport
+  private readonly machinery: GetMachinery & PutMachinery
   readonly mapReduce: MapReduce
   /** Handoff and anti-entropy. */
   readonly healing: NodeHealing
@@ -162,18 +159,33 @@ export class EmbeddedRiakNode {
       deleteMode: options.deleteMode ?? deleteModeDefault,
       keptBytes: options.keptBytes ?? keptCopiesBytesMax,
       counters: {
-        onGet: () => stats.vnodeGets.add(1),
+        onGet: () => stats.add('vnode_gets'),
         onPut: (postings) => {
-          stats.vnodePuts.add(1)
-          stats.indexPostings.add(postings)
+          stats.add('vnode_puts')
+          stats.add('vnode_index_writes_postings', postings)
         },
       },
     })
     const all = peers && new ClusterVnodes(peers, this.vnodes, backend, ring.size)
-    this.transport = all ?? this.vnodes
+    this.machinery = {
+      cluster: this.cluster,
+      transport: all ?? this.vnodes,
+      clock,
+      node: name,
+      coordinatorMs: options.cluster?.timers.coordinatorMs,
+      onRepair: () => stats.add('read_repairs'),
+    }
     const isCovering = peers?.isCovering.bind(peers)
     this.queries = { cluster: this.cluster, folds: all ?? backend, clock, isCovering }
-    this.mapReduce = this.makeMapReduce()
+    const world = {
+      ...this.machinery,
+      pattern: patternsWith(clock),
+      modules: options.modules ?? new Map(),
+      javascript: options.javascript,
+      listKeys: this.listKeys.bind(this),
+      index: this.index.bind(this),
+    }
+    this.mapReduce = createMapReduce(world, clock, stats)
     this.healing = new NodeHealing(options, {
       vnodes: this.vnodes,
       actors,
@@ -194,26 +206,18 @@ export class EmbeddedRiakNode {
     void this.options.cluster?.peers.serve(true)
   }
 
-  async get(of: BucketId, key: Uint8Array, options: NodeGetOptions): Promise<NodeGetResult> {
+  get(of: BucketId, key: Uint8Array, options: NodeGetOptions): Promise<NodeGetResult> {
     const stats = this.statistics
-    if (!this.admits(0)) {
-      stats.getsRejected.add(1)
-      throw new RiakError('overload')
-    }
-    const startMs = this.options.clock.monotonicMs()
-    stats.getsActive++
-    try {
-      const result = await runGet(this.machinery(), bkeyOf(of, key), options)
-      if (result.kind === 'found') stats.siblings.add(result.object.values.length)
-      return result
-    } catch (error) {
-      stats.getErrors.add(1)
-      throw error
-    } finally {
-      stats.getsActive--
-      stats.getTimes.add(stats.microsSince(startMs))
-      this.settle()
-    }
+    return this.admitted('node_get_fsm', 0, async () => {
+      try {
+        const result = await runGet(this.machinery, bkeyOf(of, key), options)
+        if (result.kind === 'found') stats.add('node_get_fsm_siblings', result.object.values.length)
+        return result
+      } catch (error) {
+        stats.add('node_get_fsm_errors')
+        throw error
+      }
+    })
   }
 
   /** Without a `key` the node makes one (base 62). @returns the key, and the object if asked for. */
@@ -270,11 +274,8 @@ export class EmbeddedRiakNode {
     const steps: DeleteSteps = {
       get: (how) => this.get(of, key, how),
       putTombstone: async (seen, how) => {
-        await this.write(
-          at,
-          { vclock: seen, content: { value: noBytes } },
-          { ...how, isDeleted: true },
-        )
+        const tombstone = { vclock: seen, content: { value: noBytes } }
+        await this.write(at, tombstone, { ...how, isDeleted: true })
       },
       reapSoon: (how) => {
         this.options.clock.after(tombstonePauseMs, () => {
@@ -289,7 +290,7 @@ export class EmbeddedRiakNode {
   /** Batches, each key once; ends early by `return()`. */
   async *listKeys(of: BucketId, options: ListOptions): AsyncGenerator<readonly Uint8Array[], void> {
     const { timeoutMs = listTimeoutMsDefault } = options
-    yield* this.counted('listsActive', timeoutMs, () => listKeys(this.queries, of, options))
+    yield* this.counted('list_fsm', timeoutMs, () => listKeys(this.queries, of, options))
   }
 
   async *listBuckets(
@@ -297,7 +298,7 @@ export class EmbeddedRiakNode {
     options: ListOptions,
   ): AsyncGenerator<readonly Uint8Array[], void> {
     const { timeoutMs = listTimeoutMsDefault } = options
-    yield* this.counted('listsActive', timeoutMs, () => listBuckets(this.queries, type, options))
+    yield* this.counted('list_fsm', timeoutMs, () => listBuckets(this.queries, type, options))
   }
 
   /** Batches of results; the continuation (external term format, base64 text) is the return value. */
@@ -305,7 +306,7 @@ export class EmbeddedRiakNode {
     query: NodeIndexQuery,
   ): AsyncGenerator<readonly NodeIndexResult[], Uint8Array | undefined, undefined> {
     const { timeoutMs } = query
-    return yield* this.counted('indexesActive', timeoutMs, () => runIndexQuery(this.queries, query))
+    return yield* this.counted('index_fsm', timeoutMs, () => runIndexQuery(this.queries, query))
   }
 
   preflist(of: BucketId, key: Uint8Array): readonly Replica[] {
@@ -349,8 +350,7 @@ export class EmbeddedRiakNode {
   private async shutDown(): Promise<void> {
     // Other nodes stop sending requests when they hear this; those already sent are still answered.
     await this.options.cluster?.peers.serve(false)
-    const { getsActive, putsActive } = this.statistics
-    if (getsActive + putsActive > 0) {
+    if (this.underWay() > 0) {
       await new Promise<void>((resolve) => {
         const timer = this.options.clock.after(5_000, resolve)
         this.whenQuiet = () => {
@@ -367,43 +367,30 @@ export class EmbeddedRiakNode {
     await this.options.disk.close()
   }
 
-  private machinery(): GetMachinery & PutMachinery {
-    return {
-      cluster: this.cluster,
-      transport: this.transport,
-      clock: this.options.clock,
-      node: this.name,
-      coordinatorMs: this.options.cluster?.timers.coordinatorMs,
-      onRepair: () => this.statistics.repairs.add(1),
-    }
-  }
-
-  private makeMapReduce(): MapReduce {
-    const { clock, modules = new Map(), javascript } = this.options
-    const world = {
-      cluster: this.cluster,
-      transport: this.transport,
-      pattern: patternsWith(clock),
-      modules,
-      javascript,
-      listKeys: this.listKeys.bind(this),
-      index: this.index.bind(this),
-    }
-    return createMapReduce(world, clock, this.statistics.pipelineCounters())
-  }
-
-  /** Whether another request with so many bytes is within the limits. */
-  private admits(bytes: number): boolean {
+  /** Runs a request with so many bytes, and counts it. @throws RiakError `overload` beyond the limits. */
+  private async admitted<T>(fsm: Fsm, bytes: number, run: () => Promise<T>): Promise<T> {
     if (this.stopping !== undefined) throw new RiakError('all_nodes_down')
-    const { getsActive, putsActive } = this.statistics
-    const limit = this.options.fsmLimit ?? fsmLimitDefault
-    if (getsActive + putsActive >= limit) return false
-    return this.putBytes === 0 || this.putBytes + bytes <= limits.putBytesInFlightMax
+    const stats = this.statistics
+    const fits = this.putBytes === 0 || this.putBytes + bytes <= limits.putBytesInFlightMax
+    if (!fits || this.underWay() >= (this.options.fsmLimit ?? fsmLimitDefault)) {
+      stats.add(`${fsm}_rejected`)
+      throw new RiakError('overload')
+    }
+    const startMs = this.options.clock.monotonicMs()
+    stats.active[fsm]++
+    this.putBytes += bytes
+    try {
+      return await run()
+    } finally {
+      stats.active[fsm]--
+      this.putBytes -= bytes
+      stats.took(fsm, startMs)
+      if (this.underWay() === 0) this.whenQuiet()
+    }
   }
 
-  private settle(): void {
-    const { getsActive, putsActive } = this.statistics
-    if (this.stopping !== undefined && getsActive + putsActive === 0) this.whenQuiet()
+  private underWay(): number {
+    return this.statistics.active.node_get_fsm + this.statistics.active.node_put_fsm
   }
 
   private keyed({ type, bucket }: BucketId, key: Uint8Array | undefined): Bkey {
@@ -416,7 +403,7 @@ export class EmbeddedRiakNode {
   }
 
   /** Every put, update and delete. @param given - a whole object, or a client's content with its clock. */
-  private async write(
+  private write(
     at: Bkey,
     given: RiakObject | { readonly vclock: Vclock; readonly content: ObjectContent },
     options: NodePutOptions,
@@ -429,23 +416,9 @@ export class EmbeddedRiakNode {
       const value = this.stamps.value(this.withIndexes(given.content), options.isDeleted === true)
       return { vclock: given.vclock, values: [value] }
     }
-    const stats = this.statistics
-    if (!this.admits(bytes)) {
-      stats.putsRejected.add(1)
-      throw new RiakError('overload')
-    }
-    const { clock } = this.options
-    const startMs = clock.monotonicMs()
-    stats.putsActive++
-    this.putBytes += bytes
-    try {
-      return await runPut(this.machinery(), at, makeObject, options, dataOp)
-    } finally {
-      stats.putsActive--
-      this.putBytes -= bytes
-      stats.putTimes.add(stats.microsSince(startMs))
-      this.settle()
-    }
+    return this.admitted('node_put_fsm', bytes, () =>
+      runPut(this.machinery, at, makeObject, options, dataOp),
+    )
   }
 
   /** @throws RiakError `{precommit_fail,…}`. */
@@ -454,25 +427,25 @@ export class EmbeddedRiakNode {
     if (indexes === undefined) return content
     const normal = normaliseIndexes(indexes)
     if (normal.kind === 'ok') return { ...content, indexes: normal.indexes }
-    this.statistics.precommitFails.add(1)
+    this.statistics.add('precommit_fail')
     throw new RiakError(printTerm(tuple(atom('precommit_fail'), normal.reasons)))
   }
 
   private async *counted<T, R>(
-    active: 'listsActive' | 'indexesActive',
+    fsm: 'list_fsm' | 'index_fsm',
     timeoutMs: number | undefined,
     query: () => AsyncGenerator<T, R, undefined>,
   ): AsyncGenerator<T, R, undefined> {
     if (this.stopping !== undefined) throw new RiakError('all_nodes_down')
     const stats = this.statistics
     const startMs = this.options.clock.monotonicMs()
-    if (active === 'listsActive') stats.lists.add(1)
-    stats[active]++
+    if (fsm === 'list_fsm') stats.add('list_fsm_create')
+    stats.active[fsm]++
     try {
       return yield* endedInTime(this.options.clock, timeoutMs, query())
     } finally {
-      stats[active]--
-      if (active === 'indexesActive') stats.indexTimes.add(stats.microsSince(startMs))
+      stats.active[fsm]--
+      if (fsm === 'index_fsm') stats.took(fsm, startMs)
     }
   }
 }

@@ -95,89 +95,81 @@ class Sliding {
   }
 }
 
+/** What is counted or measured, by the beginning of Riak's names for it. */
+type Measure =
+  | `${'index_fsm' | Fsm}_time`
+  | `${Fsm}_rejected`
+  | `node_get_fsm_${'errors' | 'siblings'}`
+  | `${'list_fsm' | 'pipeline'}_create`
+  | `vnode_${'gets' | 'puts' | 'index_writes_postings'}`
+  | 'pipeline_create_error'
+  | 'precommit_fail'
+  | 'read_repairs'
+
+export type Fsm = 'node_get_fsm' | 'node_put_fsm'
+
 export class NodeStats {
-  private readonly clock: Clock
-  private readonly nowMs = (): number => this.clock.monotonicMs()
-  readonly getTimes: Sliding = new Sliding(this.nowMs)
-  readonly putTimes: Sliding = new Sliding(this.nowMs)
-  readonly siblings: Sliding = new Sliding(this.nowMs)
-  readonly getErrors: Sliding = new Sliding(this.nowMs)
-  readonly repairs: Sliding = new Sliding(this.nowMs)
-  readonly getsRejected: Sliding = new Sliding(this.nowMs)
-  readonly putsRejected: Sliding = new Sliding(this.nowMs)
-  readonly indexTimes: Sliding = new Sliding(this.nowMs)
-  readonly lists: Sliding = new Sliding(this.nowMs)
-  readonly vnodeGets: Sliding = new Sliding(this.nowMs)
-  readonly vnodePuts: Sliding = new Sliding(this.nowMs)
-  readonly indexPostings: Sliding = new Sliding(this.nowMs)
-  readonly precommitFails: Sliding = new Sliding(this.nowMs)
-  readonly pipelines: Sliding = new Sliding(this.nowMs)
-  readonly pipelineErrors: Sliding = new Sliding(this.nowMs)
-  pipelinesActive = 0
-  getsActive = 0
-  putsActive = 0
-  indexesActive = 0
-  listsActive = 0
+  /** Under way now. Riak calls a job a pipeline. */
+  readonly active: Record<Fsm | 'index_fsm' | 'list_fsm' | 'pipeline', number> = {
+    index_fsm: 0,
+    list_fsm: 0,
+    node_get_fsm: 0,
+    node_put_fsm: 0,
+    pipeline: 0,
+  }
+  readonly #clock: Clock
+  readonly #measures: { [M in Measure]?: Sliding } = {}
 
   constructor(clock: Clock) {
-    this.clock = clock
+    this.#clock = clock
   }
 
-  /** Microseconds since `startMs`, a monotonic reading. */
-  microsSince(startMs: number): number {
-    return (this.nowMs() - startMs) * 1_000
+  add(measure: Measure, value = 1): void {
+    this.#of(measure).add(value)
   }
 
-  /** `status` calls a job a pipeline. */
-  pipelineCounters(): { onStart(): void; onRefused(): void; onEnd(): void } {
-    return {
-      onStart: () => {
-        this.pipelines.add(1)
-        this.pipelinesActive++
-      },
-      onRefused: () => this.pipelineErrors.add(1),
-      onEnd: () => {
-        this.pipelinesActive--
-      },
-    }
+  /** @param startMs - a monotonic reading. */
+  took(fsm: Fsm | 'index_fsm', startMs: number): void {
+    this.add(`${fsm}_time`, (this.#clock.monotonicMs() - startMs) * 1_000)
   }
 
   report(): Record<string, number> {
+    const { active } = this
+    const summary = (measure: Measure): Record<string, number> => this.#of(measure).summary(measure)
+    const counts = (measure: Measure, name: string = measure): Record<string, number> => ({
+      [name]: this.#of(measure).count(),
+      [`${name}_total`]: this.#of(measure).total,
+    })
     return {
-      index_fsm_active: this.indexesActive,
-      index_fsm_complete: this.indexTimes.count(),
-      ...this.indexTimes.summary('index_fsm_time'),
-      list_fsm_active: this.listsActive,
-      list_fsm_create: this.lists.count(),
-      list_fsm_create_total: this.lists.total,
-      node_get_fsm_active: this.getsActive,
-      node_get_fsm_errors: this.getErrors.count(),
-      node_get_fsm_errors_total: this.getErrors.total,
-      node_get_fsm_rejected: this.getsRejected.count(),
-      node_get_fsm_rejected_total: this.getsRejected.total,
-      ...this.siblings.summary('node_get_fsm_siblings'),
-      ...this.getTimes.summary('node_get_fsm_time'),
-      node_gets: this.getTimes.count(),
-      node_gets_total: this.getTimes.total,
-      node_put_fsm_active: this.putsActive,
-      node_put_fsm_rejected: this.putsRejected.count(),
-      node_put_fsm_rejected_total: this.putsRejected.total,
-      ...this.putTimes.summary('node_put_fsm_time'),
-      node_puts: this.putTimes.count(),
-      node_puts_total: this.putTimes.total,
-      pipeline_active: this.pipelinesActive,
-      pipeline_create_count: this.pipelines.total,
-      pipeline_create_error_count: this.pipelineErrors.total,
-      pipeline_create_error_one: this.pipelineErrors.count(),
-      pipeline_create_one: this.pipelines.count(),
-      precommit_fail: this.precommitFails.total,
-      read_repairs: this.repairs.count(),
-      read_repairs_total: this.repairs.total,
-      vnode_gets: this.vnodeGets.count(),
-      vnode_gets_total: this.vnodeGets.total,
-      vnode_index_writes_postings: this.indexPostings.sum(),
-      vnode_puts: this.vnodePuts.count(),
-      vnode_puts_total: this.vnodePuts.total,
+      index_fsm_active: active.index_fsm,
+      index_fsm_complete: this.#of('index_fsm_time').count(),
+      ...summary('index_fsm_time'),
+      list_fsm_active: active.list_fsm,
+      ...counts('list_fsm_create'),
+      node_get_fsm_active: active.node_get_fsm,
+      ...counts('node_get_fsm_errors'),
+      ...counts('node_get_fsm_rejected'),
+      ...summary('node_get_fsm_siblings'),
+      ...summary('node_get_fsm_time'),
+      ...counts('node_get_fsm_time', 'node_gets'),
+      node_put_fsm_active: active.node_put_fsm,
+      ...counts('node_put_fsm_rejected'),
+      ...summary('node_put_fsm_time'),
+      ...counts('node_put_fsm_time', 'node_puts'),
+      pipeline_active: active.pipeline,
+      pipeline_create_count: this.#of('pipeline_create').total,
+      pipeline_create_error_count: this.#of('pipeline_create_error').total,
+      pipeline_create_error_one: this.#of('pipeline_create_error').count(),
+      pipeline_create_one: this.#of('pipeline_create').count(),
+      precommit_fail: this.#of('precommit_fail').total,
+      ...counts('read_repairs'),
+      ...counts('vnode_gets'),
+      vnode_index_writes_postings: this.#of('vnode_index_writes_postings').sum(),
+      ...counts('vnode_puts'),
     }
+  }
+
+  #of(measure: Measure): Sliding {
+    return (this.#measures[measure] ??= new Sliding(() => this.#clock.monotonicMs()))
   }
 }

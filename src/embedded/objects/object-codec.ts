@@ -18,13 +18,15 @@ import { ByteFieldsError, ByteReader, ByteWriter } from '../../kernel/byte-field
 import {
   decodeTerm,
   encodeTerm,
-  isList,
-  isTuple,
   tuple,
   type Term,
+  listOf,
+  binaryOf,
+  elementsOf,
 } from '../terms/external-term.ts'
 import { vclockFromTerm, vclockToTerm, dotTerm, dotFromTerm } from './vclock.ts'
 import type { ObjectValue, RiakObject } from './riak-object.ts'
+import { utf8 } from '../../kernel/bytes.ts'
 
 /** Bytes that are no object of version 1. */
 export class ObjectCodecError extends Error {
@@ -146,50 +148,27 @@ function readValue(reader: ByteReader): ObjectValue {
 type Mutable = { -readonly [K in keyof ObjectValue]: ObjectValue[K] }
 
 function readPair(value: Mutable, name: string, bytes: Buffer): void {
-  switch (name) {
-    case 'content-type':
-      value.contentType = bytes.toString()
-      return
-    case 'charset':
-      value.charset = bytes.toString()
-      return
-    case 'content-encoding':
-      value.contentEncoding = bytes.toString()
-      return
-    case 'Links':
-      value.links = tuplesOf(decodeTerm(bytes)).map(([target, tag]) => {
-        const [bucket, key] = elementsOf(target)
-        return { bucket: binaryOf(bucket), key: binaryOf(key), tag: binaryOf(tag) }
-      })
-      return
-    case 'X-Riak-Meta':
-      value.userMeta = tuplesOf(decodeTerm(bytes)).map(([key, of]) => ({
-        key: binaryOf(key),
-        value: binaryOf(of),
-      }))
-      return
-    case 'index':
-      value.indexes = tuplesOf(decodeTerm(bytes)).map(([field, of]) => ({
-        field: Buffer.from(binaryOf(field)).toString(),
-        value: binaryOf(of),
-      }))
-      return
-    default:
-      throw new ObjectCodecError(`unknown metadata ${name}`)
-  }
+  if (name === 'content-type') value.contentType = bytes.toString()
+  else if (name === 'charset') value.charset = bytes.toString()
+  else if (name === 'content-encoding') value.contentEncoding = bytes.toString()
+  else if (name === 'Links') {
+    value.links = tuplesIn(bytes).map(([target, tag]) => {
+      const [bucket, key] = elementsOf(target)
+      return { bucket: binaryOf(bucket), key: binaryOf(key), tag: binaryOf(tag) }
+    })
+  } else if (name === 'X-Riak-Meta') {
+    value.userMeta = tuplesIn(bytes).map(([key, of]) => ({
+      key: binaryOf(key),
+      value: binaryOf(of),
+    }))
+  } else if (name === 'index') {
+    value.indexes = tuplesIn(bytes).map(([field, of]) => ({
+      field: utf8(binaryOf(field)),
+      value: binaryOf(of),
+    }))
+  } else throw new ObjectCodecError(`unknown metadata ${name}`)
 }
 
-function tuplesOf(term: Term): readonly (readonly Term[])[] {
-  if (!isList(term)) throw new ObjectCodecError('not a list')
-  return term.map(elementsOf)
-}
-
-function elementsOf(term: Term | undefined): readonly Term[] {
-  if (!isTuple(term)) throw new ObjectCodecError('not a tuple')
-  return term.tuple
-}
-
-function binaryOf(term: Term | undefined): Uint8Array {
-  if (!(term instanceof Uint8Array)) throw new ObjectCodecError('not a binary')
-  return term
+function tuplesIn(bytes: Uint8Array): readonly (readonly Term[])[] {
+  return listOf(decodeTerm(bytes)).map((element) => elementsOf(element))
 }

@@ -29,48 +29,33 @@ export class RiakError extends Error {
 }
 
 /** In all options, undefined is the same as absent. */
-export interface NodeGetOptions {
-  readonly r?: QuorumWord | undefined
-  readonly pr?: QuorumWord | undefined
-  readonly basicQuorum?: boolean | undefined
-  readonly notFoundOk?: boolean | undefined
-  readonly timeoutMs?: number | undefined
-  readonly sloppyQuorum?: boolean | undefined
-  readonly nVal?: number | undefined
-  readonly nodeConfirms?: QuorumWord | undefined
-}
+type Options<Name extends string, Value> = { readonly [N in Name]?: Value | undefined }
 
-export interface NodePutOptions {
+/** Options of requests that list keys or buckets. */
+export type ListOptions = Options<'timeoutMs', number>
+
+/** What gets, puts and deletes all take. */
+export type ReplicaOptions = Options<'timeoutMs' | 'nVal', number> &
+  Options<'sloppyQuorum', boolean>
+
+export type NodeGetOptions = ReplicaOptions &
+  Options<'r' | 'pr' | 'nodeConfirms', QuorumWord> &
+  Options<'basicQuorum' | 'notFoundOk', boolean>
+
+export interface NodePutOptions
+  extends
+    ReplicaOptions,
+    Options<'w' | 'dw' | 'pw' | 'nodeConfirms', QuorumWord>,
+    Options<'returnBody' | 'returnHead' | 'ifNotModified' | 'ifNoneMatch' | 'asis', boolean> {
   /** Stores a tombstone: `deleted` of a content, which replication between clusters sends. */
   readonly isDeleted?: boolean | undefined
   /** The client's context; the node decodes it. As in Riak, undecodable bytes are an internal error. */
   readonly vclock?: Uint8Array | undefined
-  readonly w?: QuorumWord | undefined
-  readonly dw?: QuorumWord | undefined
-  readonly pw?: QuorumWord | undefined
-  readonly nodeConfirms?: QuorumWord | undefined
-  readonly returnBody?: boolean | undefined
-  readonly returnHead?: boolean | undefined
-  readonly ifNotModified?: boolean | undefined
-  readonly ifNoneMatch?: boolean | undefined
-  readonly asis?: boolean | undefined
-  readonly timeoutMs?: number | undefined
-  readonly sloppyQuorum?: boolean | undefined
-  readonly nVal?: number | undefined
 }
 
-export interface NodeDeleteOptions {
-  readonly vclock?: Uint8Array | undefined
-  readonly rw?: QuorumWord | undefined
-  readonly r?: QuorumWord | undefined
-  readonly w?: QuorumWord | undefined
-  readonly pr?: QuorumWord | undefined
-  readonly pw?: QuorumWord | undefined
-  readonly dw?: QuorumWord | undefined
-  readonly timeoutMs?: number | undefined
-  readonly sloppyQuorum?: boolean | undefined
-  readonly nVal?: number | undefined
-}
+export type NodeDeleteOptions = ReplicaOptions &
+  Options<'rw' | 'r' | 'w' | 'pr' | 'pw' | 'dw', QuorumWord> &
+  Options<'vclock', Uint8Array>
 
 /** A 2i query; `$key` and `$bucket` are fields too. Range is inclusive at both ends. */
 export interface NodeIndexQuery {
@@ -99,7 +84,8 @@ export type NodeGetResult =
   | { readonly kind: 'deleted'; readonly object: RiakObject }
   | { readonly kind: 'notfound' }
 
-/** Options of requests that list keys or buckets. */
-export interface ListOptions {
-  readonly timeoutMs?: number | undefined
+/** For a `catch`: a request that failed has no result; any other error is a fault, and thrown on. */
+export function ignoreRefusal(error: unknown): undefined {
+  if (!(error instanceof RiakError)) throw error
+  return undefined
 }

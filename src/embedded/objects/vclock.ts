@@ -14,7 +14,6 @@ import { inflateRawSync } from 'node:zlib'
 import { compareBytes, equalBytes } from '../../kernel/bytes.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import { mergeByActor } from '../datatype/merge-by-actor.ts'
 import {
   TermError,
   decodeTerm,
@@ -25,6 +24,7 @@ import {
   tupleElements,
   type Term,
 } from '../terms/external-term.ts'
+import { oneByActor } from '../datatype/pn-counter.ts'
 
 /** One event: the vnode's actor id (8 or 12 bytes), its counter, and its time (gregorian seconds). */
 export interface Dot {
@@ -89,13 +89,7 @@ function later(a: Dot, b: Dot): Dot {
 /** The smallest clock that descends both. */
 export function mergeVclocks(a: Vclock, b: Vclock): Vclock {
   if (a === b || b.length === 0) return a
-  return a.length === 0 ? b : mergeByActor(a, b, later)
-}
-
-function withEntry(clock: Vclock, entry: Dot): Vclock {
-  const others = clock.filter((other) => !equalBytes(other.actor, entry.actor))
-  const at = others.findIndex((other) => compareBytes(other.actor, entry.actor) > 0)
-  return others.toSpliced(at === -1 ? others.length : at, 0, entry)
+  return a.length === 0 ? b : oneByActor([...a, ...b], later)
 }
 
 /** Adds an event of `actor`. @param timestamp - gregorian seconds. */
@@ -106,14 +100,13 @@ export function increment(
 ): { readonly clock: Vclock; readonly dot: Dot } {
   const counter = (entryOf(clock, actor)?.counter ?? 0) + 1
   const dot = { actor, counter, timestamp }
-  return { clock: withEntry(clock, dot), dot }
+  return { clock: mergeVclocks(clock, [dot]), dot }
 }
 
 /** Adds an entry without an event: a vnode that lost data announces its new epoch (kv679). */
 export function startEpoch(clock: Vclock, actor: Uint8Array, timestamp: number): Vclock {
-  return entryOf(clock, actor) === undefined
-    ? withEntry(clock, { actor, counter: 0, timestamp })
-    : clock
+  const isKnown = entryOf(clock, actor) !== undefined
+  return isKnown ? clock : mergeVclocks(clock, [{ actor, counter: 0, timestamp }])
 }
 
 /** Bucket properties that limit a clock's size; ages in seconds. */
@@ -157,17 +150,7 @@ export function vclockToTerm(clock: Vclock): Term {
 /** @throws {VclockError} where the term is no clock. */
 export function vclockFromTerm(term: Term): Vclock {
   if (!isList(term)) throw new VclockError('badarg')
-  const entries = term.map(dotFromTerm)
-  entries.sort((a, b) => compareBytes(a.actor, b.actor))
-  if (!hasTwins(entries)) return entries
-  return entries.reduce<Vclock>((clock, entry) => mergeVclocks(clock, [entry]), [])
-}
-
-function hasTwins(entries: Vclock): boolean {
-  return entries.some((entry, at) => {
-    const before = entries[at - 1]
-    return before !== undefined && equalBytes(before.actor, entry.actor)
-  })
+  return oneByActor(term.map(dotFromTerm), later)
 }
 
 /** @throws {VclockError} */

@@ -30,8 +30,7 @@ import type {
   Connection,
 } from '../../kernel/ports.ts'
 import { Listeners } from '../../kernel/async.ts'
-import { nonceBytes, type Side } from './handshake.ts'
-import { PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
+import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
 
 /** Connections from other nodes. */
 const peerConnectionsMax = 256

@@ -121,18 +121,32 @@ export async function* listKeys(
   const deadline = new Deadline(machinery.clock, options.timeoutMs ?? listTimeoutMsDefault)
   for (const covered of coverageFor(machinery, settings.nVal)) {
     const isOurs = isCovered(machinery, of, settings, covered)
-    let batch: Uint8Array[] = []
-    for await (const key of machinery.folds.keys(covered.vnode, { of })) {
-      if (!isOurs(key)) continue
-      batch.push(key)
-      if (batch.length < batchSize) continue
+    for await (const batch of inBatches(
+      machinery.folds.keys(covered.vnode, { of }),
+      batchSize,
+      isOurs,
+    )) {
       yield batch
-      batch = []
       deadline.check()
     }
-    if (batch.length > 0) yield batch
     deadline.check()
   }
+}
+
+/** No batch is empty. */
+export async function* inBatches<T>(
+  items: AsyncIterable<T>,
+  size: number,
+  isWanted: (item: T) => boolean = () => true,
+): AsyncGenerator<T[], undefined, undefined> {
+  let batch: T[] = []
+  for await (const item of items) {
+    if (isWanted(item)) batch.push(item)
+    if (batch.length < size) continue
+    yield batch
+    batch = []
+  }
+  if (batch.length > 0) yield batch
 }
 
 /** Every bucket of a type that holds a key, once. Asks all live vnodes: no bucket is missed, whatever its N. */

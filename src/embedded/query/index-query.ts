@@ -20,9 +20,9 @@ import {
   decodeTerm,
   encodeTerm,
   isInteger,
-  isTuple,
   tuple,
-  type Term,
+  binaryOf,
+  elementsOf,
 } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -37,6 +37,7 @@ import {
   isCovered,
   settingsFor,
   type QueryMachinery,
+  inBatches,
 } from './coverage.ts'
 import type { CoveredVnode } from './coverage-plan.ts'
 import { InvalidQueryError, termFilter, type TermFilter } from './term-filter.ts'
@@ -106,12 +107,6 @@ function makePlan(query: NodeIndexQuery, clock: Clock): Plan {
   }
 }
 
-function termFrom(kind: Kind, term: Term | undefined): Uint8Array {
-  if (term instanceof Uint8Array) return term
-  if (kind === 'int' && isInteger(term)) return encodeIntTerm(BigInt(term))
-  throw new ContinuationError('bad continuation')
-}
-
 function readContinuation(
   continuation: Uint8Array | undefined,
   kind: Kind,
@@ -120,21 +115,16 @@ function readContinuation(
   if (continuation === undefined || continuation.length === 0) return undefined
   const text = latin1(continuation)
   const bytes = Buffer.from(text, 'base64')
-  if (bytes.toString('base64') !== text) throw new ContinuationError('bad continuation')
-  let term: Term
   try {
-    term = decodeTerm(bytes)
+    if (bytes.toString('base64') !== text) throw new TermError('no base64')
+    const last = decodeTerm(bytes)
+    if (last instanceof Uint8Array) return { term: storedTerm(kind, exact, exact), key: last }
+    const [term, key] = elementsOf(last)
+    const isNumber = kind === 'int' && isInteger(term)
+    return { term: isNumber ? encodeIntTerm(BigInt(term)) : binaryOf(term), key: binaryOf(key) }
   } catch (error) {
-    if (error instanceof TermError) throw new ContinuationError('bad continuation')
-    throw error
+    throw error instanceof TermError ? new ContinuationError('bad continuation') : error
   }
-  if (term instanceof Uint8Array) {
-    return { term: kind === 'int' ? storedTerm(kind, exact, exact) : exact, key: term }
-  }
-  if (!isTuple(term)) throw new ContinuationError('bad continuation')
-  const [found, key] = term.tuple
-  if (!(key instanceof Uint8Array)) throw new ContinuationError('bad continuation')
-  return { term: termFrom(kind, found), key }
 }
 
 function writeContinuation(plan: Plan, last: FoldedTerm): Uint8Array {
@@ -176,19 +166,11 @@ async function* accepted(
   accepts: TermFilter,
   deadline: Deadline,
 ): AsyncGenerator<FoldedTerm> {
-  let batch: FoldedTerm[] = []
-  const filtered = (): FoldedTerm[] => {
+  for await (const batch of inBatches(found, entriesBetweenChecks)) {
     deadline.check()
     const isAccepted = accepts(batch.map((entry) => entry.term))
-    return batch.filter((_entry, at) => isAccepted[at])
+    yield* batch.filter((_entry, at) => isAccepted[at])
   }
-  for await (const entry of found) {
-    batch.push(entry)
-    if (batch.length < entriesBetweenChecks) continue
-    yield* filtered()
-    batch = []
-  }
-  if (batch.length > 0) yield* filtered()
 }
 
 async function* keysAsTerms(keys: AsyncIterable<Uint8Array>): AsyncGenerator<FoldedTerm> {
@@ -252,32 +234,48 @@ async function* oneAfterAnother<T>(sources: readonly AsyncIterable<T>[]): AsyncG
  * Source: basho/riak_kv src/sms.erl (sorted merge streams).
  */
 
-interface Head<T> {
-  readonly iterator: AsyncIterator<T>
-  value: T
-}
-
 export async function* mergeSorted<T>(
   sources: readonly AsyncIterable<T>[],
   compare: (a: T, b: T) => number,
 ): AsyncGenerator<T> {
   const iterators = sources.map((source) => source[Symbol.asyncIterator]())
   try {
-    const first = await Promise.all(iterators.map((iterator) => iterator.next()))
-    const heads: Head<T>[] = []
-    for (const [at, iterator] of iterators.entries()) {
-      const result = first[at]
-      if (result !== undefined && result.done !== true)
-        heads.push({ iterator, value: result.value })
-    }
+    const first = await Promise.all(
+      iterators.map(async (rest) => ({ rest, ...(await rest.next()) })),
+    )
+    const heads = first.flatMap((head) => (head.done === true ? [] : [head]))
     while (heads.length > 0) {
       const least = heads.reduce((a, b) => (compare(b.value, a.value) < 0 ? b : a))
       yield least.value
-      const next = await least.iterator.next()
+      const next = await least.rest.next()
       if (next.done === true) heads.splice(heads.indexOf(least), 1)
       else least.value = next.value
     }
   } finally {
     for (const iterator of iterators) await iterator.return?.()
+  }
+}
+
+/** Only the last one has a continuation, where the page is full. */
+export interface IndexBatch {
+  readonly results: readonly NodeIndexResult[]
+  readonly continuation?: Uint8Array
+}
+
+export async function* indexBatches(
+  answer: ReturnType<typeof runIndexQuery>,
+): AsyncGenerator<IndexBatch, void> {
+  try {
+    for (;;) {
+      const step = await answer.next()
+      if (step.done !== true) {
+        yield { results: step.value }
+        continue
+      }
+      if (step.value !== undefined) yield { results: [], continuation: step.value }
+      return
+    }
+  } finally {
+    await answer.return(undefined)
   }
 }

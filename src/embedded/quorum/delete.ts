@@ -29,32 +29,10 @@ export interface DeleteSteps {
   reapSoon(options: NodeGetOptions): void
 }
 
-type Shared = Pick<NodeDeleteOptions, 'timeoutMs' | 'sloppyQuorum' | 'nVal'>
-
-/** A timeout of 0 means none for a delete. */
-function sharedOptions(options: NodeDeleteOptions): Shared {
-  const { timeoutMs = 0 } = options
-  return {
-    timeoutMs: timeoutMs <= 0 ? undefined : timeoutMs,
-    sloppyQuorum: options.sloppyQuorum,
-    nVal: options.nVal,
-  }
-}
-
 /**
  * `rw` stands for `r` and `w` where the request does not name them, but not for `r` beside a
  * `w`. A quorum that is too large is refused only when it is used: not where nothing is found to delete.
- */
-function quorums(options: NodeDeleteOptions, settings: BucketSettings) {
-  const n = resolveN(options.nVal, settings)
-  const rw = resolveQuorum('rw', options.rw, settings, n)
-  const { r, w, pr, pw, dw } = options
-  const read: NodeGetOptions = { r: r ?? (w === undefined ? rw : undefined), pr }
-  const write: NodePutOptions = { w: w ?? rw, pw, dw }
-  return { read, write }
-}
-
-/**
+ *
  * @param vclock - the client's clock, decoded; absent: the clock of what a read finds.
  * @returns `notfound` where there was nothing to delete: no tombstone is written then.
  * @throws RiakError in Riak's words.
@@ -65,15 +43,17 @@ export async function runDelete(
   vclock: Vclock | undefined,
   options: NodeDeleteOptions,
 ): Promise<'deleted' | 'notfound'> {
-  const { read, write } = quorums(options, settings)
-  const shared = sharedOptions(options)
+  const { r, w, pr, pw, dw, nVal, sloppyQuorum, timeoutMs = 0 } = options
+  const rw = resolveQuorum('rw', options.rw, settings, resolveN(nVal, settings))
+  // A timeout of 0 means none for a delete.
+  const shared = { timeoutMs: timeoutMs <= 0 ? undefined : timeoutMs, sloppyQuorum, nVal }
   let clock = vclock
   if (clock === undefined) {
-    const found = await steps.get({ ...shared, ...read })
+    const found = await steps.get({ ...shared, r: r ?? (w === undefined ? rw : undefined), pr })
     if (found.kind !== 'found') return 'notfound'
     clock = found.object.vclock
   }
-  await steps.putTombstone(clock, { ...shared, ...write })
+  await steps.putTombstone(clock, { ...shared, w: w ?? rw, pw, dw })
   steps.reapSoon({ ...shared, r: 'all' })
   return 'deleted'
 }

@@ -16,9 +16,14 @@
 
 import type { Clock } from '../../kernel/ports.ts'
 import type { DataOp } from '../datatype/data-values.ts'
-import { gregorianSeconds } from '../objects/vclock.ts'
+import { gregorianSeconds, equalVclocks, type Vclock } from '../objects/vclock.ts'
 import type { PreflistEntry } from '../ring/preflist.ts'
-import { RiakError, type NodePutOptions } from '../objects/requests.ts'
+import {
+  RiakError,
+  type NodePutOptions,
+  type NodeGetOptions,
+  type NodeGetResult,
+} from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { reconcile, type RiakObject } from '../objects/riak-object.ts'
 import type { OnPutEvent, VnodePut, VnodeTransport } from '../vnode/vnode-transport.ts'
@@ -146,4 +151,32 @@ export function runPut(
 /** The failure is the node's and another one may store the put. Not for data types: an increment might count twice. */
 function mayPassOn(put: VnodePut, reason: string): boolean {
   return put.dataOp === undefined && /^(?:disk_failure|overload)\b/.test(reason)
+}
+
+/*
+ * The conditions of a put: `if_none_match` (nothing is stored yet) and `if_not_modified`.
+ *
+ * Check-then-act, as in Riak: two conditional puts at once may both pass.
+ *
+ * Source: basho/riak_kv src/riak_kv_pb_object.erl.
+ */
+
+/** @throws RiakError `notfound`, `modified`, `match_found`. */
+export async function checkConditions(
+  get: (how: NodeGetOptions) => Promise<NodeGetResult>,
+  vclock: Vclock,
+  options: NodePutOptions,
+): Promise<void> {
+  const { timeoutMs, sloppyQuorum, nVal } = options
+  const how = { timeoutMs, sloppyQuorum, nVal }
+  if (options.ifNotModified === true) {
+    const found = await get(how)
+    if (found.kind !== 'found') throw new RiakError('notfound')
+    if (!equalVclocks(found.object.vclock, vclock)) throw new RiakError('modified')
+  }
+  if (options.ifNoneMatch === true) {
+    // Any failure of the read counts as "nothing there", timeouts included.
+    const found = await get(how).catch(() => undefined)
+    if (found?.kind === 'found') throw new RiakError('match_found')
+  }
 }

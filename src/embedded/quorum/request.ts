@@ -26,6 +26,7 @@ import {
   type NodeGetOptions,
   type NodePutOptions,
   type QuorumWord,
+  type ReplicaOptions,
 } from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import type { WriteQuorum } from './put-core.ts'
@@ -40,7 +41,7 @@ export interface Cluster {
   readonly buckets: Buckets
 }
 
-export interface Placed {
+export interface Placement {
   readonly settings: BucketSettings
   /** Replicas asked for, ≤ the bucket's N. */
   readonly n: number
@@ -48,11 +49,7 @@ export interface Placed {
 }
 
 /** @throws RiakError `no_type`, `key_too_large`, `unavailable`, or `{n_val_violation,…}`. */
-export function place(
-  cluster: Cluster,
-  at: Bkey,
-  options: { readonly nVal?: number | undefined; readonly sloppyQuorum?: boolean | undefined },
-): Placed {
+export function place(cluster: Cluster, at: Bkey, options: ReplicaOptions): Placement {
   if (at.key.length > limits.keyBytesMax) throw new RiakError('key_too_large')
   const settings = cluster.buckets.settings(at)
   if (settings === undefined) throw new RiakError('no_type')
@@ -69,7 +66,7 @@ function requireAtMost(n: number, ...values: readonly number[]): void {
 }
 
 /** @throws RiakError in Riak's order: r, pr, primaries, vnodes, nodes. */
-export function checkRead(placed: Placed, options: NodeGetOptions): ReadQuorum {
+export function checkRead(placed: Placement, options: NodeGetOptions): ReadQuorum {
   const { settings, n, preflist } = placed
   const r = resolveQuorum('r', options.r, settings, n)
   requireAtMost(n, r)
@@ -95,7 +92,7 @@ export function checkRead(placed: Placed, options: NodeGetOptions): ReadQuorum {
 }
 
 /** @throws RiakError in Riak's order: words, N, primaries, vnodes, hooks. */
-export function checkWrite(placed: Placed, options: NodePutOptions): WriteQuorum {
+export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuorum {
   const { settings, n, preflist } = placed
   const pw = resolveQuorum('pw', options.pw, settings, n)
   const nodeConfirms = resolveQuorum('node_confirms', options.nodeConfirms, settings, n)

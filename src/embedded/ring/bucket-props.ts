@@ -12,8 +12,9 @@
 
 import { compareText } from '../../kernel/text.ts'
 import { printTerm } from '../terms/print-term.ts'
-import { atom, tuple } from '../terms/external-term.ts'
+import { atom, tuple, type Term } from '../terms/external-term.ts'
 import type { PruneLimits } from '../objects/vclock.ts'
+import { toBytes } from '../../kernel/bytes.ts'
 
 /** A quorum word, number, boolean, text, {module,function} pair or list of hooks. */
 export type PropValue =
@@ -31,7 +32,6 @@ export interface PropError {
   readonly property: string
   /** An atom of Riak (`not_integer`, `not_boolean`, `not_valid_quorum`) or a whole sentence. */
   readonly reason: string
-  readonly isSentence: boolean
 }
 
 /** Resolved properties, as requests use them. */
@@ -99,105 +99,63 @@ export const newTypeProps: BucketPropsMap = new Map(
   [...sortedProps([...shared, ['allow_mult', true], ['dvv_enabled', true]])].reverse(),
 )
 
-const booleans = new Set([
-  'allow_mult',
-  'basic_quorum',
-  'dvv_enabled',
-  'last_write_wins',
-  'notfound_ok',
-  'stat_tracked',
-  'write_once',
-])
-const positiveIntegers = new Set(['n_val', 'small_vclock', 'big_vclock', 'old_vclock'])
-const positiveQuorums = new Set(['r', 'w', 'rw'])
-const otherQuorums = new Set(['pr', 'pw', 'dw', 'node_confirms'])
-const words = new Set(['one', 'quorum', 'all'])
-const datatypes = new Set(['counter', 'set', 'gset', 'hll', 'map'])
+const datatypes: readonly PropValue[] = ['counter', 'set', 'gset', 'hll', 'map']
 /** Set by the node itself; a client's value for them is dropped. */
 const internal = new Set(['name', 'active', 'claimant'])
+const booleans = new Set(
+  'allow_mult basic_quorum dvv_enabled last_write_wins notfound_ok stat_tracked write_once'.split(
+    ' ',
+  ),
+)
+const fromOne = new Set(['n_val', 'small_vclock', 'big_vclock', 'old_vclock', 'r', 'w', 'rw'])
+const fromZero = new Set(['young_vclock', 'pr', 'pw', 'dw', 'node_confirms'])
 
-type Checked =
-  | { readonly kind: 'ok'; readonly value: PropValue }
-  | { readonly kind: 'bad'; readonly reason: string; readonly isSentence: boolean }
-
-const bad = (reason: string): Checked => ({ kind: 'bad', reason, isSentence: false })
-const sentence = (reason: string): Checked => ({ kind: 'bad', reason, isSentence: true })
-
-function checkBoolean(value: PropValue): Checked {
-  if (typeof value === 'boolean') return { kind: 'ok', value }
-  if (value === 'true' || value === 'false') return { kind: 'ok', value: value === 'true' }
-  return bad('not_boolean')
+/** @returns why the property cannot have this value. */
+function refusalOf(name: string, value: PropValue): string | undefined {
+  if (booleans.has(name)) return typeof value === 'boolean' ? undefined : 'not_boolean'
+  if (name === 'datatype') return datatypes.includes(value) ? undefined : unsupported(value)
+  const isWithin = (least: number, most = Infinity): boolean =>
+    Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= most
+  if (name === 'hll_precision') return isWithin(4, 16) ? undefined : 'not_integer'
+  if (!fromOne.has(name) && !fromZero.has(name)) return undefined
+  if (isWithin(fromOne.has(name) ? 1 : 0)) return undefined
+  if (!quorumNames.some((quorum) => quorum === name)) return 'not_integer'
+  return value === 'one' || value === 'quorum' || value === 'all' ? undefined : 'not_valid_quorum'
 }
 
-function checkInteger(value: PropValue, min: number): Checked {
-  const isInteger = typeof value === 'number' && Number.isSafeInteger(value)
-  return isInteger && value >= min ? { kind: 'ok', value } : bad('not_integer')
-}
-
-function checkQuorum(value: PropValue, min: number): Checked {
-  if (typeof value === 'string' && words.has(value)) return { kind: 'ok', value }
-  const isNumber = typeof value === 'number' && Number.isSafeInteger(value)
-  return isNumber && value >= min ? { kind: 'ok', value } : bad('not_valid_quorum')
-}
-
-function checkOne(name: string, value: PropValue): Checked {
-  if (booleans.has(name)) return checkBoolean(value)
-  if (positiveIntegers.has(name)) return checkInteger(value, 1)
-  if (name === 'young_vclock') return checkInteger(value, 0)
-  if (positiveQuorums.has(name)) return checkQuorum(value, 1)
-  if (otherQuorums.has(name)) return checkQuorum(value, 0)
-  if (name === 'datatype') {
-    const known = typeof value === 'string' && datatypes.has(value)
-    return known ? { kind: 'ok', value } : unsupportedDatatype(value)
-  }
-  if (name === 'hll_precision') {
-    const inRange = typeof value === 'number' && value >= 4 && value <= 16
-    return inRange && Number.isInteger(value) ? { kind: 'ok', value } : bad('not_integer')
-  }
-  return { kind: 'ok', value }
-}
-
-function unsupportedDatatype(value: PropValue): Checked {
-  const shown = typeof value === 'object' ? JSON.stringify(value) : String(value)
-  return sentence(`${shown} not supported for bucket datatype property`)
+function unsupported(datatype: PropValue): string {
+  const text = typeof datatype === 'object' ? JSON.stringify(datatype) : String(datatype)
+  return `${text} not supported for bucket datatype property`
 }
 
 /** Refuses a change of properties that are fixed once the type exists. */
-function checkFixed(name: string, value: PropValue, before: BucketPropsMap): Checked | undefined {
+function checkFixed(name: string, value: PropValue, before: BucketPropsMap): string | undefined {
   const old = before.get(name)
-  if (name === 'datatype' && value !== old) return unsupportedDatatype(value)
-  if (name === 'write_once' && value !== (old ?? false)) {
-    return sentence('Write once property cannot be modified')
-  }
-  if (name === 'consistent' && value !== (old ?? false)) {
-    return sentence('Consistent property cannot be modified')
-  }
-  if (name === 'hll_precision' && typeof old === 'number' && Number(value) > old) {
-    return sentence('hll_precision can only be decreased')
-  }
-  return undefined
+  if (name === 'datatype' && value !== old) return unsupported(value)
+  const isChanged = value !== (old ?? false)
+  if (name === 'write_once' && isChanged) return 'Write once property cannot be modified'
+  if (name === 'consistent' && isChanged) return 'Consistent property cannot be modified'
+  const isRaised = name === 'hll_precision' && typeof old === 'number' && Number(value) > old
+  return isRaised ? 'hll_precision can only be decreased' : undefined
 }
 
-function checkTogether(merged: BucketPropsMap): PropError[] {
-  const errors: PropError[] = []
-  const refuse = (property: string, reason: string): void => {
-    errors.push({ property, reason, isSentence: true })
-  }
-  if (merged.get('last_write_wins') === true && merged.get('dvv_enabled') === true) {
-    refuse('dvv_enabled', 'If last_write_wins is true, dvv_enabled must be false')
-  }
-  if (merged.get('write_once') === true) {
-    if (merged.get('consistent') === true) {
-      refuse('consistent', 'Write once buckets must not be consistent=true')
-    }
-    if (merged.has('datatype')) {
-      refuse('datatype', 'Write once buckets must not have datatype defined')
+function* checkTogether(props: BucketPropsMap): Generator<PropError> {
+  const is = (name: string): boolean => props.get(name) === true
+  if (is('last_write_wins') && is('dvv_enabled')) {
+    yield {
+      property: 'dvv_enabled',
+      reason: 'If last_write_wins is true, dvv_enabled must be false',
     }
   }
-  if (merged.has('datatype') && merged.get('allow_mult') !== true) {
-    refuse('allow_mult', 'Data Type buckets must be allow_mult=true')
+  if (is('write_once') && is('consistent')) {
+    yield { property: 'consistent', reason: 'Write once buckets must not be consistent=true' }
   }
-  return errors
+  if (is('write_once') && props.has('datatype')) {
+    yield { property: 'datatype', reason: 'Write once buckets must not have datatype defined' }
+  }
+  if (props.has('datatype') && !is('allow_mult')) {
+    yield { property: 'allow_mult', reason: 'Data Type buckets must be allow_mult=true' }
+  }
 }
 
 /**
@@ -217,12 +175,14 @@ export function validateProps(
   | { readonly kind: 'invalid'; readonly errors: readonly PropError[] } {
   const accepted = new Map<string, PropValue>()
   const errors: PropError[] = []
-  for (const [name, value] of props) {
+  for (const [name, given] of props) {
     if (internal.has(name)) continue
-    const fixed = phase === 'update' ? checkFixed(name, value, before) : undefined
-    const checked = fixed ?? checkOne(name, value)
-    if (checked.kind === 'ok') accepted.set(name, checked.value)
-    else errors.push({ property: name, reason: checked.reason, isSentence: checked.isSentence })
+    const isWord = booleans.has(name) && (given === 'true' || given === 'false')
+    const value = isWord ? given === 'true' : given
+    const fixed = phase === 'update' ? checkFixed(name, given, before) : undefined
+    const reason = fixed ?? refusalOf(name, value)
+    if (reason === undefined) accepted.set(name, value)
+    else errors.push({ property: name, reason })
   }
   const isHyperLogLog = phase === 'create' && accepted.get('datatype') === 'hll'
   if (isHyperLogLog && !accepted.has('hll_precision')) accepted.set('hll_precision', 14)
@@ -230,26 +190,22 @@ export function validateProps(
   return errors.length > 0 ? { kind: 'invalid', errors } : { kind: 'valid', props: accepted }
 }
 
+/** Riak's atoms for a value of the wrong kind, and what riak-admin says for them. */
+const demands = new Map([
+  ['not_integer', 'must be an integer'],
+  ['not_boolean', 'should be "true" or "false"'],
+  ['not_valid_quorum', 'must be an integer or (one|quorum|all)'],
+])
+
 /** As Protocol Buffers clients read it: `[{n_val,not_integer}]`. */
 export function printPropErrors(errors: readonly PropError[]): string {
-  const reason = (error: PropError) =>
-    error.isSentence ? [...Buffer.from(error.reason, 'latin1')] : atom(error.reason)
-  return printTerm(errors.map((error) => tuple(atom(error.property), reason(error))))
+  const term = (reason: string): Term => (demands.has(reason) ? atom(reason) : [...toBytes(reason)])
+  return printTerm(errors.map(({ property, reason }) => tuple(atom(property), term(reason))))
 }
 
 /** As riak-admin prints it under `Error creating bucket type T:`. */
-export function describePropError(error: PropError): string {
-  if (error.isSentence) return error.reason
-  switch (error.reason) {
-    case 'not_integer':
-      return `${error.property} must be an integer`
-    case 'not_boolean':
-      return `${error.property} should be "true" or "false"`
-    case 'not_valid_quorum':
-      return `${error.property} must be an integer or (one|quorum|all)`
-    default:
-      return `${error.property}: ${error.reason}`
-  }
+export function describePropError({ property, reason }: PropError): string {
+  return demands.has(reason) ? `${property} ${demands.get(reason)}` : reason
 }
 
 /**

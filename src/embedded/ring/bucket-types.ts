@@ -11,18 +11,22 @@
  */
 
 import { metaKeys } from '../objects/meta-keys.ts'
-import { defaultTypeProps, newTypeProps, sortedProps, validateProps } from './bucket-props.ts'
-import type { BucketPropsMap, PropError, PropValue } from './bucket-props.ts'
+import {
+  defaultTypeProps,
+  newTypeProps,
+  sortedProps,
+  validateProps,
+  type BucketPropsMap,
+  type PropError,
+  type PropValue,
+} from './bucket-props.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
 import { atATime } from '../../kernel/async.ts'
 
 export type BucketTypeStatus =
   | { readonly kind: 'undefined' }
-  /** Some member of the cluster does not have it yet. */
-  | { readonly kind: 'created'; readonly props: BucketPropsMap }
-  /** May be activated. */
-  | { readonly kind: 'ready'; readonly props: BucketPropsMap }
-  | { readonly kind: 'active'; readonly props: BucketPropsMap }
+  /** `created`: some member of the cluster does not have it yet. `ready`: it may be activated. */
+  | { readonly kind: 'created' | 'ready' | 'active'; readonly props: BucketPropsMap }
 
 export type BucketTypeChange =
   | { readonly kind: 'done' }

@@ -16,9 +16,18 @@
 
 import { compareText } from '../../kernel/text.ts'
 import { claim } from './claim.ts'
-import { tickClock } from './ring-clock.ts'
-import { changedBy, futureState, isReady, membersOf, statusOf, withMember } from './ring-state.ts'
-import type { MemberStatus, RingState, Transfer } from './ring-state.ts'
+import {
+  tickClock,
+  changedBy,
+  futureState,
+  isReady,
+  membersOf,
+  statusOf,
+  withMember,
+  type MemberStatus,
+  type RingState,
+  type Transfer,
+} from './ring-state.ts'
 
 export type Change =
   | { readonly kind: 'join' }
@@ -123,13 +132,13 @@ export function committed(state: RingState, staged: Staged): RingState {
 
 /** Compares statuses, owners and transfers: what the operator was shown. */
 export function isSamePlan(a: RingState, b: RingState): boolean {
-  const shown = (state: RingState): string =>
+  const summary = (state: RingState): string =>
     JSON.stringify([
       membersOf(state).map((name) => [name, statusOf(state, name)]),
       state.owners,
       state.transfers,
     ])
-  return shown(a) === shown(b)
+  return summary(a) === summary(b)
 }
 
 /**

@@ -16,7 +16,7 @@
 
 import { z } from 'zod'
 import { compareText } from '../../kernel/text.ts'
-import { mergeClocks, tickClock, type RingClock } from './ring-clock.ts'
+import { mergeClocks, tickClock, type RingClock } from './ring-state.ts'
 import { sortedProps, type BucketPropsMap, type PropValue } from './bucket-props.ts'
 
 export interface MetadataValue {
@@ -103,20 +103,11 @@ function isAfter(a: PropValue, b: PropValue): boolean {
   return JSON.stringify(a) > JSON.stringify(b)
 }
 
-/** The form on the disk. */
-export type MetadataJson = readonly [
-  clock: readonly (readonly [string, number])[],
-  values: readonly (readonly [string, number, readonly (readonly [string, PropValue])[] | null])[],
-]
-
-export function entryToJson({ clock, values }: MetadataEntry): MetadataJson {
+/** The form on the disk: `entrySchema`. */
+export function entryToJson({ clock, values }: MetadataEntry): unknown {
   return [
     [...clock],
-    values.map(({ actor, count, props }) => [
-      actor,
-      count,
-      props === undefined ? null : [...props],
-    ]),
+    values.map(({ actor, count, props }) => [actor, count, props ? [...props] : null]),
   ]
 }
 

@@ -11,9 +11,8 @@
 import { z } from 'zod'
 import { utf8 } from '../../kernel/bytes.ts'
 import { parsedJson } from '../../kernel/json.ts'
-import type { RingClock } from './ring-clock.ts'
+import type { RingClock, Member, MemberStatus, RingState } from './ring-state.ts'
 import { isRingSize } from './ring.ts'
-import type { Member, MemberStatus, RingState } from './ring-state.ts'
 
 const statuses: readonly MemberStatus[] = [
   'joining',

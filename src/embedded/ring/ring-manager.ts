@@ -222,8 +222,7 @@ export class RingManager {
 
   /** Marks a stopped member as down, so that the others can change the ring without it. */
   async down(node: string): Promise<DownAnswer> {
-    const { cluster } = this.#options
-    if (node === this.self || cluster?.peers.isUp(node) === true) return 'is-up'
+    if (this.#isUp(node)) return 'is-up'
     if (statusOf(this.#own, node) === 'invalid') return 'not-member'
     if (membersOf(this.#own).length === 1) return 'only-member'
     await this.#change((ring) =>
@@ -246,6 +245,10 @@ export class RingManager {
     this.#isStopped = true
     for (const timer of this.#timers.values()) timer.cancel()
     await this.#tail
+  }
+
+  #isUp(node: string): boolean {
+    return node === this.self || this.#options.cluster?.peers.isUp(node) === true
   }
 
   #others(): readonly string[] {
@@ -307,9 +310,7 @@ export class RingManager {
   #knowMembers(): void {
     const { cluster } = this.#options
     if (cluster === undefined) return
-    const known = [this.#own, this.#joining].flatMap((ring) =>
-      ring === undefined ? [] : [...ring.members],
-    )
+    const known = [...this.#own.members, ...(this.#joining?.members ?? [])]
     const wanted = known.filter(
       ([name, { status }]) => status !== 'invalid' || cluster.peers.isUp(name),
     )
@@ -340,12 +341,9 @@ export class RingManager {
   }
 
   #gossip(): void {
-    const { cluster, random } = this.#options
     void this.#lookForMissing()
-    const near = membersOf(this.state()).filter(
-      (name) => name !== this.self && cluster?.peers.isUp(name) === true,
-    )
-    const node = near[random.uint32() % near.length]
+    const near = membersOf(this.state()).filter((name) => name !== this.self && this.#isUp(name))
+    const node = near[this.#options.random.uint32() % near.length]
     if (node === undefined) return
     this.#tell(node)
     void this.metadata.exchange(node)
@@ -441,7 +439,7 @@ export class RingManager {
     this.#listeners.tell()
   }
 
-  /** Answers a node that asks to join.  */
+  /** Answers a node that asks to join. */
   async #admit(wish: JoinRequest): Promise<RingState | undefined> {
     const { cluster } = this.#options
 
@@ -458,10 +456,7 @@ export class RingManager {
   }
 
   #isConverged(): boolean {
-    const { cluster } = this.#options
-    const isHere = (name: string): boolean =>
-      name === this.self || cluster?.peers.isUp(name) === true
-    return isReady(this.#own) && awaitedMembers(this.#own).every(isHere)
+    return isReady(this.#own) && awaitedMembers(this.#own).every((name) => this.#isUp(name))
   }
 
   /** @returns false where the condition does not become true in time. */

@@ -14,23 +14,29 @@ import {
 import { permissions, type Scope } from './rights.ts'
 import type { Security } from './security.ts'
 
+/** Riak's word for each refusal, and a sentence for people. */
+export const refusalWords = {
+  duplicate_roles: "Ambiguous names need to be prefixed with 'user/' or 'group/'",
+  illegal_name_char: 'Illegal character(s) in name',
+  invalid_cidr:
+    'A network is written with its mask, such as 10.0.0.0/8, 127.0.0.1/32 or ::1/128, not',
+  no_certificate:
+    "Clients cannot begin TLS with this node, so that nobody could sign in. A node of 'ringpost riak start --bare' or '--in-memory' can have users.",
+  pam: 'pam asks the system of a real node who its users are. An embedded node knows the sources password, certificate and trust.',
+  reserved_name: 'This name is reserved for system use',
+  role_exists: 'This name is already in use',
+  unknown_group: 'Group not recognized',
+  unknown_groups: 'Group(s) not recognized',
+  unknown_permission: 'Permission not recognized',
+  unknown_role: 'Name not recognized',
+  unknown_roles: 'Name(s) not recognized',
+  unknown_user: 'User not recognized',
+  unknown_users: 'User(s) not recognized',
+} as const
+
 /** Why nothing was changed: Riak's word for it, and the names that it is about. */
 export interface Refusal {
-  readonly reason:
-    | 'duplicate_roles'
-    | 'illegal_name_char'
-    | 'invalid_cidr'
-    | 'no_certificate'
-    | 'pam'
-    | 'reserved_name'
-    | 'role_exists'
-    | 'unknown_group'
-    | 'unknown_groups'
-    | 'unknown_permission'
-    | 'unknown_role'
-    | 'unknown_roles'
-    | 'unknown_user'
-    | 'unknown_users'
+  readonly reason: keyof typeof refusalWords
   readonly names?: readonly string[]
 }
 

@@ -13,6 +13,7 @@
 
 import { ByteWriter, ByteFieldsError, ByteReader } from '../../kernel/byte-fields.ts'
 import { assert } from '../../kernel/errors.ts'
+import { batchesOf } from '../../kernel/async.ts'
 
 export interface Atom {
   readonly atom: string
@@ -98,6 +99,30 @@ export function tupleElements(term: Term | undefined): readonly Term[] {
 export function pairOf(term: Term | undefined): readonly [Term, Term] | readonly [] {
   const elements = tupleElements(term)
   return elements.length === 2 ? (elements as readonly [Term, Term]) : []
+}
+
+/* The term as what it must be. All of these throw a `TermError` where it is something else. */
+
+/** @param size - absent: any. */
+export function elementsOf(term: Term | undefined, size?: number): readonly Term[] {
+  if (!isTuple(term)) throw new TermError('no tuple')
+  if (size !== undefined && term.tuple.length !== size) throw new TermError(`no tuple of ${size}`)
+  return term.tuple
+}
+
+export function listOf(term: Term | undefined): readonly Term[] {
+  if (!isList(term)) throw new TermError('no list')
+  return term
+}
+
+export function binaryOf(term: Term | undefined): Uint8Array {
+  if (!(term instanceof Uint8Array)) throw new TermError('no binary')
+  return term
+}
+
+export function integerOf(term: Term | undefined): bigint {
+  if (!isInteger(term)) throw new TermError('no integer')
+  return BigInt(term)
 }
 
 export function isAtom(term: Term | undefined): term is Atom {
@@ -260,7 +285,7 @@ class TermReader extends ByteReader {
       case 108:
         return this.list(depth)
       case 116:
-        return { map: this.pairs(this.uint32(), depth) }
+        return { map: batchesOf(this.elements(2 * this.uint32(), depth), 2) as TermMap['map'] }
       default:
         throw new (foreignTags.has(tag) ? ForeignTermError : TermError)(`unknown tag ${tag}`)
     }
@@ -278,13 +303,6 @@ class TermReader extends ByteReader {
     if (isList(tail) && tail.length === 0) return head
     if (head.length === 0) throw new TermError('a list without elements')
     return isList(tail) ? [...head, ...tail] : { head, tail }
-  }
-
-  private pairs(count: number, depth: number): (readonly [Term, Term])[] {
-    if (count > this.left()) throw new TermError('the term ends early')
-    const pairs: (readonly [Term, Term])[] = []
-    for (let n = 0; n < count; n++) pairs.push([this.term(depth + 1), this.term(depth + 1)])
-    return pairs
   }
 
   private utf8(length: number): string {

@@ -12,7 +12,7 @@ import { openJavascriptEngine } from '../javascript/open-javascript-engine.ts'
 import { runConsole } from '../console/console.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Disk, Log, TlsIdentity } from '../../kernel/ports.ts'
+import type { Log, TlsIdentity } from '../../kernel/ports.ts'
 import { cryptoRandom } from '../../runtime/crypto-random.ts'
 import { httpNetwork } from '../../runtime/http-network.ts'
 import { MemoryDisk } from '../../runtime/memory-disk.ts'
@@ -215,9 +215,9 @@ function worldOf(
     },
     openDisk: async (name) => {
       if (folder === undefined) {
-        const disk = disks.get(name) ?? new MemoryDisk()
+        const disk = disks.get(name) ?? new LastingDisk()
         disks.set(name, disk)
-        return staysOpen(disk)
+        return disk
       }
       const own = join(folder, name.replace(/@.*/, ''))
       // Most tests keep nothing: they do not load LevelDB.
@@ -231,13 +231,9 @@ function worldOf(
 }
 
 /** What is in memory outlives the node that is killed. */
-function staysOpen(disk: MemoryDisk): Disk {
-  return {
-    get: (key) => disk.get(key),
-    getMany: (keys) => disk.getMany(keys),
-    write: (changes) => disk.write(changes),
-    scan: (range) => disk.scan(range),
-    close: () => Promise.resolve(),
+class LastingDisk extends MemoryDisk {
+  override close(): Promise<void> {
+    return Promise.resolve()
   }
 }
 

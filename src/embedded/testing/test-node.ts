@@ -64,10 +64,11 @@ export class OwnNode implements TestNode {
   readonly host: string
   pbPort: number
   httpPort: number
+  running: Running | undefined
   readonly #world: NodeWorld
   readonly #connections = new Set<Connection>()
   #peerPort = 0
-  #running: Running | undefined
+
   #close: () => Promise<void> = () => Promise.resolve()
 
   constructor(
@@ -82,12 +83,8 @@ export class OwnNode implements TestNode {
     this.#world = world
   }
 
-  get running(): Running | undefined {
-    return this.#running
-  }
-
   async start(): Promise<void> {
-    if (this.#running !== undefined) return
+    if (this.running !== undefined) return
     await this.begin()
     await this.#listen()
     await this.#world.whenLinked()
@@ -108,14 +105,14 @@ export class OwnNode implements TestNode {
 
   /** The node ends; its listeners stay for the next one. */
   async end(): Promise<void> {
-    const running = this.#running
-    this.#running = undefined
+    const running = this.running
+    this.running = undefined
     await running?.node.stop()
     await running?.peers?.close()
   }
 
   async begin(): Promise<void> {
-    this.#running = await this.#open()
+    this.running = await this.#open()
   }
 
   /** While it does not run: only its ring and bucket types are left. */
@@ -178,8 +175,8 @@ export class OwnNode implements TestNode {
   /** Whichever node runs when a request comes. */
   anyNode(): EmbeddedRiakNode {
     const current = (): EmbeddedRiakNode => {
-      if (this.#running === undefined) throw new Error(`${this.name} is not running`)
-      return this.#running.node
+      if (this.running === undefined) throw new Error(`${this.name} is not running`)
+      return this.running.node
     }
     return new Proxy(current(), {
       get: (_, name) => {

@@ -6,7 +6,7 @@
  * Replicas with equal bytes become one object, so that merging, encoding and comparing see at once that nothing differs.
  *
  * Invariants: a key's replicas on this node change one at a time; nothing is answered `stored` before
- * it is on the disk; what a read shows is what a restart would show (`kept-copies.ts`).
+ * it is on the disk; what a read shows is what a restart would show (`backend.ts`).
  * Not here: quorums (`quorum/`), the merge itself (`objects/riak-object.ts`).
  *
  * Source: basho/riak_kv src/riak_kv_vnode.erl `do_put/7`, `prepare_put/3`, `do_delete/2`.
@@ -17,13 +17,18 @@ import { assert, DiskRefusalError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, DiskChange, Log } from '../../kernel/ports.ts'
 import { KeyedQueue, Listeners } from '../../kernel/async.ts'
-import { NotPresentError } from '../datatype/not-present.ts'
+import { NotPresentError } from '../datatype/events.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import { hasAmnesia, highestActor, type VnodeActors } from './actor.ts'
-import { objectChanges, type VnodeBackend } from './backend.ts'
+import {
+  objectChanges,
+  type VnodeBackend,
+  KeptCopies,
+  type Copies,
+  type Stored,
+} from './backend.ts'
 import { objectKey, bkeyName, type Bkey } from '../objects/disk-keys.ts'
 import { indexChanges, type IndexChanges } from '../objects/index-entries.ts'
-import { KeptCopies, type Copies, type Stored } from './kept-copies.ts'
 import { encodeObject } from '../objects/object-codec.ts'
 import {
   coordinatedUpdate,
@@ -33,7 +38,6 @@ import {
   replicaPut,
   type RiakObject,
 } from '../objects/riak-object.ts'
-import { VnodeQueues } from './vnode-queues.ts'
 import type {
   GetAnswer,
   OnPutEvent,
@@ -411,4 +415,37 @@ function toAnswer(object: RiakObject | undefined): GetAnswer {
 function pruned(object: RiakObject, { startedAt, settings }: VnodePut): RiakObject {
   const vclock = prune(object.vclock, startedAt, settings.prune)
   return vclock === object.vclock ? object : { ...object, vclock }
+}
+
+/*
+ * Counts the requests that wait for each vnode, so that one vnode that hangs cannot fill the memory: after `vnodeQueueMax`
+ * further ones are answered `overload`.
+ * Source: basho/riak_core src/riak_core_vnode_proxy.erl (`vnode_overload_threshold`).
+ */
+
+/** Requests that may wait for a vnode: Riak's vnode_overload_threshold. */
+export const vnodeQueueMax = 10_000
+
+export class VnodeQueues {
+  /** Partition → waiting requests; no entry where none waits. */
+  readonly #waiting = new Map<number, number>()
+
+  isFull(vnodes: readonly VnodeRef[]): boolean {
+    if (this.#waiting.size === 0) return false
+    return vnodes.some(({ partition }) => (this.#waiting.get(partition) ?? 0) >= vnodeQueueMax)
+  }
+
+  enter(vnodes: readonly VnodeRef[]): void {
+    for (const { partition } of vnodes) {
+      this.#waiting.set(partition, (this.#waiting.get(partition) ?? 0) + 1)
+    }
+  }
+
+  leave(vnodes: readonly VnodeRef[]): void {
+    for (const { partition } of vnodes) {
+      const left = (this.#waiting.get(partition) ?? 0) - 1
+      if (left > 0) this.#waiting.set(partition, left)
+      else this.#waiting.delete(partition)
+    }
+  }
 }

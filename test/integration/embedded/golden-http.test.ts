@@ -5,12 +5,11 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { answerData } from '../../../src/embedded/datatype/data-answer.ts'
+import { answerData } from '../../../src/embedded/datatype/data-values.ts'
 import { captureNames, readCapture } from '../../support/captures.ts'
 import { GoldenHttp, compareItems } from '../../support/golden-http.ts'
 import { exchange, type HttpGot } from '../../support/http-exchange.ts'
-import { parseAnswer, readHttpExchange } from '../../support/http-captures.ts'
-import type { HttpExchange } from '../../support/http-captures.ts'
+import { parseAnswer, readHttpExchange, type HttpExchange } from '../../support/http-captures.ts'
 import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 

@@ -5,11 +5,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { backupAnswers } from '../../../src/embedded/commands/backup.ts'
 import { readEnvironment } from '../../../src/commands/machine/environment.ts'
-import { LongAnswers } from '../../../src/embedded/commands/long-answers.ts'
+import {
+  LongAnswers,
+  startControlListener,
+} from '../../../src/embedded/console/control-listener.ts'
 import { writeNodeFile } from '../../../src/embedded/commands/node-file.ts'
 import { riakAdmin } from '../../../src/embedded/commands/riak-admin.ts'
 import { encodeVclock } from '../../../src/embedded/objects/vclock.ts'
-import { startControlListener } from '../../../src/embedded/console/control-listener.ts'
 import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { tcpNetwork } from '../../../src/runtime/tcp-network.ts'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'

@@ -8,8 +8,8 @@ import {
   nonceBytes,
   readChallenge,
   writeIntroduction,
-} from '../../../src/embedded/peers/handshake.ts'
-import { linkCodes } from '../../../src/embedded/peers/peer-link.ts'
+  linkCodes,
+} from '../../../src/embedded/peers/peer-link.ts'
 import { pbConnect } from '../pb-socket.ts'
 import type { Sent } from './attack.ts'
 import { framed, mutated, noise, relengthed } from './frames.ts'

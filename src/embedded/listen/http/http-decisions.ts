@@ -28,9 +28,11 @@ import {
   crashIn,
   tellRiakError,
   type CrashStage,
-} from './http-errors.ts'
+  Reply,
+  crashPage,
+  unknownMethodPage,
+} from './http-reply.ts'
 import { chooseCoding, chooseMediaType, parseMediaType } from './http-negotiate.ts'
-import { Reply, crashPage, unknownMethodPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 

@@ -7,9 +7,8 @@
  * Source: basho/riak_kv src/riak_kv_wm_index.erl.
  */
 
-import { limits } from '../../../kernel/limits.ts'
 import type { Random } from '../../../kernel/ports.ts'
-import { ContinuationError } from '../../query/index-query.ts'
+import { ContinuationError, indexBatches, type IndexBatch } from '../../query/index-query.ts'
 import { InvalidQueryError } from '../../query/term-filter.ts'
 import {
   RiakError,
@@ -20,9 +19,8 @@ import {
 import type { RiakNode } from '../../node/node.ts'
 import { makeKey } from '../../node/stamps.ts'
 import { CrashError } from '../shared/crash-text.ts'
-import { indexBatches, type IndexBatch } from '../shared/index-batches.ts'
 import { asJson, type HttpResource } from './http-decisions.ts'
-import { CrashTerm, MalformedError } from './http-errors.ts'
+import { CrashTerm, MalformedError } from './http-reply.ts'
 import { ListJson, jsonText, riakJson } from './http-json.ts'
 import { errorJson } from './http-lists.ts'
 import { parseInteger } from './http-object-request.ts'
@@ -86,8 +84,6 @@ export function indexQuery(
       for await (const { results, continuation } of all()) {
         body.add(results.map(row))
         if (continuation !== undefined) after = { continuation: latin1(continuation) }
-        // Larger lists must be streamed or paged.
-        if (body.bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${body.bytes}}`)
       }
     } catch (error) {
       if (!(error instanceof RiakError) || error.text === 'timeout') throw error

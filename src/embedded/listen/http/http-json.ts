@@ -5,6 +5,8 @@
 
 import { CrashError } from '../shared/crash-text.ts'
 import { asciiJson } from '../../mapreduce/json-writer.ts'
+import { limits } from '../../../kernel/limits.ts'
+import { RiakError } from '../../objects/requests.ts'
 
 export function riakJson(value: unknown): string {
   return asciiJson(JSON.stringify(value))
@@ -24,8 +26,7 @@ export function jsonText(bytes: Uint8Array): string {
 /** One object with a long list in it, encoded batch by batch: encoding a million names at once would block the node. */
 export class ListJson {
   readonly #pieces: Uint8Array[]
-  #isEmpty = true
-  bytes = 0
+  #bytes = 0
 
   /** @param before - the object's properties before the list. */
   constructor(before: Readonly<Record<string, unknown>>, name: string) {
@@ -36,9 +37,11 @@ export class ListJson {
   add(batch: readonly unknown[]): void {
     if (batch.length === 0) return
     const rows = riakJson(batch).slice(1, -1)
-    const piece = Buffer.from(this.#isEmpty ? rows : `,${rows}`, 'latin1')
-    this.#isEmpty = false
-    this.bytes += piece.length
+    const piece = Buffer.from(this.#bytes === 0 ? rows : `,${rows}`, 'latin1')
+
+    this.#bytes += piece.length
+    // Larger lists must be streamed or paged.
+    if (this.#bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${this.#bytes}}`)
     this.#pieces.push(piece)
   }
 

@@ -22,11 +22,6 @@ import { unquote } from '../../../kernel/text.ts'
 
 type Link = NonNullable<ObjectValue['links']>[number]
 
-interface LinkStep {
-  readonly matches: (link: Link) => boolean
-  readonly isKept: boolean
-}
-
 interface Linked {
   readonly link: Link
   readonly object: RiakObject
@@ -48,13 +43,13 @@ export function linkWalk(
   /** Each object once, however many links lead to it; missing ones are left out. */
   const follow = async (
     objects: readonly RiakObject[],
-    matches: LinkStep['matches'],
+    [bucket = '', tag = '']: readonly string[],
   ): Promise<readonly Linked[]> => {
     const values = objects.flatMap((object) => object.values)
     const links = new Map(
       values
         .flatMap((value) => value.links ?? [])
-        .filter(matches)
+        .filter((link) => fits(bucket, link.bucket) && fits(tag, link.tag))
         .map((link) => [`${quotePlus(link.bucket)}/${quotePlus(link.key)}`, link]),
     )
     const linked = await eachBounded([...links.values()], limits.storeConcurrency, async (link) => {
@@ -92,18 +87,17 @@ export function linkWalk(
       return found.kind === 'found'
     },
     render: async (_type, reply) => {
-      const shown: Uint8Array[] = []
+      const sections: Uint8Array[] = []
       let objects = start === undefined ? [] : [start]
       for (const [n, parts] of steps.entries()) {
-        const { matches, isKept } = stepOf(parts)
-        const linked = await follow(objects, matches)
+        const linked = await follow(objects, parts)
         objects = linked.map(({ object }) => object)
-        if (isKept || n === steps.length - 1) {
+        if (parts[2] === '1' || n === steps.length - 1) {
           const { type, body } = mixed(linked.map((one) => linkedPart(one, form)))
-          shown.push(Buffer.concat([toBytes(`Content-Type: ${type}\r\n`), body]))
+          sections.push(Buffer.concat([toBytes(`Content-Type: ${type}\r\n`), body]))
         }
       }
-      const { type, body } = mixed(shown)
+      const { type, body } = mixed(sections)
       reply.set('Content-Type', type)
       return body
     },
@@ -126,11 +120,5 @@ function linkedPart({ link, object }: Linked, form: ObjectPath['form']): Uint8Ar
   return Buffer.concat([toBytes(head), valuePart(first, link.bucket, form)])
 }
 
-function stepOf([bucket = '', tag = '', keep]: readonly string[]): LinkStep {
-  const isIn = (part: string, bytes: Uint8Array): boolean =>
-    part === '_' || unquote(part) === latin1(bytes)
-  return {
-    matches: (link) => isIn(bucket, link.bucket) && isIn(tag, link.tag),
-    isKept: keep === '1',
-  }
-}
+const fits = (part: string, bytes: Uint8Array): boolean =>
+  part === '_' || unquote(part) === latin1(bytes)

@@ -10,12 +10,11 @@
  */
 
 import { noBytes, toBytes } from '../../../kernel/bytes.ts'
-import { limits } from '../../../kernel/limits.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { asJson, type HttpResource } from './http-decisions.ts'
-import { crashIn } from './http-errors.ts'
+import { crashIn } from './http-reply.ts'
 import { ListJson, jsonText, riakJson } from './http-json.ts'
 import { parseTimeout } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
@@ -44,11 +43,7 @@ function listResource(node: RiakNode, request: ParsedRequest, listed: Listed): H
   const whole = async (): Promise<Uint8Array> => {
     const body = new ListJson(listed.preamble(), noun)
     try {
-      for await (const batch of batches()) {
-        body.add(batch.map(jsonText))
-        // Larger lists must be streamed.
-        if (body.bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${body.bytes}}`)
-      }
+      for await (const batch of batches()) body.add(batch.map(jsonText))
     } catch (error) {
       return toBytes(listed.failed(error))
     }

@@ -142,8 +142,8 @@ function failed(failure: JobFailure): HttpAnswer {
     case 'too-large':
       return malformed('The POST body was too large for a job.\n')
     case 'invalid': {
-      const said = `An error occurred parsing the "${failure.part}" field.\n`
-      return malformed(said + printed(failure.reason))
+      const sentence = `An error occurred parsing the "${failure.part}" field.\n`
+      return malformed(sentence + printed(failure.reason))
     }
     case 'refused':
       return sendError(400, structFrom({ phase: failure.phase, error: Buffer.from(failure.text) }))

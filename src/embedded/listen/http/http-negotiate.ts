@@ -7,7 +7,7 @@
  * Source: basho/webmachine src/webmachine_util.erl `choose_media_type/2`, `do_choose/5`.
  */
 
-import { crashIn, type CrashTerm } from './http-errors.ts'
+import { crashIn, type CrashTerm } from './http-reply.ts'
 import { compareText, trimmedParts } from '../../../kernel/text.ts'
 
 export interface MediaType {

@@ -19,7 +19,7 @@ import { parseIntTerm } from '../../objects/index-entries.ts'
 import type { ObjectContent } from '../../objects/riak-object.ts'
 import { quorumNames, type QuorumName } from '../../ring/bucket-props.ts'
 import { CrashError } from '../shared/crash-text.ts'
-import { MalformedError } from './http-errors.ts'
+import { MalformedError } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 import { compareText, unquote } from '../../../kernel/text.ts'
 
@@ -161,20 +161,11 @@ export function parseIndexes(request: ParsedRequest): Indexes {
     if (!name.toLowerCase().startsWith(indexPrefix)) continue
     const field = name.slice(indexPrefix.length).toLowerCase()
     for (const term of text.split(/,\s/)) {
-      if (field.endsWith('_bin')) {
-        found.set(`${field}\0${term}`, { field, value: toBytes(term) })
-        continue
-      }
-      if (!field.endsWith('_int')) {
-        wrong.add(`Unknown field type for field: '${field}'.\n`)
-        continue
-      }
-      const number = parseIntTerm(toBytes(term))
-      if (number === undefined) {
+      const value = field.endsWith('_int') ? parseIntTerm(toBytes(term))?.toString() : term
+      if (!/_(?:bin|int)$/.test(field)) wrong.add(`Unknown field type for field: '${field}'.\n`)
+      else if (value === undefined)
         wrong.add(`Could not parse field '${field}', value '${term}'.\n`)
-      } else {
-        found.set(`${field}\0${number}`, { field, value: toBytes(String(number)) })
-      }
+      else found.set(`${field}\0${value}`, { field, value: toBytes(value) })
     }
   }
   if (wrong.size > 0) throw new MalformedError([...wrong].toSorted().join(''))
@@ -184,8 +175,7 @@ export function parseIndexes(request: ParsedRequest): Indexes {
 function compareEntries(a: Indexes[number], b: Indexes[number]): number {
   if (a.field !== b.field) return compareText(a.field, b.field)
   if (!a.field.endsWith('_int')) return compareBytes(a.value, b.value)
-  const difference = BigInt(latin1(a.value)) - BigInt(latin1(b.value))
-  return difference < 0n ? -1 : difference > 0n ? 1 : 0
+  return Number(BigInt(latin1(a.value)) - BigInt(latin1(b.value)))
 }
 
 const metaPrefix = 'x-riak-meta-'

@@ -11,13 +11,18 @@
 import { VclockError, decodeVclock, equalVclocks } from '../../objects/vclock.ts'
 import { decodeTerm, ForeignTermError } from '../../terms/external-term.ts'
 import type { Random } from '../../../kernel/ports.ts'
-import { RiakError, type BucketId, type NodeGetResult } from '../../objects/requests.ts'
+import {
+  RiakError,
+  type BucketId,
+  type NodeGetResult,
+  ignoreRefusal,
+} from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { ObjectContent, ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 import { makeKey } from '../../node/stamps.ts'
 import { CrashError, noTerm } from '../shared/crash-text.ts'
 import { formatDate, type HttpResource, type Stop } from './http-decisions.ts'
-import { MalformedError, crashIn, tellRiakError } from './http-errors.ts'
+import { MalformedError, crashIn, tellRiakError, type Reply } from './http-reply.ts'
 import { chooseMediaType } from './http-negotiate.ts'
 import {
   contentTypeOfValue,
@@ -39,7 +44,6 @@ import {
   type ObjectParameters,
 } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
-import type { Reply } from './http-reply.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
 import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
@@ -160,12 +164,8 @@ export class HttpObject implements HttpResource {
     const isConditional = conditional.some((name) => this.#request.header(name) !== undefined)
     // Nothing was read: a delete assumes that the object exists, a put that it does not.
     if (!isConditional) return !this.#isWrite
-    try {
-      const found = await this.#get()
-      if (found.kind === 'found') this.#object = found.object
-    } catch (error) {
-      if (!(error instanceof RiakError)) throw error
-    }
+    const found = await this.#get().catch(ignoreRefusal)
+    if (found?.kind === 'found') this.#object = found.object
     return this.#object !== undefined && this.#hasTag()
   }
 

@@ -9,6 +9,7 @@
 
 import type { HttpRequest } from '../../../kernel/ports.ts'
 import { unquote, compareText } from '../../../kernel/text.ts'
+import { latin1, toBytes } from '../../../kernel/bytes.ts'
 
 export interface ParsedRequest {
   readonly method: string
@@ -76,17 +77,10 @@ interface Target {
   readonly query: ReadonlyMap<string, string>
 }
 
-const plain = /[A-Za-z0-9.~_-]/
-
 export function quotePlus(bytes: Uint8Array): string {
-  let text = ''
-  for (const byte of bytes) {
-    const letter = String.fromCharCode(byte)
-    if (plain.test(letter)) text += letter
-    else if (letter === ' ') text += '+'
-    else text += `%${byte.toString(16).toUpperCase().padStart(2, '0')}`
-  }
-  return text
+  return latin1(bytes).replace(/[^\w.~-]/g, (letter) =>
+    letter === ' ' ? '+' : `%${toBytes(letter).toString('hex').toUpperCase()}`,
+  )
 }
 
 export function parseTarget(target: string): Target {

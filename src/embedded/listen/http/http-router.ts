@@ -7,8 +7,7 @@ import { toBytes } from '../../../kernel/bytes.ts'
 import type { Random } from '../../../kernel/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'
-import { counter } from './http-counter.ts'
-import { dataType } from './http-data-type.ts'
+import { counter, dataType } from './http-data-type.ts'
 import type { HttpResource } from './http-decisions.ts'
 import { indexQuery } from './http-index.ts'
 import { linkWalk } from './http-link-walk.ts'
@@ -50,19 +49,13 @@ function oldForm(context: RouteContext, request: ParsedRequest): HttpResource | 
   if (length > 2) {
     return objectOrLinks(context, request, { of, key: request.segment(2), form: 'riak' }, 3)
   }
-  if (request.method === 'POST') {
-    return new HttpObject(
-      context.node,
-      context.random,
-      { of, key: undefined, form: 'riak' },
-      request,
-    )
-  }
+  if (request.method === 'POST')
+    return objectOrLinks(context, request, { of, key: undefined, form: 'riak' }, 2)
   const keys = request.parameter('keys')
-  const isProps = request.parameter('props') !== 'false' && keys !== 'true' && keys !== 'stream'
-  if (isProps) return bucketProps(context.node, of, request, true)
-  const isList = keys === 'true' || keys === 'stream'
-  return isList ? keyList(context.node, of, request, true) : undefined
+  if (keys === 'true' || keys === 'stream') return keyList(context.node, of, request, true)
+  return request.parameter('props') === 'false'
+    ? undefined
+    : bucketProps(context.node, of, request, true)
 }
 
 /** @param at - the index of the segment with the bucket's name. */
@@ -93,22 +86,23 @@ function inBucket(
     return indexQuery(context.node, context.random, of, request, at + 2)
   }
   if (what !== 'keys') return undefined
-  if (length === at + 2) {
-    if (request.method !== 'POST') return keyList(context.node, of, request, false)
-    return new HttpObject(context.node, context.random, { of, key: undefined, form }, request)
-  }
-  return objectOrLinks(context, request, { of, key: request.segment(at + 2), form }, at + 3)
+  if (length === at + 2 && request.method !== 'POST')
+    return keyList(context.node, of, request, false)
+  const key = length > at + 2 ? request.segment(at + 2) : undefined
+  return objectOrLinks(context, request, { of, key, form }, at + 3)
 }
 
 /** @param end - the index of the segment behind the key. */
 function objectOrLinks(
   { node, random }: RouteContext,
   request: ParsedRequest,
-  path: ObjectPath & { readonly key: Uint8Array },
+  path: ObjectPath,
   end: number,
 ): HttpResource {
-  if (request.target.segments.length === end) return new HttpObject(node, random, path, request)
-  return linkWalk(node, random, path, request, end)
+  const { key } = path
+  const isWalk = key !== undefined && request.target.segments.length > end
+  if (isWalk) return linkWalk(node, random, { ...path, key }, request, end)
+  return new HttpObject(node, random, path, request)
 }
 
 /*

@@ -6,14 +6,12 @@
 
 import { limits } from '../../../kernel/limits.ts'
 import { encodeFrame, decodeQuorum, encodeQuorum, type WireQuorum } from '../../../wire/messages.ts'
-import { RiakError } from '../../objects/requests.ts'
-import { functionClause, printBinary } from '../shared/crash-text.ts'
+import { RiakError, ignoreRefusal } from '../../objects/requests.ts'
+import { functionClause } from '../shared/crash-text.ts'
 import {
   bucketId,
-  noTypeNamed,
   read,
   refuseEmpty,
-  rewordNoType,
   typeOr,
   type FrameStream,
   type Handler,
@@ -32,8 +30,7 @@ export const serverInfo: Handler = ({ node }) =>
 
 export const listBuckets: Handler = ({ node }, body) => {
   const { type, timeout, stream } = read('RpbListBucketsReq', body)
-  const words = noTypeNamed(type)
-  const found = reworded(() => node.listBuckets(typeOr(type), { timeoutMs: timeout }), words)
+  const found = node.listBuckets(typeOr(type), { timeoutMs: timeout })
   if (stream === true) {
     return streamed(found, (buckets) =>
       encodeFrame('RpbListBucketsResp', buckets === undefined ? { done: true } : { buckets }),
@@ -44,25 +41,13 @@ export const listBuckets: Handler = ({ node }, body) => {
 
 export const listKeys: Handler = ({ node }, body) => {
   const { bucket, type, timeout } = read('RpbListKeysReq', body)
-  const of = bucketId(type, bucket ?? noBytes)
-  const found = reworded(() => node.listKeys(of, { timeoutMs: timeout }), noTypeNamed(type))
+  const found = node.listKeys(bucketId(type, bucket ?? noBytes), { timeoutMs: timeout })
   return streamed(found, (keys) =>
     encodeFrame('RpbListKeysResp', keys === undefined ? { done: true } : { keys }),
   )
 }
 
 type Batches = AsyncIterable<readonly Uint8Array[]>
-
-async function* reworded(
-  list: () => Batches,
-  words: string,
-): AsyncGenerator<readonly Uint8Array[], void> {
-  try {
-    yield* list()
-  } catch (error) {
-    throw rewordNoType(error, words)
-  }
-}
 
 /** @throws RiakError where the names do not fit into one message; a stream has no such limit. */
 async function collect(batches: Batches): Promise<readonly Uint8Array[]> {
@@ -93,56 +78,36 @@ function streamed(
 export const getBucket: Handler = ({ node }, body) => {
   const { bucket, type } = read('RpbGetBucketReq', body)
   if (bucket === undefined) throw noBucket('get_bucket')
-  try {
-    const props = encodeProps(node.buckets.props(bucketId(type, bucket)))
-    return encodeFrame('RpbGetBucketResp', { props })
-  } catch (error) {
-    throw rewordNoType(error, noTypeNamed(type))
-  }
+  return encodeFrame('RpbGetBucketResp', {
+    props: encodeProps(node.buckets.props(bucketId(type, bucket))),
+  })
 }
 
 export const setBucket: Handler = async ({ node }, body) => {
   const { bucket, type, props } = read('RpbSetBucketReq', body)
   if (bucket === undefined) throw noBucket('set_bucket')
-  try {
-    await node.buckets.setProps(bucketId(type, bucket), decodeProps(props))
-  } catch (error) {
-    throw invalidProps(rewordNoType(error, noTypeNamed(type)))
-  }
+  await node.buckets.setProps(bucketId(type, bucket), decodeProps(props)).catch(invalidProps)
   return encodeFrame('RpbSetBucketResp', {})
 }
 
 export const resetBucket: Handler = async ({ node }, body) => {
   const { bucket, type } = read('RpbResetBucketReq', body)
   if (bucket === undefined) throw noBucket('reset_bucket')
-  try {
-    await node.buckets.resetProps(bucketId(type, bucket))
-  } catch (error) {
-    // Riak answers a reset with success whatever its outcome.
-    if (!(error instanceof RiakError)) throw error
-  }
+  // Riak answers a reset with success whatever its outcome.
+  await node.buckets.resetProps(bucketId(type, bucket)).catch(ignoreRefusal)
   return encodeFrame('RpbResetBucketResp', {})
 }
 
 export const getBucketType: Handler = ({ node }, body) => {
   const { type } = read('RpbGetBucketTypeReq', body)
-  const words = `Invalid bucket type: ${printBinary(type)}`
-  if (type === undefined) throw new RiakError(words)
-  try {
-    return encodeFrame('RpbGetBucketResp', { props: encodeProps(node.buckets.typeProps(type)) })
-  } catch (error) {
-    throw rewordNoType(error, words)
-  }
+  if (type === undefined) throw new RiakError('Invalid bucket type: undefined')
+  return encodeFrame('RpbGetBucketResp', { props: encodeProps(node.buckets.typeProps(type)) })
 }
 
 export const setBucketType: Handler = async ({ node }, body) => {
   const { type, props } = read('RpbSetBucketTypeReq', body)
-  if (type === undefined) throw invalidProps(new RiakError('undefined'))
-  try {
-    await node.buckets.setTypeProps(type, decodeProps(props))
-  } catch (error) {
-    throw invalidProps(error)
-  }
+  if (type === undefined) invalidProps(new RiakError('undefined'))
+  await node.buckets.setTypeProps(type, decodeProps(props)).catch(invalidProps)
   return encodeFrame('RpbSetBucketResp', {})
 }
 
@@ -165,11 +130,11 @@ const noBucket = (name: string): Error => functionClause('riak_core_bucket', nam
 
 const invalidPrefix = 'Invalid bucket properties: '
 
-/** Wraps the node's reasons in the sentence of this protocol. */
-function invalidProps(error: unknown): unknown {
-  if (!(error instanceof RiakError)) return error
+/** Throws the node's reasons in the sentence of this protocol. */
+function invalidProps(error: unknown): never {
+  if (!(error instanceof RiakError)) throw error
   const isSentence = error.text.startsWith(invalidPrefix) || error.text.startsWith('No bucket-type')
-  return isSentence ? error : new RiakError(`${invalidPrefix}${error.text}`)
+  throw isSentence ? error : new RiakError(`${invalidPrefix}${error.text}`)
 }
 
 /*
@@ -180,6 +145,9 @@ function invalidProps(error: unknown): unknown {
  *
  * Source: basho/riak_pb src/riak_pb_codec.erl `encode_bucket_props/1`, `decode_bucket_props/1`.
  */
+
+/** Indexed by the protocol's numbers. */
+const replModes: readonly PropValue[] = [false, 'realtime', 'fullsync', true]
 
 const numberProps = [
   'n_val',
@@ -203,9 +171,6 @@ const quorumProps = ['pr', 'r', 'w', 'pw', 'dw', 'rw'] as const
 const modFunProps = ['chash_keyfun', 'linkfun'] as const
 const hookProps = ['precommit', 'postcommit'] as const
 
-/** Indexed by the protocol's numbers. */
-const replModes: readonly PropValue[] = [false, 'realtime', 'fullsync', true]
-
 /** The properties that the client sent, by name. */
 export function decodeProps(props: Message<'RpbBucketProps'> = {}): BucketPropsMap {
   const sent = <N extends keyof typeof props>(
@@ -227,39 +192,30 @@ export function decodeProps(props: Message<'RpbBucketProps'> = {}): BucketPropsM
   ])
 }
 
+/** A value of another type than its field has is left out. */
 export function encodeProps(props: BucketPropsMap): Message<'RpbBucketProps'> {
-  const encoded: {
-    -readonly [P in keyof Message<'RpbBucketProps'>]: Message<'RpbBucketProps'>[P]
-  } = {}
-  for (const name of numberProps) {
-    const value = props.get(name)
-    if (typeof value === 'number') encoded[name] = value
-  }
-  for (const name of booleanProps) {
-    const value = props.get(name)
-    if (typeof value === 'boolean') encoded[name] = value
-  }
-  for (const name of textProps) {
-    const value = props.get(name)
-    if (typeof value === 'string') encoded[name] = toBytes(value)
-  }
-  for (const name of quorumProps) {
-    const value = props.get(name)
-    if (isQuorum(value)) encoded[name] = encodeQuorum(value)
-  }
-  for (const name of modFunProps) {
-    const value = props.get(name)
-    if (isModFun(value)) encoded[name] = encodeModFun(value)
-  }
-  for (const name of hookProps) {
-    const hooks = props.get(name)
-    if (!Array.isArray(hooks)) continue
-    encoded[name] = encodeHooks(hooks as readonly PropValue[])
-    encoded[`has_${name}`] = true
-  }
-  const repl = props.get('repl')
-  if (repl !== undefined && replModes.includes(repl)) encoded.repl = replModes.indexOf(repl)
-  return encoded
+  const fields = <N extends keyof Message<'RpbBucketProps'>>(
+    names: readonly N[],
+    encode: (value: PropValue) => Message<'RpbBucketProps'>[N],
+  ): (readonly [string, unknown])[] =>
+    names.flatMap((name) => {
+      const value = props.get(name)
+      const field = value === undefined ? undefined : encode(value)
+      return field === undefined ? [] : [[name, field]]
+    })
+  const hooks = fields(hookProps, (value) =>
+    Array.isArray(value) ? encodeHooks(value) : undefined,
+  )
+  return Object.fromEntries([
+    ...fields(numberProps, (value) => (typeof value === 'number' ? value : undefined)),
+    ...fields(booleanProps, (value) => (typeof value === 'boolean' ? value : undefined)),
+    ...fields(textProps, (value) => (typeof value === 'string' ? toBytes(value) : undefined)),
+    ...fields(quorumProps, (value) => (isQuorum(value) ? encodeQuorum(value) : undefined)),
+    ...fields(modFunProps, (value) => (isModFun(value) ? encodeModFun(value) : undefined)),
+    ...fields(['repl'], (mode) => (replModes.includes(mode) ? replModes.indexOf(mode) : undefined)),
+    ...hooks,
+    ...hooks.map(([name]) => [`has_${name}`, true] as const),
+  ])
 }
 
 interface ModFun {

@@ -27,8 +27,7 @@ import { encodeFrame } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'
-import { handlerOf } from './pb-dispatch.ts'
-import { PbEntrance } from './pb-entrance.ts'
+import { handlerOf, PbEntrance } from './pb-dispatch.ts'
 import type { FrameStream, Session, Handler } from './pb-session.ts'
 
 /** Callbacks to the listener. */
@@ -237,7 +236,7 @@ export class PbConnection {
         stage = 'stream'
         this.#send(frame)
         this.#flush()
-        if (this.#isFull) await this.#untilDrained()
+        if (this.#isFull) await new Promise<void>((drained) => (this.#drained = drained))
       }
     } catch (error) {
       this.#failed(stage, error)
@@ -311,12 +310,6 @@ export class PbConnection {
     this.#drained?.()
     this.#drained = undefined
     this.#pump()
-  }
-
-  #untilDrained(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#drained = resolve
-    })
   }
 
   /** Sends the remaining answers, then closes; the client has some time to read them. */

@@ -7,13 +7,18 @@
  * Source: basho/riak_kv src/riak_kv_app.erl (the services and their codes).
  */
 
-import { messageCodes, nameOfCode, type MessageName } from '../../../wire/messages.ts'
+import { messageCodes, nameOfCode, type MessageName, encodeFrame } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { functionClause, printBinary } from '../shared/crash-text.ts'
 import { counterGet, counterUpdate, dtFetch, dtUpdate } from './pb-dt-requests.ts'
 import { index } from './pb-index-requests.ts'
 import { mapReduce } from './pb-mapred-requests.ts'
-import type { Handler } from './pb-session.ts'
+import { type Handler, read, type Session, typeOr } from './pb-session.ts'
+import { sleep } from '../../../kernel/async.ts'
+import { noBytes, utf8 } from '../../../kernel/bytes.ts'
+import type { Clock } from '../../../kernel/ports.ts'
+import type { Security } from '../../security/security.ts'
+import type { Permission } from '../../security/rights.ts'
 import * as buckets from './pb-bucket-requests.ts'
 import * as objects from './pb-object-requests.ts'
 
@@ -75,4 +80,130 @@ function refusal(code: number, body: Uint8Array): Error {
     return new RiakError('Security not enabled; STARTTLS not allowed.')
   }
   return new RiakError(`Unknown message code: ${code}`)
+}
+
+/*
+ * What stands before a connection that began while security was on.
+ *
+ *     plain ──StartTls──▶ TLS ──Auth──▶ signed in ──▶ each request that the grants allow
+ *       └─ anything else is refused ─┘      └─ the third wrong password closes the connection
+ *
+ * Source: basho/riak_api src/riak_api_pb_server.erl `wait_for_tls/2`, `wait_for_auth/2`.
+ */
+
+export interface Entrant {
+  readonly security: Security
+  readonly clock: Clock
+  /** How long a wrong password takes. */
+  readonly refusalMs: number
+  /** The client's address, without the port. */
+  readonly address: string
+  /** Stops reading. @returns what begins TLS, and then has the common name of the client's certificate. */
+  prepareTls(): Promise<() => Promise<string | undefined>>
+  /** Sends the reason, then closes. */
+  refuse(text: string): void
+}
+
+const triesMax = 3
+
+export class PbEntrance {
+  readonly #entrant: Entrant
+  #stage: 'in' | 'plain' | 'tls' = 'plain'
+  #commonName: string | undefined
+  #tries = 0
+
+  constructor(entrant: Entrant) {
+    this.#entrant = entrant
+  }
+
+  handlerOf(code: number): Handler {
+    switch (this.#stage) {
+      case 'plain':
+        if (code === messageCodes.RpbStartTls) return () => ({ frames: this.#startTls() })
+        throw new RiakError('Security is enabled, please STARTTLS first')
+      case 'tls':
+        if (code === messageCodes.RpbAuthReq) return (session, body) => this.#signIn(session, body)
+        throw new RiakError('Security is enabled, please authenticate first')
+      case 'in':
+        return (session, body) => {
+          const permission = readers.get(code)?.(body)
+          if (permission !== undefined) session.demand?.(permission)
+          return handlerOf(code)(session, body)
+        }
+    }
+  }
+
+  async *#startTls(): AsyncGenerator<Buffer, void> {
+    const startTls = await this.#entrant.prepareTls()
+    yield encodeFrame('RpbStartTls', {})
+    this.#commonName = await startTls()
+    this.#stage = 'tls'
+  }
+
+  async #signIn(session: Session, body: Uint8Array): Promise<Buffer> {
+    const { security, clock, refusalMs, address } = this.#entrant
+    const { user = noBytes, password = noBytes } = read('RpbAuthReq', body)
+    const name = utf8(user)
+    const given = { user: name, password, address, commonName: this.#commonName }
+    if (await security.isRight(given)) {
+      this.#stage = 'in'
+      session.demand = (...permissions) => security.demand(name, ...permissions)
+      return encodeFrame('RpbAuthResp', {})
+    }
+    await sleep(clock, refusalMs)
+    this.#tries++
+    const refusal = 'Authentication failed'
+    if (this.#tries < triesMax) throw new RiakError(refusal)
+    this.#entrant.refuse(refusal)
+    return Buffer.alloc(0)
+  }
+}
+
+/*
+ * What a request over Protocol Buffers needs while security is on. A job's need depends on its inputs
+ * (`listen/shared/job-requests.ts`); ping, server info and client ids need none.
+ * Source: basho/riak_kv src/riak_kv_pb_*.erl, basho/riak_core src/riak_core_pb_*.erl, `decode/2`.
+ */
+
+const onBuckets = {
+  RpbGetReq: 'riak_kv.get',
+  RpbPutReq: 'riak_kv.put',
+  RpbDelReq: 'riak_kv.delete',
+  RpbListKeysReq: 'riak_kv.list_keys',
+  RpbIndexReq: 'riak_kv.index',
+  RpbGetBucketKeyPreflistReq: 'riak_kv.get_preflist',
+  RpbCounterGetReq: 'riak_kv.get',
+  RpbCounterUpdateReq: 'riak_kv.put',
+  DtFetchReq: 'riak_kv.get',
+  DtUpdateReq: 'riak_kv.put',
+  RpbGetBucketReq: 'riak_core.get_bucket',
+  RpbSetBucketReq: 'riak_core.set_bucket',
+  RpbResetBucketReq: 'riak_core.set_bucket',
+} as const
+
+const onTypes = {
+  RpbListBucketsReq: 'riak_kv.list_buckets',
+  RpbGetBucketTypeReq: 'riak_core.get_bucket_type',
+  RpbSetBucketTypeReq: 'riak_core.set_bucket_type',
+} as const
+
+type Reader = (body: Uint8Array) => Permission
+
+const readers = new Map<number, Reader>([
+  ...keysOf(onBuckets).map((message): [number, Reader] => [
+    messageCodes[message],
+    (body) => {
+      const request = read(message, body)
+      const type = utf8(typeOr('type' in request ? request.type : undefined))
+      return { name: onBuckets[message], on: { type, bucket: utf8(request.bucket) } }
+    },
+  ]),
+  ...keysOf(onTypes).map((message): [number, Reader] => [
+    messageCodes[message],
+    (body) => ({ name: onTypes[message], on: { type: utf8(typeOr(read(message, body).type)) } }),
+  ]),
+])
+
+function keysOf<T extends object>(of: T): readonly (keyof T)[] {
+  return Object.keys(of) as (keyof T)[]
 }

@@ -20,7 +20,7 @@ import {
   type DataKind,
   type DataValue,
   counterIn,
-} from '../../datatype/data-answer.ts'
+} from '../../datatype/data-values.ts'
 import { isDefaultType } from '../../ring/preflist.ts'
 import { RiakError, type NodeGetOptions, type NodePutOptions } from '../../objects/requests.ts'
 import { functionClause, printBinary } from '../shared/crash-text.ts'
@@ -88,11 +88,11 @@ export const dtUpdate: Handler = async (session, body) => {
   const of = bucketId(request.type, request.bucket ?? noBytes)
   const op = { form: kind, by, context: readContext(request.context) }
   const { key, object } = await session.node.update(of, request.key, op, writeOptions(request))
-  const made = request.key === undefined ? { key } : {}
-  if (request.return_body !== true) return encodeFrame('DtUpdateResp', made)
+  const newKey = request.key === undefined ? { key } : {}
+  if (request.return_body !== true) return encodeFrame('DtUpdateResp', newKey)
   const { context, ...value } = answerData(object.values, datatype)
   const seen = request.include_context === false ? {} : { context }
-  return encodeFrame('DtUpdateResp', { ...made, ...seen, ...encodeValue(value) })
+  return encodeFrame('DtUpdateResp', { ...newKey, ...seen, ...encodeValue(value) })
 }
 
 /** Updates an old counter by the newer message: only an increment fits. */
@@ -253,11 +253,8 @@ function encodeEntry(entry: MapEntry): Message<'MapEntry'> {
  * Source: basho/riak_kv src/riak_kv_pb_counter.erl.
  */
 
-/** Bucket and key of a counter; a request may lack either. */
-interface CounterPlace {
-  readonly bucket?: Uint8Array | undefined
-  readonly key?: Uint8Array | undefined
-}
+/** A request may lack either. */
+type BucketAndKey = Pick<Message<'RpbCounterGetReq'>, 'bucket' | 'key'>
 
 export const counterGet: Handler = async (session, body) => {
   const request = read('RpbCounterGetReq', body)
@@ -274,7 +271,7 @@ export const counterUpdate: Handler = async (session, body) => {
 /** @returns undefined where nothing is stored. */
 async function fetchOld(
   { node }: Session,
-  { bucket, key }: CounterPlace,
+  { bucket, key }: BucketAndKey,
   options: NodeGetOptions,
 ): Promise<bigint | undefined> {
   if (bucket === undefined || key === undefined) return undefined
@@ -284,7 +281,7 @@ async function fetchOld(
 
 async function countOld(
   { node }: Session,
-  { bucket, key }: CounterPlace,
+  { bucket, key }: BucketAndKey,
   by: bigint,
   options: NodePutOptions,
 ): Promise<bigint> {

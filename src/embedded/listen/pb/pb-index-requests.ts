@@ -10,10 +10,9 @@
 import { limits } from '../../../kernel/limits.ts'
 import type { Message } from '../../../wire/fields.ts'
 import { encodeFrame } from '../../../wire/messages.ts'
-import { ContinuationError } from '../../query/index-query.ts'
+import { ContinuationError, indexBatches } from '../../query/index-query.ts'
 import { RiakError, type NodeIndexQuery, type NodeIndexResult } from '../../objects/requests.ts'
 import { CrashError, unsendable, printBinary } from '../shared/crash-text.ts'
-import { indexBatches } from '../shared/index-batches.ts'
 import { bucketId, read, type FrameStream, type Handler } from './pb-session.ts'
 import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
@@ -41,8 +40,10 @@ function toQuery(request: Message<'RpbIndexReq'>): NodeIndexQuery {
   }
   if (request.continuation?.length === 0) throw badContinuation()
   const field = request.index ?? noBytes
-  const isBucket = latin1(field).toLowerCase() === '$bucket'
-  const hasTerms = qtype !== exact && !isTermless(field)
+  const name = latin1(field).toLowerCase()
+  const isBucket = name === '$bucket'
+  // `$bucket` and `$key` have no terms: they are found by the object's key.
+  const hasTerms = qtype !== exact && !isBucket && name !== '$key'
   return {
     of: bucketId(type, bucket ?? noBytes),
     field,
@@ -76,12 +77,6 @@ async function* crashing(batches: Batches): Batches {
     const crash = error instanceof RiakError ? unsendable(error.text) : undefined
     throw crash ?? error
   }
-}
-
-/** `$bucket` and `$key` have no terms: they are found by the object's key. */
-function isTermless(field: Uint8Array): boolean {
-  const name = latin1(field).toLowerCase()
-  return name === '$bucket' || name === '$key'
 }
 
 async function collected(batches: Batches, isWithTerms: boolean): Promise<Buffer> {

@@ -23,7 +23,6 @@ import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'
 import type { Permission } from '../../security/rights.ts'
 import { undecodable } from '../shared/crash-text.ts'
-import { latin1 } from '../../../kernel/bytes.ts'
 
 /** What Riak keeps for a connection between two requests. */
 export interface Session {
@@ -66,11 +65,7 @@ export function bucketId(type: Uint8Array | undefined, bucket: Uint8Array): Buck
 }
 
 /** @throws RiakError where one of these is given and empty. */
-export function refuseEmpty(parts: {
-  readonly bucket?: Uint8Array | undefined
-  readonly key?: Uint8Array | undefined
-  readonly type?: Uint8Array | undefined
-}): void {
+export function refuseEmpty(parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' | 'type'>): void {
   if (parts.bucket?.length === 0) throw new RiakError('Bucket cannot be zero-length')
   if (parts.key?.length === 0) throw new RiakError('Key cannot be zero-length')
   if (parts.type?.length === 0) throw new RiakError('Type cannot be zero-length')
@@ -123,13 +118,4 @@ export function writeOptions(request: WriteOptions): NodePutOptions {
 /** 0 means none, unlike over HTTP. */
 function givenTimeout(ms: number | undefined): number | undefined {
   return ms === 0 ? undefined : ms
-}
-
-/** Some requests have other words for an unknown bucket type. */
-export function rewordNoType(error: unknown, words: string): unknown {
-  return error instanceof RiakError && error.text === 'no_type' ? new RiakError(words) : error
-}
-
-export function noTypeNamed(type: Uint8Array | undefined): string {
-  return `No bucket-type named '${latin1(typeOr(type))}'`
 }

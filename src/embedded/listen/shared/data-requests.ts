@@ -1,6 +1,6 @@
 /** What requests for data types share, whatever the protocol. */
 
-import { dataKinds, type DataKind } from '../../datatype/data-answer.ts'
+import { dataKinds, type DataKind } from '../../datatype/data-values.ts'
 import { decodeContext, type Events } from '../../datatype/events.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'

@@ -3,9 +3,12 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { encodeCounter } from '../../datatype/counter-codec.ts'
-import { counterIn } from '../../datatype/data-answer.ts'
-import { mergeDataValues, updateDataValues } from '../../datatype/data-values.ts'
-import type { DataCarrier } from '../../datatype/data-values.ts'
+import {
+  counterIn,
+  mergeDataValues,
+  updateDataValues,
+  type DataCarrier,
+} from '../../datatype/data-values.ts'
 import { counterFrom } from '../../datatype/pn-counter.ts'
 import { SmallCluster, found } from '../../../../test/support/small-cluster.ts'
 

@@ -2,15 +2,12 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { answerData } from '../../datatype/data-answer.ts'
-import { fieldRemoval, fieldUpdate } from '../../datatype/data-map.ts'
-import type { FieldKind } from '../../datatype/data-map.ts'
+import { answerData, updateDataValues } from '../../datatype/data-values.ts'
+import { fieldRemoval, fieldUpdate, type FieldKind } from '../../datatype/data-map.ts'
 import { setStep } from '../../datatype/data-set.ts'
-import { dataTypes, decodeData } from '../../datatype/data-type.ts'
-import type { DataForm, DataStates } from '../../datatype/data-type.ts'
-import { updateDataValues } from '../../datatype/data-values.ts'
+import { dataTypes, decodeData, type DataForm, type DataStates } from '../../datatype/data-type.ts'
 import { addToHyperLogLog, emptyHyperLogLog, hyperLogLogValue } from '../../datatype/hyperloglog.ts'
-import { NotPresentError } from '../../datatype/not-present.ts'
+import { NotPresentError } from '../../datatype/events.ts'
 import { atom, integer, type Term } from '../../terms/external-term.ts'
 
 const elements = fc.array(
@@ -71,7 +68,7 @@ const stamp = { dot: undefined, vtag: 'tag', lastModified: { seconds: 1, micros:
 describe.each(Object.keys(changes) as Form[])('a merge: %s', (form) => {
   const { merge, encode } = dataTypes[form] as (typeof dataTypes)['set']
   const states = histories(form) as fc.Arbitrary<readonly DataStates['set'][]>
-  /** Of a map what clients see: with removals that wait, riak_dt may note more or fewer of them (`pairwise_equals`). */
+  /** Compares what clients see of a map: with removals that wait, riak_dt may note more or fewer of them (`pairwise_equals`). */
   const shown = (state: DataStates['set']): unknown => {
     const value = encode(state)
     return form === 'map' ? answerData([{ ...stamp, value }], form) : value.toString('latin1')

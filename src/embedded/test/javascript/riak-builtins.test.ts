@@ -1,8 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-
-import { readLines } from '../../javascript/result-lines.ts'
-import { openSandboxPool } from '../../javascript/sandbox-pool.ts'
-import type { SandboxPool } from '../../javascript/sandbox-pool.ts'
+import { readLines } from '../../javascript/javascript-engine.ts'
+import { openSandboxPool, type SandboxPool } from '../../javascript/sandbox-pool.ts'
 
 let sandbox: SandboxPool
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readLines, type ReadLines } from '../../javascript/result-lines.ts'
+import { readLines, type ReadLines } from '../../javascript/javascript-engine.ts'
 import { openSandboxPool, type SandboxAnswer } from '../../javascript/sandbox-pool.ts'
 import {
   javascriptResultBytesMax,
@@ -333,20 +333,22 @@ describe('nobody sees what another job did', () => {
 
 describe('ejsLog', () => {
   test('says a line, with its file, and returns true', () => {
-    const { said, results } = run('function (a) { return [ejsLog("/tmp/x.log", "got " + a)] }', [
+    const { logged, results } = run('function (a) { return [ejsLog("/tmp/x.log", "got " + a)] }', [
       ...['[1]', '[2]'],
     ])
     expect(results).toEqual([list(true), list(true)])
-    expect(said).toEqual([
+    expect(logged).toEqual([
       { file: '/tmp/x.log', words: 'got 1' },
       { file: '/tmp/x.log', words: 'got 2' },
     ])
   })
 
   test('with other than two arguments says nothing and returns false', () => {
-    const { said, results } = run('function () { return [ejsLog(), ejsLog("x"), ejsLog(1, 2, 3)] }')
+    const { logged, results } = run(
+      'function () { return [ejsLog(), ejsLog("x"), ejsLog(1, 2, 3)] }',
+    )
     expect(results).toEqual([list(false, false, false)])
-    expect(said).toEqual([])
+    expect(logged).toEqual([])
   })
 
   test('is cut in lines and length', () => {
@@ -354,8 +356,8 @@ describe('ejsLog', () => {
       for (var i = 0; i < 150; i++) ejsLog('f', new Array(5000).join('x'))
       return []
     }`
-    const { said } = run(source)
-    expect(said.length).toBe(javascriptLogLinesMax)
-    expect(said[0]?.words.length).toBe(javascriptLogCharsMax)
+    const { logged } = run(source)
+    expect(logged.length).toBe(javascriptLogLinesMax)
+    expect(logged[0]?.words.length).toBe(javascriptLogCharsMax)
   })
 })

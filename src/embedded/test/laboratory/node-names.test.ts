@@ -2,8 +2,7 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-
-import { clusterCookie, ownCookieFile } from '../../laboratory/cookie.ts'
+import { clusterCookie, ownCookieFile } from '../../laboratory/place.ts'
 import { nodeNamed, portsOf } from '../../commands/node-file.ts'
 import { seededRandom } from '../../../../test/support/prng.ts'
 

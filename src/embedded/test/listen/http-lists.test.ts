@@ -116,7 +116,7 @@ describe('index queries', () => {
     expect(json(await get(`${index}/n_int/7`))).toEqual({ keys: ['k7'] })
     const terms = await get(`${index}/n_int/9/11?return_terms=true&pagination_sort=true`)
     expect(json(terms)).toEqual({ results: [{ '9': 'k9' }, { '10': 'k10' }, { '11': 'k11' }] })
-    // Of one term, and of the special fields, only keys are returned.
+    // A query for one term, or on a special field, returns only keys.
     expect(json(await get(`${index}/n_int/7?return_terms=true`))).toEqual({ keys: ['k7'] })
     const byKey = await get(`${index}/$key/k40/k42?return_terms=true&pagination_sort=true`)
     expect((json(byKey) as { keys: string[] }).keys.slice(0, 3)).toEqual(['k40', 'k400', 'k401'])

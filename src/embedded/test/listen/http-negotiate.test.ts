@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CrashTerm } from '../../listen/http/http-errors.ts'
+import { CrashTerm } from '../../listen/http/http-reply.ts'
 import { chooseCoding, chooseMediaType, parseMediaType } from '../../listen/http/http-negotiate.ts'
 
 describe('Accept', () => {
@@ -10,7 +10,7 @@ describe('Accept', () => {
     ['multipart/mixed', 'multipart/mixed'],
     ['multipart/mixed, */*;q=0.5', 'multipart/mixed'],
     ['multipart/mixed;q=0.4, text/plain;q=0.5', 'text/plain'],
-    // Of equal wishes the last one named wins.
+    // The last one named wins among equal wishes.
     ['text/plain, multipart/mixed', 'multipart/mixed'],
     ['multipart/mixed, text/plain', 'text/plain'],
     ['TEXT/PLAIN', 'text/plain'],
@@ -31,7 +31,7 @@ describe('Accept-Encoding', () => {
     ['gzip', 'gzip'],
     ['gzip, deflate, br', 'gzip'],
     ['GZIP', 'gzip'],
-    // Of equal weights the name that sorts last wins.
+    // The name that sorts last wins among equal weights.
     ['gzip, identity', 'identity'],
     ['gzip;q=0.5, identity;q=0.4', 'gzip'],
     ['identity;q=1.0,*;q=0.5', 'identity'],

@@ -12,6 +12,7 @@ import {
 } from '../../../wire/messages.ts'
 import { fakeNetwork, type FakeNetwork, type Peer } from '../../../../test/support/fake-network.ts'
 import { fakeRiakNode } from '../../../../test/support/fake-riak-node.ts'
+import { noSuchType } from '../../ring/buckets.ts'
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1')
 
@@ -331,9 +332,9 @@ describe('errors of Riak, connection kept', () => {
     },
   )
 
-  test('an unknown type is worded as each request words it', async () => {
+  test('the words of the node for an unknown type reach the client', async () => {
     const noType = (): never => {
-      throw new RiakError('no_type')
+      throw noSuchType(bytes('X'))
     }
     const { network } = await rig({
       listKeys: noType,

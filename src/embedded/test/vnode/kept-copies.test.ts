@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { encodeObject } from '../../objects/object-codec.ts'
 import type { RiakObject } from '../../objects/riak-object.ts'
-import { KeptCopies } from '../../vnode/kept-copies.ts'
+import { KeptCopies } from '../../vnode/backend.ts'
 import { objectOf } from '../../../../test/support/one-value.ts'
 
 function textOf(copies: readonly (RiakObject | undefined)[] | undefined): string[] | undefined {
