@@ -93,12 +93,11 @@ function readSums(bytes: Buffer): PnCounter {
 
 /** @param arity - 2: actor and up; 3: actor, up and down. */
 function readEntries(bytes: Buffer, arity: 2 | 3): PnCounter {
-  return counterFrom(listOf(readTerm(bytes)).map((entry) => readEntry(entry, arity)))
-}
-
-function readEntry(term: Term, arity: 2 | 3): CounterEntry {
-  const [actor, up, down = 0] = elementsOf(term, arity)
-  return { actor: binaryOf(actor), up: readSum(up), down: readSum(down) }
+  const entries = listOf(readTerm(bytes)).map((entry) => {
+    const [actor, up, down = 0] = elementsOf(entry, arity)
+    return { actor: binaryOf(actor), up: readSum(up), down: readSum(down) }
+  })
+  return counterFrom(entries)
 }
 
 function readSum(term: Term | undefined): bigint {

@@ -15,7 +15,6 @@ import { atom, isAtom, isTuple, tupleElements, type Term } from '../terms/extern
 import { ErlangError } from './job-errors.ts'
 import { asciiJson, isProplist, writeJson } from './json-writer.ts'
 import { toNotFound, type Rows } from './rows.ts'
-import type { JsonValue } from '../../kernel/json.ts'
 
 /** Characters of a piece, and bytes of a part of a long binary. */
 const pieceChars = 65_536
@@ -79,10 +78,11 @@ export class ListWriter {
       for (const term of rows.list) yield* this.#term(term)
       return
     }
-    const texts = rows.kind === 'texts' ? rows.list : textsOf(rows.list)
-    for (const json of texts) {
+    for (const row of rows.list) {
       if (this.#isObject) throw notAPair()
-      yield* pieces(this.#opening() + json)
+      yield* pieces(
+        this.#opening() + (rows.kind === 'texts' ? (row as string) : JSON.stringify(row)),
+      )
     }
   }
 
@@ -108,19 +108,11 @@ export class ListWriter {
   }
 }
 
-function* textsOf(list: readonly JsonValue[]): Generator<string, void, undefined> {
-  for (const value of list) yield JSON.stringify(value)
-}
-
 function notAPair(): ErlangError {
   return new ErlangError(atom('function_clause'))
 }
 
 function* pieces(text: string): Generator<string, void, undefined> {
-  if (text.length <= pieceChars) {
-    yield asciiJson(text)
-    return
-  }
   // Each half of a surrogate pair is escaped on its own, so a text may be cut anywhere.
   for (let at = 0; at < text.length; at += pieceChars)
     yield asciiJson(text.slice(at, at + pieceChars))

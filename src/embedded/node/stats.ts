@@ -32,16 +32,16 @@ interface Slot {
 
 /** The values of the last 60 seconds. */
 class Sliding {
-  private readonly nowMs: () => number
+  private readonly clock: Clock
   private readonly ring: Slot[] = []
   total = 0
 
-  constructor(nowMs: () => number) {
-    this.nowMs = nowMs
+  constructor(clock: Clock) {
+    this.clock = clock
   }
 
   add(value: number): void {
-    const second = Math.floor(this.nowMs() / 1_000)
+    const second = Math.floor(this.clock.monotonicMs() / 1_000)
     const at = second % slots
     let slot = this.ring[at]
     if (slot?.second !== second) {
@@ -57,7 +57,7 @@ class Sliding {
   }
 
   private recent(): readonly Slot[] {
-    const now = Math.floor(this.nowMs() / 1_000)
+    const now = Math.floor(this.clock.monotonicMs() / 1_000)
     // Skips slots that were never written.
     return Object.values(this.ring).filter((slot) => slot.second > now - slots)
   }
@@ -170,6 +170,6 @@ export class NodeStats {
   }
 
   #of(measure: Measure): Sliding {
-    return (this.#measures[measure] ??= new Sliding(() => this.#clock.monotonicMs()))
+    return (this.#measures[measure] ??= new Sliding(this.#clock))
   }
 }

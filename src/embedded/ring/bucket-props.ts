@@ -102,11 +102,15 @@ export const newTypeProps: BucketPropsMap = new Map(
 const datatypes: readonly PropValue[] = ['counter', 'set', 'gset', 'hll', 'map']
 /** Set by the node itself; a client's value for them is dropped. */
 const internal = new Set(['name', 'active', 'claimant'])
-const booleans = new Set(
-  'allow_mult basic_quorum dvv_enabled last_write_wins notfound_ok stat_tracked write_once'.split(
-    ' ',
-  ),
-)
+const booleans = new Set([
+  'allow_mult',
+  'basic_quorum',
+  'dvv_enabled',
+  'last_write_wins',
+  'notfound_ok',
+  'stat_tracked',
+  'write_once',
+])
 const fromOne = new Set(['n_val', 'small_vclock', 'big_vclock', 'old_vclock', 'r', 'w', 'rw'])
 const fromZero = new Set(['young_vclock', 'pr', 'pw', 'dw', 'node_confirms'])
 

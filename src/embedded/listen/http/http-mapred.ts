@@ -26,17 +26,17 @@ import type { Random, HttpAnswer, Log } from '../../../kernel/ports.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import type { JobRun } from '../../mapreduce/map-reduce.ts'
-import { parseJsonJob } from '../../mapreduce/parse-json-job.ts'
 import type { RiakNode } from '../../node/node.ts'
-import { base62 } from '../../node/stamps.ts'
-import { PermissionError } from '../../security/security.ts'
-import { jobPermissions, printed } from '../shared/job-requests.ts'
-import { forbidden, type Demand } from './http-entrance.ts'
-import { chooseMediaType } from './http-negotiate.ts'
+import { printed, jobPermissions } from '../shared/job-requests.ts'
+import { type Demand, forbidden } from './http-entrance.ts'
 import { answer, crashPage, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 import { weightOf, type Rows } from '../../mapreduce/rows.ts'
 import { ListWriter, splitMixed, presentRows } from '../../mapreduce/write-results.ts'
+import { parseJsonJob } from '../../mapreduce/parse-json-job.ts'
+import { PermissionError } from '../../security/security.ts'
+import { chooseMediaType } from './http-negotiate.ts'
+import { base62 } from '../../node/stamps.ts'
 
 const usage =
   'This resource accepts POSTs with bodies containing JSON of the form:\n{\n' +
@@ -52,8 +52,10 @@ export async function answerMapred(
   random: Random,
   demand: Demand = () => undefined,
 ): Promise<HttpAnswer> {
-  const refusal = refusedUnread(request.method, request.header('accept'))
-  if (refusal !== undefined) return refusal
+  if (!methods.includes(request.method)) return statusPage(405, [['Allow', methods.join(', ')]])
+  if (request.method !== 'POST') return malformed(usage)
+  const accept = request.header('accept') ?? '*/*'
+  if (chooseMediaType(['application/json'], accept) === undefined) return statusPage(406)
   try {
     return await runJob(node, request, random, demand)
   } catch (error) {
@@ -63,14 +65,6 @@ export async function answerMapred(
     log.write('error', 'a job over HTTP crashed', { error })
     return crashed(new ErlangError(atom('badarg')))
   }
-}
-
-function refusedUnread(method: string, accept: string | undefined): HttpAnswer | undefined {
-  if (!methods.includes(method)) return statusPage(405, [['Allow', methods.join(', ')]])
-  if (method !== 'POST') return malformed(usage)
-  const isAccepted =
-    accept === undefined || chooseMediaType(['application/json'], accept) !== undefined
-  return isAccepted ? undefined : statusPage(406)
 }
 
 const plain = [['Content-Type', 'text/plain']] as const

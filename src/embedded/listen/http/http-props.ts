@@ -114,14 +114,11 @@ function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource 
         await owner.write(erlify(props ?? {}))
         return undefined
       } catch (error) {
-        if (error instanceof BucketPropsError) {
-          // Reasons are sent as texts; Riak's encoder makes lists of numbers of them.
-          const reasons = error.errors.map(({ property, reason }) => [property, reason] as const)
-          reply.append(riakJson(Object.fromEntries(reasons)))
-          return 400
-        }
         if (!(error instanceof RiakError)) throw error
-        reply.append(riakJson(owner.whyNot))
+        // Reasons are sent as texts; Riak's encoder makes lists of numbers of them.
+        const reasons = error instanceof BucketPropsError ? error.errors : undefined
+        const byName = reasons?.map(({ property, reason }) => [property, reason] as const)
+        reply.append(riakJson(byName ? Object.fromEntries(byName) : owner.whyNot))
         return 400
       }
     },

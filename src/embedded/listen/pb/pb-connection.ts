@@ -27,8 +27,9 @@ import { encodeFrame } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'
-import { handlerOf, PbEntrance } from './pb-dispatch.ts'
+import { PbEntrance, answerRequest } from './pb-dispatch.ts'
 import type { FrameStream, Session, Handler } from './pb-session.ts'
+import type { Security } from '../../security/security.ts'
 
 /** Callbacks to the listener. */
 export interface ConnectionOwner {
@@ -78,7 +79,8 @@ export class PbConnection {
     this.#socket = socket
     this.#owner = owner
     this.#session = { node: owner.node, clientId: firstClientId }
-    this.#entrance = owner.node.security?.isEnabled === true ? this.#guarded() : undefined
+    const { security } = owner.node
+    this.#entrance = security?.isEnabled === true ? this.#guarded(security) : undefined
     this.#decoder = new FrameDecoder(limits.pbFrameBytesMax)
     this.#listen(socket)
   }
@@ -95,20 +97,17 @@ export class PbConnection {
     })
   }
 
-  #guarded(): PbEntrance | undefined {
-    const { node, clock, refusalMs } = this.#owner
+  #guarded(security: Security): PbEntrance {
+    const { clock, refusalMs } = this.#owner
     const { remote } = this.#socket
-    return (
-      node.security &&
-      new PbEntrance({
-        security: node.security,
-        clock,
-        refusalMs,
-        address: remote.slice(0, remote.lastIndexOf(':')),
-        prepareTls: () => this.#prepareTls(),
-        refuse: (text) => this.refuse(text),
-      })
-    )
+    return new PbEntrance({
+      security,
+      clock,
+      refusalMs,
+      address: remote.slice(0, remote.lastIndexOf(':')),
+      prepareTls: () => this.#prepareTls(),
+      refuse: (text) => this.refuse(text),
+    })
   }
 
   async #prepareTls(): Promise<() => Promise<string | undefined>> {
@@ -197,7 +196,9 @@ export class PbConnection {
   #handle(code: number, body: Uint8Array): void {
     let answer: ReturnType<Handler>
     try {
-      answer = (this.#entrance?.handlerOf(code) ?? handlerOf(code))(this.#session, body)
+      answer =
+        this.#entrance?.answer(this.#session, code, body) ??
+        answerRequest(this.#session, code, body)
     } catch (error) {
       this.#failed('incoming', error)
       this.#count(0)

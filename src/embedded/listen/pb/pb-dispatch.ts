@@ -61,13 +61,14 @@ const handlers: ReadonlyMap<number, Handler> = new Map(
     .map(([name, handler]) => [messageCodes[name as MessageName], handler] as const),
 )
 
-export function handlerOf(code: number): Handler {
-  return (
-    handlers.get(code) ??
-    ((_session, body) => {
-      throw refusal(code, body)
-    })
-  )
+export function answerRequest(
+  session: Session,
+  code: number,
+  body: Uint8Array,
+): ReturnType<Handler> {
+  const handler = handlers.get(code)
+  if (handler === undefined) throw refusal(code, body)
+  return handler(session, body)
 }
 
 function refusal(code: number, body: Uint8Array): Error {
@@ -116,21 +117,18 @@ export class PbEntrance {
     this.#entrant = entrant
   }
 
-  handlerOf(code: number): Handler {
-    switch (this.#stage) {
-      case 'plain':
-        if (code === messageCodes.RpbStartTls) return () => ({ frames: this.#startTls() })
-        throw new RiakError('Security is enabled, please STARTTLS first')
-      case 'tls':
-        if (code === messageCodes.RpbAuthReq) return (session, body) => this.#signIn(session, body)
-        throw new RiakError('Security is enabled, please authenticate first')
-      case 'in':
-        return (session, body) => {
-          const permission = readers.get(code)?.(body)
-          if (permission !== undefined) session.demand?.(permission)
-          return handlerOf(code)(session, body)
-        }
+  answer(session: Session, code: number, body: Uint8Array): ReturnType<Handler> {
+    if (this.#stage === 'plain') {
+      if (code === messageCodes.RpbStartTls) return { frames: this.#startTls() }
+      throw new RiakError('Security is enabled, please STARTTLS first')
     }
+    if (this.#stage === 'tls') {
+      if (code === messageCodes.RpbAuthReq) return this.#signIn(session, body)
+      throw new RiakError('Security is enabled, please authenticate first')
+    }
+    const permission = readers.get(code)?.(body)
+    if (permission !== undefined) session.demand?.(permission)
+    return answerRequest(session, code, body)
   }
 
   async *#startTls(): AsyncGenerator<Buffer, void> {

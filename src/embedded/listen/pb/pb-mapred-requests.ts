@@ -13,8 +13,7 @@ import { encodeFrame } from '../../../wire/messages.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import type { JobResults } from '../../mapreduce/flow.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
-import type { Job } from '../../mapreduce/job.ts'
-import type { JobRun, MapReduce } from '../../mapreduce/map-reduce.ts'
+import type { JobRun } from '../../mapreduce/map-reduce.ts'
 import { parseJsonJob } from '../../mapreduce/parse-json-job.ts'
 import { parseTermJob } from '../../mapreduce/parse-term-job.ts'
 import { asTerms, type Rows } from '../../mapreduce/rows.ts'
@@ -41,7 +40,9 @@ export const mapReduce: Handler = ({ node, demand }, body) => {
   const frames = async function* (): AsyncGenerator<Buffer, void> {
     try {
       const format = formatOf(type)
-      const parsed = await readJob(node.mapReduce, request, format)
+      const turns = node.mapReduce.turns()
+      await turns.next()
+      const parsed = format === 'json' ? await parseJsonJob(request, turns) : parseTermJob(request)
       if (job.isGone) return
       if (demand !== undefined) {
         demand(...jobPermissions(parsed))
@@ -72,12 +73,6 @@ function formatOf(type: Uint8Array | undefined): Format {
   throw new RiakError(printed(tuple(atom('unknown_content_type'), given)))
 }
 
-async function readJob(service: MapReduce, request: Uint8Array, format: Format): Promise<Job> {
-  const turns = service.turns()
-  await turns.next()
-  return format === 'json' ? parseJsonJob(request, turns) : parseTermJob(request)
-}
-
 async function* answers(run: JobRun, format: Format): AsyncGenerator<Buffer, void> {
   for (;;) {
     const results = await run.next()
@@ -106,18 +101,14 @@ async function* jsonMessages(
     text = ''
     return encodeFrame('RpbMapRedResp', { phase, response })
   }
-  for (const row of eachRow(rows)) {
-    for (const piece of writer.elements(row)) {
+  for (const row of rows.list) {
+    for (const piece of writer.elements({ kind: rows.kind, list: [row] } as Rows)) {
       text += piece
       if (run.turns.isOver()) await run.turns.next()
     }
     if (text.length >= messageBytes) yield message()
   }
   if (text !== '') yield message()
-}
-
-function* eachRow(rows: Rows): Generator<Rows, void, undefined> {
-  for (const row of rows.list) yield { kind: rows.kind, list: [row] } as Rows
 }
 
 async function* termMessages(
