@@ -149,27 +149,17 @@ export interface Action {
   readonly to: CommentStatus
   /** Its label, among the phrases `moderation.actions`. */
   readonly act: keyof AdminWords['moderation']['actions']
-  readonly look: 'strong' | 'danger' | 'plain'
+  readonly look?: 'strong' | 'danger'
 }
+
+const approve: Action = { to: 'approved', act: 'approve', look: 'strong' }
+const spam: Action = { to: 'spam', act: 'spam' }
+const remove: Action = { to: 'deleted', act: 'delete', look: 'danger' }
 
 /** Buttons by list, the most used first. */
 export const actions: Readonly<Record<CommentStatus, readonly Action[]>> = {
-  pending: [
-    { to: 'approved', act: 'approve', look: 'strong' },
-    { to: 'spam', act: 'spam', look: 'plain' },
-    { to: 'deleted', act: 'delete', look: 'danger' },
-  ],
-  spam: [
-    { to: 'approved', act: 'notSpam', look: 'strong' },
-    { to: 'deleted', act: 'delete', look: 'danger' },
-  ],
-  approved: [
-    { to: 'pending', act: 'hold', look: 'plain' },
-    { to: 'spam', act: 'spam', look: 'plain' },
-    { to: 'deleted', act: 'delete', look: 'danger' },
-  ],
-  deleted: [
-    { to: 'approved', act: 'restore', look: 'strong' },
-    { to: 'spam', act: 'spam', look: 'plain' },
-  ],
+  pending: [approve, spam, remove],
+  spam: [{ ...approve, act: 'notSpam' }, remove],
+  approved: [{ to: 'pending', act: 'hold' }, spam, remove],
+  deleted: [{ ...approve, act: 'restore' }, spam],
 }

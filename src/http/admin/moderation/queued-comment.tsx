@@ -78,7 +78,7 @@ export function QueueEntry(props: EntryProps): Child {
             <Button
               name="one"
               value={`${to} ${pickText(comment)}`}
-              class={look === 'plain' ? undefined : look}
+              class={look}
               aria-label={fill(words.toOne, { action: words.actions[act], name })}
               label={words.actions[act]}
             />
@@ -172,55 +172,43 @@ function beginningOf(body: string): string {
   return `${words.replace(/[\uD800-\uDBFF]$/, '')} …`
 }
 
+/** No links to the stranger's addresses, but searches for other comments with the same. */
 function Sender({ comment, findPath }: Pick<EntryProps, 'comment' | 'findPath'>): Child {
-  const { email, url, check } = comment
-  const address = check?.visitor?.address ?? ''
-  if (email === '' && url === '' && address === '') return null
   const words = useAdminWords().moderation
+  const facts = [
+    { term: words.email, text: comment.email },
+    { term: words.website, text: comment.url },
+    { term: words.ipAddress, text: comment.check?.visitor?.address ?? '' },
+  ].filter(({ text }) => text !== '')
+  if (facts.length === 0) return null
   return (
     <dl class="sender">
-      <FactToSearch term={words.email} text={email} findPath={findPath} />
-      <FactToSearch term={words.website} text={url} findPath={findPath} />
-      <FactToSearch term={words.ipAddress} text={address} findPath={findPath} />
+      {facts.map(({ term, text }) => (
+        <div>
+          <dt>{term}</dt>
+          <dd>
+            <bdi>{text}</bdi>{' '}
+            <a href={findPath(text)} aria-label={fill(words.findOthersWith, { what: text })}>
+              {words.findOthers}
+            </a>
+          </dd>
+        </div>
+      ))}
     </dl>
-  )
-}
-
-/** Not a link to the stranger's address, but a search for other comments with the same. */
-function FactToSearch({
-  term,
-  text,
-  findPath,
-}: { term: string; text: string } & Pick<EntryProps, 'findPath'>): Child {
-  if (text === '') return null
-  const words = useAdminWords().moderation
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>
-        <bdi>{text}</bdi>{' '}
-        <a href={findPath(text)} aria-label={fill(words.findOthersWith, { what: text })}>
-          {words.findOthers}
-        </a>
-      </dd>
-    </div>
   )
 }
 
 function Grounds({ visit: { web }, comment, names }: EntryProps): Child {
   const { hasSpamCheck } = web.frames.known()
-  const decision = decisionWords(comment, names)
   const report = hasSpamCheck || comment.report?.state !== 'due' ? reportWord(comment) : undefined
-  const late = lateWord(comment, web.clock.nowMs())
+  const grounds = [
+    decisionWords(comment, names),
+    ...checkWords(comment, hasSpamCheck),
+    report,
+    lateWord(comment, web.clock.nowMs()),
+  ]
   return (
-    <ul class="grounds">
-      {decision === undefined ? null : <li>{decision}</li>}
-      {checkWords(comment, hasSpamCheck).map((words) => (
-        <li>{words}</li>
-      ))}
-      {report === undefined ? null : <li>{report}</li>}
-      {late === undefined ? null : <li>{late}</li>}
-    </ul>
+    <ul class="grounds">{grounds.map((each) => (each === undefined ? null : <li>{each}</li>))}</ul>
   )
 }
 
