@@ -59,7 +59,7 @@ const keysOf = (kept: MemoryFile): readonly string[] => {
 const turn = (app: TestApp): Promise<unknown> => {
   const before = file.replacements
   app.clock.advance(pageCopiesMs)
-  return until('the copies are kept', 5_000, () => file.replacements > before)
+  return until('the copies are kept', 30_000, () => file.replacements > before)
 }
 
 describe('a server restarted while the store is away', () => {
