@@ -194,7 +194,7 @@ function showOthers() {
     reportSoon(0)
   }
   if (mayShare) line.append(makeButton(phrases.share, share))
-  byId('others').replaceChildren(make('div', { class: 'notice', role: 'status' }, line))
+  byId('others').replaceChildren(make('div', { class: 'notice ask', role: 'status' }, line))
 }
 
 /** Merges what was saved since into a text of its own, as storing it does. */
