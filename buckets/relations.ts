@@ -7,7 +7,7 @@
  * addresses work, too. An address made of a post's id works always: `post:01hz…`.
  *
  * They are stored in the post that says it. Links in its text are relations of the type `mentions`; they are not
- * stored, but found in the text (`linksOf`). The other direction is derived (`related-places.ts` of the store). Pure.
+ * stored, but found in the text (`linksOf`). The other direction is derived (`relations.ts` of the store). Pure.
  */
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../src/kernel/text.ts'

@@ -97,8 +97,6 @@ export const limits = {
   putBytesInFlightMax: 268_435_456,
 
   // Between the nodes of a cluster
-  /** Time for the receiver to store a batch (`handoff_receive_timeout`). */
-  handoffBatchMsMax: 120_000,
 
   // MapReduce in the embedded node
   /** Phases of a job; some 500 would overflow the stack. */
@@ -177,7 +175,6 @@ export const limits = {
   sessionMs: 7_776_000_000,
   /** The name of a session's browser, and the sessions in a list. */
   sessionAgentCharsMax: 200,
-  sessionsListed: 100,
 
   // The moderation queue
   /** A search of the queue stops after so many comments, or this time, and says how far it came. */
@@ -237,8 +234,6 @@ export const limits = {
   searchQueryCharsMax: 200,
   /** Results on all pages together. */
   searchResultsMax: 1_000,
-  /** Longer words, such as checksums, are not indexed. */
-  searchTermCharsMax: 39,
   /** The longest time for a search. */
   searchAnswerMsMax: 2_000,
   /** Posts that are indexed together; a search waits for them. */
@@ -255,7 +250,7 @@ export const limits = {
   siteRoundMs: 3_600_000,
 
   /** The same post is read once in this time, however many sites show it. */
-  carriedFreshMs: 1_000,
+  crosspostFreshMs: 1_000,
   /** Posts on a page of `/admin/library`. */
   libraryPosts: 20,
   /** Sites whose posts a server has open to read, in addition to those that somebody visits. */
@@ -267,8 +262,6 @@ export const limits = {
   listingPosts: 30,
   /** Comments on a page of a post. */
   pageComments: 500,
-  /** The longest time for a worker to render a text. */
-  renderWorkerMsMax: 10_000,
   /** Smaller pictures are sent as they are. */
   scaledBytesMin: 40_960,
   /** A page is current for this long where nothing tells of changes. */

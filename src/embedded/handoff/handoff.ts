@@ -13,7 +13,6 @@
  */
 
 import { z } from 'zod'
-import { limits } from '../../kernel/limits.ts'
 import { type Peers, PeerError, service, bytesSchema } from '../peers/peers.ts'
 import type { VnodeBackend, StoredObject } from '../vnode/backend.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
@@ -23,6 +22,9 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { Buckets } from '../ring/buckets.ts'
 import type { VnodeSettings } from '../vnode/vnode-transport.ts'
 import { bkeySchema } from '../vnode/cluster-vnodes.ts'
+
+/** Time for the receiver to store a batch (`handoff_receive_timeout`). */
+const handoffBatchMsMax = 120_000
 
 const partition = z.int().nonnegative()
 const dot = z.object({ actor: bytesSchema, counter: z.int(), timestamp: z.int() })
@@ -76,7 +78,7 @@ export async function runHandoff(
 ): Promise<void> {
   const { kind, partition, to } = job
   const { peers } = world
-  const ms = limits.handoffBatchMsMax
+  const ms = handoffBatchMsMax
   const send = async (batch: readonly DecodedCopy[]): Promise<void> => {
     let copies = batch.flatMap(({ at, bytes, vclock }) => (vclock ? [{ at, bytes, vclock }] : []))
     if (kind === 'hinted' && copies.length > 0) {
@@ -116,7 +118,7 @@ export function sendCopies(
   { partition, to }: Omit<HandoffJob, 'kind'>,
   copies: readonly StoredObject[],
 ): Promise<void> {
-  return peers.call(to, storeService, { partition, copies }, limits.handoffBatchMsMax)
+  return peers.call(to, storeService, { partition, copies }, handoffBatchMsMax)
 }
 
 /*
@@ -170,7 +172,7 @@ export function receiveHandoffs(options: ReceiverOptions): void {
     if (!isOpen()) throw new PeerError(peers.self, 'handoff_inbound_off')
     const now = clock.monotonicMs()
     for (const [id, { heardMs }] of incoming) {
-      if (now - heardMs > limits.handoffBatchMsMax) incoming.delete(id)
+      if (now - heardMs > handoffBatchMsMax) incoming.delete(id)
     }
     if (incoming.size >= concurrency) throw new PeerError(peers.self, 'max_concurrency')
     incoming.set(`${partition} ${from}`, { from, heardMs: now })

@@ -1,8 +1,8 @@
 /** All pages of `/admin` behind the login, with their roles, in the order of the menu: a new one is added here. */
 
 import { limits } from '../../kernel/limits.ts'
-import { appPaths } from '../common/app-addresses.ts'
-import { hasOtherSites } from '../common/library.ts'
+import { appPaths } from '../common/links.ts'
+import { hasOtherSites } from '../common/crossposts.ts'
 import {
   accountPath,
   editorPath,

@@ -2,7 +2,7 @@
 
 import type { Hono } from 'hono'
 
-import { appPaths as paths } from '../common/app-addresses.ts'
+import { appPaths as paths } from '../common/links.ts'
 import type { Web } from '../common/web.ts'
 import type { Env } from '../request/env.ts'
 

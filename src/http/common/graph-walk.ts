@@ -28,7 +28,7 @@ import { parseUrl } from '../../kernel/text.ts'
 import { isId } from '../../kernel/ulid.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import { postPath, tagPath } from './links.ts'
-import { answerAt } from './post-at.ts'
+import { answerAt } from './related-posts.ts'
 import type { Web } from './web.ts'
 
 /** One walk along relations: how many calls of the store, and for how long. */

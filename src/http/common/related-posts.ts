@@ -10,8 +10,7 @@
 import { partOf, slugOfTarget, translationOf, type Relation } from '../../../buckets/relations.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { Blog, PostEntry, PostView, RelatedEntry } from '../../store/blog/blog.ts'
-import { answerAt } from './post-at.ts'
+import type { Blog, PostEntry, PostView, RelatedEntry, SlugAnswer } from '../../store/blog/blog.ts'
 import { upperFirst } from '../../kernel/text.ts'
 
 /** Posts in "Mentioned in", and series that a post says it is a part of. */
@@ -152,4 +151,10 @@ function inLanguages(translations: readonly RelatedEntry[]): readonly Translatio
 export function languageOf(relations: readonly Relation[] = []): string | undefined {
   const said = relations.find(({ type }) => type === translationOf)?.properties?.['language']
   return typeof said === 'string' ? languageTag(said) : undefined
+}
+
+/** What is at an address; a former one leads on to the present one. */
+export async function answerAt({ posts }: Pick<Blog, 'posts'>, slug: string): Promise<SlugAnswer> {
+  const answer = await posts.bySlug(slug)
+  return answer.kind === 'moved' ? posts.bySlug(answer.slug) : answer
 }

@@ -60,13 +60,13 @@ function likeness(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 /**
  * The candidates that share a tag, best first, each once; never the post itself.
  *
- * @param beside - ids of the posts before and after, which the page links anyway: they come last.
+ * @param neighbours - ids of the posts before and after, which the page links anyway: they come last.
  */
 export function rankRelated(
   post: PostView,
   candidates: readonly PostEntry[],
   tags: Frame['tags'],
-  beside: ReadonlySet<string> = new Set(),
+  neighbours: ReadonlySet<string> = new Set(),
 ): readonly PostEntry[] {
   const weight = weigh(tags)
   const own = new Set(post.tags)
@@ -78,7 +78,7 @@ export function rankRelated(
       const shared = entry.tags.filter((tag) => own.has(tag)).reduce((sum, t) => sum + weight(t), 0)
       return {
         entry,
-        isBeside: beside.has(entry.id) ? 1 : 0,
+        isNeighbour: neighbours.has(entry.id) ? 1 : 0,
         score: shared === 0 ? 0 : shared + likeness(title, wordsOf(entry.title)),
         apartMs: Math.abs(Date.parse(entry.publishedAt) - atMs),
       }
@@ -86,7 +86,7 @@ export function rankRelated(
     .filter(({ score }) => score > 0)
   scored.sort(
     (a, b) =>
-      a.isBeside - b.isBeside ||
+      a.isNeighbour - b.isNeighbour ||
       b.score - a.score ||
       a.apartMs - b.apartMs ||
       (a.entry.id < b.entry.id ? 1 : -1),
@@ -126,9 +126,9 @@ export function createRelated(deps: {
       .slice(0, relatedTags)
     const found = await Promise.all(rarest.map(({ tag, count }) => ofTag(post, tag, count)))
     const at = around.findIndex(({ id }) => id === post.id)
-    const beside = [around[at - 1], around[at + 1]].flatMap((entry) => entry?.id ?? [])
+    const neighbours = [around[at - 1], around[at + 1]].flatMap((entry) => entry?.id ?? [])
     const candidates = [...around, ...found.flat()]
-    return rankRelated(post, candidates, tags, new Set(beside)).slice(0, relatedPosts)
+    return rankRelated(post, candidates, tags, new Set(neighbours)).slice(0, relatedPosts)
   }
 
   return {

@@ -3,7 +3,7 @@
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../common/dates.ts'
+import { isoSeconds } from '../words/speech.ts'
 import { commentAnchor, commentPath, postPath } from '../common/links.ts'
 import { rebase } from '../markdown/html-cuts.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'

@@ -1,7 +1,7 @@
 /** JSON Feed 1.1. */
 
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../common/dates.ts'
+import { isoSeconds } from '../words/speech.ts'
 import type { Web } from '../common/web.ts'
 import { feedPage } from './atom.ts'
 import type { Feed } from './feed-source.ts'

@@ -1,7 +1,7 @@
 /** RSS 2.0, for the readers that know nothing else. */
 
 import type { Page } from '../cache/cached-page.ts'
-import { rssDate } from '../common/dates.ts'
+import { rssDate } from '../words/speech.ts'
 import { xmlText as x, type Feed, type FeedEntry } from './feed-source.ts'
 import { escapeHtml } from '../markdown/html-cuts.ts'
 import { feedPage } from './atom.ts'

@@ -9,7 +9,7 @@
 import { limits } from '../../kernel/limits.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../common/dates.ts'
+import { isoSeconds } from '../words/speech.ts'
 import { monthPath, pagePath, postPath, tagPath } from '../common/links.ts'
 import { monthDependencies } from '../pages/archive.tsx'
 import { missingPage } from '../pages/error-pages.tsx'

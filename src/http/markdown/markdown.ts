@@ -7,6 +7,7 @@
 import { slug } from 'github-slugger'
 import { LRUCache } from 'lru-cache'
 import { Marked } from 'marked'
+import { DomHandler, Parser } from 'htmlparser2'
 
 import { withTypedFormulas } from '../../import/html/formulas.ts'
 import { abbreviations, termLists } from './definitions.ts'
@@ -20,10 +21,9 @@ import {
   settleAttributes,
   statedId,
 } from './marked-rules.ts'
-import { withOwnLinks } from './own-links.ts'
 import { playerLines } from './players.ts'
 import { sanitize } from './sanitize.ts'
-import { DomHandler, Parser } from 'htmlparser2'
+import { decodeUri } from '../../kernel/text.ts'
 
 /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
 const renderInlineCharsMax = 16_384
@@ -229,3 +229,45 @@ const grouped = (html: string): string =>
 
 const spacedSign = (sign: string): string =>
   /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(sign) ? ` ${sign} ` : sign
+
+/**
+ * Links to a part of their own text, as other programs name its headings:
+ *
+ *     [安装](#Git-安装)       of "## Git 安装", which is `git-安装` here
+ *     [Parts](#_2)            of "## Parts": the words of the link are those of the heading
+ */
+const heading = /<h[1-6] id="([^"]*)">(.*?)<\/h[1-6]>/gs
+const link = /(<a (?:[^<>]*? )?href="#)([^"]+)("[^<>]*>)(.*?)(?=<\/a>)/gs
+
+/** @param html - made by `sanitize.ts`. */
+function withOwnLinks(html: string): string {
+  const ids = new Set(
+    Array.from(html.matchAll(/ id="([^"]*)"/g), ([, id = '']) => unescapeHtml(id)),
+  )
+  const isThere = (fragment: string): boolean => ids.has(fragment) || ids.has(decodeUri(fragment))
+  const isWhole = [...html.matchAll(link)].every(([, , to = '']) => isThere(unescapeHtml(to)))
+  if (isWhole) return html
+  const headings = new Map<string, string>()
+  for (const [, id = '', words = ''] of html.matchAll(heading)) {
+    for (const key of [keyOf(id), keyOf(wordsOf(words))]) {
+      if (!headings.has(key)) headings.set(key, id)
+    }
+  }
+  return html.replace(link, (whole, start: string, to: string, end: string, words: string) => {
+    const fragment = unescapeHtml(to)
+    if (isThere(fragment)) return whole
+    const id = headings.get(keyOf(decodeUri(fragment))) ?? headings.get(keyOf(wordsOf(words)))
+    return id === undefined ? whole : start + id + end + words
+  })
+}
+
+const wordsOf = (html: string): string => unescapeHtml(html.replace(/<[^<>]*>/g, ''))
+
+/** Letters and digits alone, Latin ones without accents. */
+const keyOf = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/([a-z])\p{Mn}+/gu, '$1')
+    .replace(/đ/g, 'd')
+    .replace(/[^\p{L}\p{M}\p{N}]/gu, '') || text

@@ -11,10 +11,12 @@ import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 
 import { atATime } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import { renderPostMarkdown } from './markdown.ts'
 import type { RenderResult } from './render-worker.ts'
+
+/** The longest time for a worker to render a text. */
+const renderWorkerMsMax = 10_000
 
 export interface RenderWorker {
   /** @throws Error where the text takes too long or the renderer fails on it. */
@@ -35,7 +37,7 @@ export function createRenderWorker(
   deps: { readonly clock: Clock; readonly log: Log },
   options: { readonly msMax?: number; readonly file?: URL } = {},
 ): RenderWorker {
-  const { msMax = limits.renderWorkerMsMax, file = workerFile } = options
+  const { msMax = renderWorkerMsMax, file = workerFile } = options
   const inTurn = atATime(1)
   let worker: Worker | undefined
   /** Resolves when the worker has started, or ended. Until then no text is late. */

@@ -12,8 +12,7 @@ import { LRUCache } from 'lru-cache'
 import { atATime } from '../../kernel/async.ts'
 import type { Clock, Log, Pictures } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
-import { atAGlance, type AtAGlance } from './at-a-glance.ts'
-import { atHome, escapeHtml, excerpt, leadText } from './html-cuts.ts'
+import { atHome, escapeHtml, excerpt, leadText, plainText } from './html-cuts.ts'
 import { isHeavy, renderPostMarkdown } from './markdown.ts'
 import { createPictureSizes } from './picture-sizes.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
@@ -121,5 +120,36 @@ export function createRenderedPosts(
     },
     preview: async (text) => (await make(text)).rendered,
     close: () => worker.close(),
+  }
+}
+
+/** What a reader learns of a text before reading it: what it is about, and how long it takes. */
+const wordsPerMinute = 230
+/** Chinese and Japanese have no blanks between words: about so many letters make one. */
+const lettersPerWord = 2
+const unspaced = /[\u3040-\u30ff\u3400-\u9fff]+/g
+
+/** A longer summary would be a second beginning of the text. */
+const standfirstCharsMax = 300
+
+interface AtAGlance {
+  /** The author's summary, to stand below the title; `""`: there is none, or the text begins with it. */
+  readonly standfirst: string
+  /** Minutes that the text takes to read, without its code. */
+  readonly minutes: number
+}
+
+const lettersOnly = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '')
+
+function atAGlance(html: string, summary: string): AtAGlance {
+  const text = plainText(html)
+  const unspacedLetters = text.length - text.replace(unspaced, '').length
+  const words = text.split(' ').length + unspacedLetters / lettersPerWord
+  const line = summary.replace(/\s+/g, ' ').trim()
+  // Other programs fill the summary with the first words.
+  const isRepeated = lettersOnly(text.slice(0, 1_000)).includes(lettersOnly(line).slice(0, 30))
+  return {
+    standfirst: isRepeated || line.length > standfirstCharsMax ? '' : line,
+    minutes: Math.round(words / wordsPerMinute),
   }
 }

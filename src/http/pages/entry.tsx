@@ -1,4 +1,4 @@
-/** Posts among others: one with its text, or its beginning, and a list of many. */
+/** Posts among others: one with its text, or its beginning, a list of many, and the links to further pages. */
 
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
@@ -6,10 +6,9 @@ import type { Child } from 'hono/jsx'
 import { tagName, type Tagged } from '../../../buckets/tags.ts'
 import { upperFirst } from '../../kernel/text.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
-import { isoSeconds, useDates } from '../common/dates.ts'
+import { isoSeconds, useDates, counted, useSpeech } from '../words/speech.ts'
 import { postPath, tagPath } from '../common/links.ts'
 import { inWordsOf } from '../common/rendered-words.ts'
-import { counted, useSpeech } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 import { excerpt } from '../markdown/html-cuts.ts'
 
@@ -145,5 +144,40 @@ export function EntryList(props: {
         </li>
       ))}
     </ol>
+  )
+}
+
+/** "Newer" and "Older" below a listing. */
+export function Pager(props: {
+  readonly newer: string | undefined
+  readonly older: string | undefined
+  readonly page: number
+  readonly pages: number
+  /** Words of the two links; default: newer and older posts. */
+  readonly names?: readonly [before: string, after: string]
+}): Child {
+  const { newer, older, page, pages } = props
+  const { words, isRightToLeft, number } = useSpeech()
+  const { names = [words.list.newer, words.list.older] } = props
+  const [back, on] = isRightToLeft ? ['→', '←'] : ['←', '→']
+  if (newer === undefined && older === undefined) return null
+  return (
+    <nav class="pager" aria-label={words.list.pages}>
+      {newer === undefined ? (
+        <span></span>
+      ) : (
+        <a href={newer} rel="prev">
+          {back} {names[0]}
+        </a>
+      )}
+      <span>{fill(words.list.pageOf, { page: number(page), pages: number(pages) })}</span>
+      {older === undefined ? (
+        <span></span>
+      ) : (
+        <a href={older} rel="next">
+          {names[1]} {on}
+        </a>
+      )}
+    </nav>
   )
 }

@@ -6,8 +6,7 @@
  */
 
 import { ownAddress } from '../../kernel/text.ts'
-import { appLinks } from '../common/app-addresses.ts'
-import { webmentionPath } from '../common/links.ts'
+import { appLinks, webmentionPath } from '../common/links.ts'
 import type { LookStyle } from '../common/looks.ts'
 import { escapeHtml } from '../markdown/html-cuts.ts'
 import type { Web } from '../common/web.ts'

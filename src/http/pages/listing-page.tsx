@@ -10,11 +10,10 @@ import { pagePath } from '../common/links.ts'
 import type { Web } from '../common/web.ts'
 import { counted } from '../words/speech.ts'
 import { fill, type Forms, type Gaps } from '../words/words.ts'
-import { EntryList } from './entry.tsx'
+import { EntryList, Pager } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import type { FeedLink } from './head.ts'
 import { htmlPage } from './layout.tsx'
-import { Pager } from './pager.tsx'
 
 /** @returns 404 for a page without posts. */
 export async function listingPage(

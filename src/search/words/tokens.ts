@@ -9,8 +9,10 @@
  * Scripts without spaces are split into overlapping pairs of letters. Pure.
  */
 
-import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
+
+/** Longer words, such as checksums, are not indexed. */
+const searchTermCharsMax = 39
 
 /** A word of the text. An ordinary one is a single term; one with signs in it, such as `Node.js`, has several. */
 export interface Token {
@@ -100,7 +102,7 @@ function spaced(whole: string, at: number): Token {
 
 /** Longer ones are checksums, keys or addresses, not words. */
 function fit(term: string): string | undefined {
-  return term === '' || term.length > limits.searchTermCharsMax ? undefined : term
+  return term === '' || term.length > searchTermCharsMax ? undefined : term
 }
 
 function isFit(part: string): boolean {

@@ -9,7 +9,7 @@ import {
 } from '../../../buckets/authors/passkeys.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Passkeys } from '../blog/passkey-verbs.ts'
+import type { Passkeys } from '../blog/account-verbs.ts'
 import type { AccountSource } from './account-source.ts'
 import { showAuthor } from './authors.ts'
 

@@ -36,6 +36,9 @@ import {
   secretHash,
 } from './credentials.ts'
 
+/** An account is shown so many of its sessions. */
+const sessionsListed = 100
+
 /** A session ends this long after it was last used. */
 export const sessionIdleMs = 1_209_600_000
 
@@ -153,7 +156,7 @@ async function listSessions(
   return read
     .flat()
     .sort((a, b) => b.value.createdAtMs - a.value.createdAtMs)
-    .slice(0, limits.sessionsListed)
+    .slice(0, sessionsListed)
     .map(({ id, value }) => ({
       id,
       startedAt: new Date(value.createdAtMs).toISOString(),

@@ -1,4 +1,6 @@
-/** API tokens, accounts and sessions: a part of `Blog` (`blog.ts`). */
+/** API tokens, accounts, sessions, apps and passkeys: a part of `Blog` (`blog.ts`). */
+
+import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -135,4 +137,68 @@ export interface Sessions {
   endAll(name: string, by: string): Promise<AuthorView | undefined>
   /** Newest first. */
   list(account: AuthorView): Promise<readonly SessionView[]>
+}
+
+/* Apps that write posts, by Micropub or MetaWeblog. */
+
+/** What an account lets an app do. */
+export interface AppGrant {
+  /** The app's address, or a name for it. */
+  readonly client: string
+  /** Scopes of Micropub, such as `create`. */
+  readonly grants: readonly string[]
+}
+
+/** Who holds a token: an app of an account, or any program with a token of the JSON API. */
+export interface TokenHolder {
+  /** SHA-256 of the token. */
+  readonly id: string
+  readonly name: string
+  readonly scope: Scope
+  /** With the account as it is now. Absent: it is a token of the JSON API. */
+  readonly app?: AppGrant & { readonly account: AuthorView }
+  /** The revision that it last read or wrote, by the id of the post. */
+  readonly known: ReadonlyMap<string, string>
+}
+
+export interface Apps {
+  /** @returns undefined where the account was closed, or has ended its sessions since. */
+  accountOf(
+    held: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+  ): Promise<AuthorView | undefined>
+  /**
+   * Makes a token that ends with the sessions of the account. `Tokens` lists and ends it; the JSON API does not take it.
+   *
+   * @param secret - 256 bits in base64url, which work once: a second call with them, on any server, ends the token.
+   * @returns undefined for such a second call.
+   */
+  grant(
+    account: AuthorView,
+    app: AppGrant,
+    secret?: string,
+  ): Promise<{ readonly id: string; readonly token: string } | undefined>
+  /** @returns undefined for a token that is not valid. */
+  holder(token: string): Promise<TokenHolder | undefined>
+  /** Remembers what the holder has of these posts, for the 500 latest posts. */
+  remember(holder: TokenHolder, revisions: ReadonlyMap<string, string>): Promise<void>
+}
+
+/** Passkeys of accounts. Signatures are checked by the caller. */
+export type { Passkey }
+
+export interface Passkeys {
+  /** The oldest first; none of a closed or unknown account. */
+  of(name: string): Promise<readonly Passkey[]>
+  /** @returns false where the account has too many, or has removed this one before. */
+  add(name: string, passkey: Omit<Passkey, 'addedAtMs' | 'usedAtMs'>): Promise<boolean>
+  remove(name: string, id: string): Promise<void>
+  /**
+   * Records a sign-in.
+   *
+   * @returns the account; undefined where the passkey is gone, or has signed this challenge or a later one before.
+   */
+  use(
+    name: string,
+    use: Pick<Passkey, 'id' | 'usedAtMs' | 'counter'>,
+  ): Promise<AuthorView | undefined>
 }

@@ -10,6 +10,7 @@ import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { NewsProgress } from '../../../buckets/sites/reader.ts'
 import type { NoteSteps } from './copy-verbs.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
+import type { MentionProgress } from '../../../buckets/sites/sent-mentions.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
@@ -356,4 +357,18 @@ export interface Answers {
   noteNews(email: string, progress: NewsProgress): Promise<void>
   /** Called when such a comment was published on this server. @returns a function that unsubscribes. */
   onDue(listener: () => void): () => void
+}
+
+/** What the sender of webmentions (`src/mail/mentions`) stores. */
+export type { MentionProgress } from '../../../buckets/sites/sent-mentions.ts'
+
+export interface SentMentions {
+  /** It is done up to the time until which changes of posts were followed. */
+  readonly work: SharedWork
+  /** When sending was switched on, epoch ms; undefined: it is off. */
+  sinceMs(): Promise<number | undefined>
+  /** Ids of posts whose `dueMs` has come. */
+  due(): Promise<readonly string[]>
+  read(postId: string): Promise<MentionProgress | undefined>
+  write(postId: string, progress: MentionProgress): Promise<void>
 }

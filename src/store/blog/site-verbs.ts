@@ -1,4 +1,7 @@
-/** The other sites that a server shows beside its first one. */
+/** What concerns a site as a whole: other sites, views, the feed of changes. A part of `Blog` (`blog.ts`). */
+
+import type { Ranking } from '../../../buckets/sites/views.ts'
+import type { Journals } from '../../kernel/ports.ts'
 
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
@@ -20,4 +23,44 @@ export interface OtherSites {
   add(site: OtherSite, by: string, firstUrl?: string): Promise<OtherSite>
   /** Nothing that the site holds is deleted. @returns false where no such site is listed. */
   remove(name: string, by: string): Promise<boolean>
+}
+
+/** How often pages were read. */
+export interface ViewReport {
+  /** The oldest first; `day` is `yyyy-mm-dd`. */
+  readonly days: readonly { readonly day: string; readonly views: number }[]
+  /** By id; some may have been deleted or erased since. */
+  readonly posts: Ranking
+  /** By host. */
+  readonly referrers: Ranking
+}
+
+export interface Views {
+  /**
+   * Counts one view in memory. It is stored within ten seconds, or as soon as the store answers again.
+   *
+   * @param timeZone - whose days are counted, an IANA name.
+   * @param referrer - a host.
+   */
+  count(timeZone: string, postId?: string, referrer?: string): void
+  /** From now on views outlast this process. Those that an earlier one has left there are stored. */
+  keepIn(journals: Journals): void
+  /** The last days up to today, of all servers. One read for each day. */
+  report(timeZone: string, days: number): Promise<ViewReport>
+}
+
+/** What other servers write, told by `onChange` and `walk.onSeen` within about a second while somebody reads. */
+export interface ChangeFeed {
+  /**
+   * Whether everything that was written until a moment ago has been told.
+   *
+   * @param isForReader - unless it is false, the feed keeps going for a minute.
+   */
+  isCurrent(isForReader?: boolean): boolean
+  /** Resolves when that is so, or could not be found out. */
+  caughtUp(): Promise<void>
+  /** Monotonic ms since when no post, or no comment, has changed as far as is known: for `ReadTuning`. */
+  unchangedSinceMs(kind: 'post' | 'comment'): number
+  /** Called in the place of `onChange` where too much has changed to tell each post. */
+  onMany(listener: () => void): () => void
 }

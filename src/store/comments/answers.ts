@@ -15,8 +15,7 @@ import { Listeners } from '../../kernel/async.ts'
 import type { Answers, MailedComment, ReaderChoices, SharedWork } from '../blog/comment-verbs.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
-import type { PostAbsence } from '../posts/post-absence.ts'
-import { type PostSource } from '../posts/post-source.ts'
+import type { PostAbsence, PostSource } from '../posts/post-source.ts'
 import { showComment, type CommentSource } from './comment-source.ts'
 
 /** Comments that are looked at in a minute. */

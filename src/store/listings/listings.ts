@@ -11,7 +11,7 @@ import { boundsIn, monthIn } from '../../kernel/time-zone.ts'
 import type { AnyListing, ListingName, Listings, PostEntry } from '../blog/blog.ts'
 import { assertCursor } from '../objects/keys.ts'
 import type { ListingReader } from './listing-reader.ts'
-import { isTargetListing } from './related-places.ts'
+import { isTargetListing } from './relations.ts'
 
 export const tagCatalog = 'catalog/tags'
 export const monthCatalog = 'catalog/months'

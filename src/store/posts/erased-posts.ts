@@ -55,12 +55,12 @@ export class ErasedPosts {
   async clean(id: string): Promise<number> {
     this.#history.forget(id)
     let removed = 0
-    const beside = [
+    const dependents = [
       [revisions.type, id],
       [drafts.type, id],
       [presence.type, togetherPrefix(id)],
     ] as const
-    for (const [type, prefix] of beside) {
+    for (const [type, prefix] of dependents) {
       const keys = await keysUnder(this.#core, type, prefix)
       removed += await this.#countStored(type, keys)
       await removeObjects(this.#core, type, keys)

@@ -14,8 +14,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { showConflicts, showRevision } from './conflict-views.ts'
 import { listRevisions, type History } from './history.ts'
-import type { PostAbsence } from './post-absence.ts'
-import { isErased, type PostSource, type MergedPost } from './post-source.ts'
+import { type PostAbsence, isErased, type PostSource, type MergedPost } from './post-source.ts'
 import type { Slugs } from './slugs.ts'
 
 export interface PostReadsOptions extends StoreCore {

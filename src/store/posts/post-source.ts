@@ -19,17 +19,25 @@ import {
   holdSlug,
   posts as postBucket,
 } from '../../../buckets/posts/bucket.ts'
-import { isReference, type Revision, type PostValue } from '../../../buckets/posts/schema.ts'
+import {
+  isReference,
+  type Revision,
+  type PostValue,
+  revisions,
+} from '../../../buckets/posts/schema.ts'
 import { provenHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
 import type { ReadTuning, WriteTuning, PostView } from '../blog/blog.ts'
-import { allPlacesOf, relationsByListing } from '../listings/related-places.ts'
+import { allPlacesOf, relationsByListing } from '../listings/relations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { ReadUse } from '../objects/quorums.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
+import { OperationError } from '../../kernel/errors.ts'
+import { isId } from '../../kernel/ulid.ts'
+import type { StoreCore } from '../objects/core.ts'
 
 export interface ReadPost {
   readonly found: MergedObject<PostValue>
@@ -63,7 +71,7 @@ export class PostSource {
   }
 
   /**
-   * @returns undefined where nothing was found; the post may exist all the same (`post-absence.ts`).
+   * @returns undefined where nothing was found; the post may exist all the same (`PostAbsence`).
    * @throws OperationError `BLOG_UNREADABLE_VALUE` where none of its siblings can be parsed.
    */
   async read(id: string, use: ReadUse, tuning?: ReadTuning): Promise<ReadPost | undefined> {
@@ -276,4 +284,44 @@ function isDatedBySave({ heads, ancestors }: PostValue, publishedAt: string | nu
   const clock = nextClock(atMs, [])
   const isThen = (version: Lineage): boolean => version.clock === clock
   return heads.some(isThen) || ancestors.some(isThen)
+}
+
+/* Makes sure that a post does not exist. If any of its revisions can be found, the post exists. */
+
+/** Index queries for unknown ids at the same time; each asks a third of the ring. */
+const absenceQueriesMax = 4
+
+export class PostAbsence {
+  readonly #core: StoreCore
+  #asking = 0
+
+  constructor(core: StoreCore) {
+    this.#core = core
+  }
+
+  /**
+   * @throws OperationError `BLOG_UNSETTLED` where the post may exist; `BLOG_OVERLOADED` where too many
+   *   unknown ids are asked for at once: each is an index query, which a third of all partitions must answer.
+   */
+  async assertAbsent(postId: string): Promise<void> {
+    await this.#core.cluster.assertAbsent(`post ${postId}`)
+    if (!isId(postId)) return
+    if (this.#asking >= absenceQueriesMax) {
+      throw new OperationError('BLOG_OVERLOADED', 'too many unknown ids are asked for at once')
+    }
+    this.#asking++
+    try {
+      const page = await this.#core.riak.queryIndex({
+        type: revisions.type,
+        bucket: this.#core.site,
+        field: '$key',
+        from: `${postId}/`,
+        to: `${postId}/~`,
+        maxResults: 1,
+      })
+      if (page.entries.length > 0) throw unsettled(`post ${postId}`)
+    } finally {
+      this.#asking--
+    }
+  }
 }

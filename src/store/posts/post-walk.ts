@@ -2,7 +2,7 @@
  * Reads every post for the search index: which ones changed, and how they are now. Posts that this server
  * reads anyway are passed on to listeners.
  *
- * A post that is not found may still exist: nothing here checks that (`post-absence.ts`).
+ * A post that is not found may still exist: nothing here checks that (`post-source.ts`).
  */
 
 import { isOfOneObject } from '../../kernel/errors.ts'

@@ -27,8 +27,7 @@ import { idOfKey } from '../objects/keys.ts'
 import { isAsFound } from '../objects/merged-object.ts'
 import { keysUnder } from '../objects/remove.ts'
 import type { History } from '../posts/history.ts'
-import type { PostAbsence } from '../posts/post-absence.ts'
-import type { MergedPost, PostSource } from '../posts/post-source.ts'
+import type { PostAbsence, MergedPost, PostSource } from '../posts/post-source.ts'
 import type { OpenText } from './open-text.ts'
 
 /** The post and its windows are read so often; a report waits for that only if the last look is older than a second. */

@@ -37,7 +37,7 @@ export function openLibrary(options: LibraryOptions): Library {
   const blogs = latestEntries<Promise<Blog>>(limits.sitesReadMax)
   const posts = new KeptAnswers<PostView | undefined>(clock, {
     max: postsReadLately,
-    ms: limits.carriedFreshMs,
+    ms: limits.crosspostFreshMs,
   })
   const roles = new KeptAnswers<readonly string[]>(clock, {
     max: rolesReadLately,

@@ -2,8 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isoSeconds, useDates } from '../../common/dates.ts'
-import { useSpeech, useAdminWords } from '../../words/speech.ts'
+import { isoSeconds, useDates, useSpeech, useAdminWords } from '../../words/speech.ts'
 import type { BoundedCount } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { type Forms, fillWith } from '../../words/words.ts'

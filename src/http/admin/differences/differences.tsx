@@ -4,7 +4,13 @@ import type { Child } from 'hono/jsx'
 
 import { differences, type Piece, type Stretch } from '../../../../buckets/text/differences.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
-import { useAdminWords, counted, useSpeech, type AdminSpeech } from '../../words/speech.ts'
+import {
+  useAdminWords,
+  counted,
+  useSpeech,
+  type AdminSpeech,
+  useDates,
+} from '../../words/speech.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import {
   isFlag,
@@ -16,7 +22,6 @@ import {
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
 import { relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/tags.ts'
-import { useDates } from '../../common/dates.ts'
 import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
 import { type AdminWords, fill } from '../../words/words.ts'

@@ -3,11 +3,10 @@
 import type { Child } from 'hono/jsx'
 
 import type { PostView } from '../../../store/blog/blog.ts'
-import { useDates } from '../../common/dates.ts'
-import { hasOtherSites } from '../../common/library.ts'
+import { useDates, useAdminWords, type Speech } from '../../words/speech.ts'
+import { hasOtherSites } from '../../common/crossposts.ts'
 import { postPath } from '../../common/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
-import { useAdminWords, type Speech } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { aroundPath, erasePath, historyPath, newPostPath, postsPath } from '../common/addresses.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'

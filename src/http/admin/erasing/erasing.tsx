@@ -18,8 +18,8 @@ import type {
   ErasureTarget,
   RunningErasure,
 } from '../../../store/blog/blog.ts'
-import { useDates } from '../../common/dates.ts'
 import {
+  useDates,
   type AdminSpeech,
   useAdminWords,
   counted,

@@ -3,8 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
-import { useDates } from '../../common/dates.ts'
-import { useAdminWords, counted } from '../../words/speech.ts'
+import { useDates, useAdminWords, counted } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'

@@ -8,6 +8,8 @@
  * be saved is shown again with all that was typed.
  */
 
+import type { Child } from 'hono/jsx'
+
 import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
 import { existing } from '../../request/problem.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -33,13 +35,11 @@ import {
   type Choice,
 } from './settlement.ts'
 import { namesOf, type Names } from '../common/names.ts'
-import type { Child } from 'hono/jsx'
 import { isTextField } from '../../../../buckets/post-fields.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
 import { differences } from '../../../../buckets/text/differences.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
-import { useDates } from '../../common/dates.ts'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { Pieces, Pending, conflictName } from '../differences/differences.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/parts.tsx'
 import { Submit } from '../common/field.tsx'

@@ -4,8 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { ownNames } from '../../../kernel/own-names.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
-import { useDates } from '../../common/dates.ts'
-import { useAdminWords, counted, listedWith, useSpeech } from '../../words/speech.ts'
+import { useDates, useAdminWords, counted, listedWith, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import {
   comparePath,

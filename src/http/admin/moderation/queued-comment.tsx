@@ -3,7 +3,14 @@
 import type { Child } from 'hono/jsx'
 
 import type { CommentStatus, QueuedComment, QueuedPost } from '../../../store/blog/blog.ts'
-import { isoSeconds, useDates } from '../../common/dates.ts'
+import {
+  isoSeconds,
+  useDates,
+  useAdminWords,
+  counted,
+  useSpeech,
+  useWords,
+} from '../../words/speech.ts'
 import { commentAnchor, commentPath, postPath, replyPath } from '../../common/links.ts'
 import { escapeHtml } from '../../markdown/html-cuts.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
@@ -13,7 +20,6 @@ import type { AdminVisit } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'
 import type { Names } from '../common/names.ts'
 import { pickText, actions } from './moderation-form.ts'
-import { useAdminWords, counted, useSpeech, useWords } from '../../words/speech.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { Prose } from '../../pages/entry.tsx'
 import { ownNames } from '../../../kernel/own-names.ts'

@@ -11,7 +11,7 @@
 import { htmlToMarkdown } from '../../../import/html/pasted.ts'
 import { isJsonObject } from '../../../kernel/json.ts'
 import { oneLine, ownAddress, parseUrl } from '../../../kernel/text.ts'
-import { linkSigns as signs } from '../../common/app-addresses.ts'
+import { linkSigns as signs } from '../../common/links.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
 
