@@ -68,6 +68,7 @@ declare const faults: {
   readonly hostWithoutName: 'at {host} this server shows its first site: give this one a name of its own'
 }
 declare const presetNames: readonly ['quiet', 'magazine', 'workshop', 'poster', 'letter']
+declare const statuses: readonly ['approved', 'pending', 'spam', 'deleted']
 export declare abstract class StoreError extends Error {
   abstract readonly code: StoreErrorCode
   abstract readonly outcome: Outcome
@@ -294,6 +295,9 @@ interface AppGrant {
   readonly grants: readonly string[]
 }
 interface Apps {
+  accountOf(
+    held: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+  ): Promise<AuthorView | undefined>
   grant(
     account: AuthorView,
     app: AppGrant,
@@ -456,8 +460,8 @@ interface ClusterReport {
   readonly admin: string
 }
 interface Command {
-  readonly name: string
   readonly expectedCode: number
+  readonly name: string
   getRiakMessage(): {
     readonly header: Buffer
   }
@@ -489,6 +493,15 @@ interface CommentSender extends CommentVisitor {
   readonly permalink: string
   readonly traps: CommentTraps
   readonly isEdit?: boolean
+}
+interface CommentStep {
+  readonly kind: 'comment'
+  readonly key: string
+  readonly before: {
+    readonly status: (typeof statuses)[number]
+    readonly clock: number
+  } | null
+  readonly after: number
 }
 interface CommentText {
   readonly author: string
@@ -553,7 +566,11 @@ interface Comments {
       readonly account?: string
     },
   ): Promise<CommentView | undefined>
-  bring(postId: string, comments: readonly CommentToBring[]): Promise<BroughtComments>
+  bring(
+    postId: string,
+    comments: readonly CommentToBring[],
+    note?: NoteSteps,
+  ): Promise<BroughtComments>
   discard(): void
   moderate(
     id: string,
@@ -639,7 +656,10 @@ interface Copies {
   count(): Promise<number>
   walk(options: { readonly addresses: boolean }): AsyncIterable<CopyStep>
   mediaChunks(value: MediaValue): AsyncIterable<Uint8Array>
-  bring(copy: Copy): Promise<BroughtAs>
+  bring(copy: Copy, note?: NoteSteps): Promise<BroughtAs>
+  compare(copy: Copy): Promise<BroughtAs>
+  takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<TakenBack>
+  fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
   bringMedia(copy: Copy, bytes: Uint8Array): Promise<BroughtAs>
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
@@ -901,6 +921,8 @@ interface HttpConfig {
 }
 interface ImportLog {
   begin(name: string, sinceMs: number): Promise<() => Promise<void>>
+  readonly note: NoteSteps
+  steps(logged: LoggedImport): Promise<readonly ImportStep[]>
   list(): Promise<readonly LoggedImport[]>
   close(): Promise<void>
   remove(logged: LoggedImport): Promise<void>
@@ -975,6 +997,18 @@ interface IndexState {
 }
 interface Issue extends Reason {
   readonly field: string
+}
+interface Journal {
+  append(text: string): void
+  close(): void
+  remove(): void
+}
+interface Journals {
+  begin(name: string): Journal
+  left(): readonly {
+    readonly name: string
+    readonly text: string
+  }[]
 }
 interface Judgement {
   readonly verdict: CheckRecord['would']
@@ -1379,6 +1413,12 @@ interface PostRow {
   readonly relations?: readonly Relation[]
   readonly carries?: Crosspost
 }
+interface PostStep {
+  readonly kind: 'post'
+  readonly id: string
+  readonly before: readonly string[]
+  readonly after: readonly string[]
+}
 interface PostView extends PostFields, Publication {
   readonly id: string
   readonly slug: string
@@ -1500,6 +1540,12 @@ interface ReaderChoices {
 interface Reason {
   readonly message: string
   readonly fault?: Fault | undefined
+}
+interface Register<T> {
+  readonly value: T
+  readonly clock: number
+  readonly by: string
+  readonly returnsTo?: number
 }
 interface Related {
   of(
@@ -1645,6 +1691,7 @@ interface SaveOptions extends WriteTuning {
   readonly by: string
   readonly resolves?: readonly string[]
   readonly together?: WrittenTogether | undefined
+  readonly returnsTo?: readonly string[] | undefined
 }
 interface Saved {
   readonly post: PostView
@@ -1738,6 +1785,11 @@ interface Sessions {
 interface SettingsOptions {
   readonly isGuess?: boolean
 }
+interface SettingsStep {
+  readonly kind: 'settings'
+  readonly before: SiteValue
+  readonly after: SiteValue
+}
 interface SetupOffer {
   isOpen(): boolean
   stateOf(token: string): 'open' | 'wrong' | 'used' | 'expired'
@@ -1818,6 +1870,10 @@ interface SiteDates {
   shortMonth(number: string): string
   year(year: string): string
 }
+interface SiteLink {
+  readonly name: string
+  readonly url: string
+}
 interface SiteSettings {
   readonly title: string
   readonly tagline: string
@@ -1842,6 +1898,27 @@ interface SiteSettings {
   readonly views: 'on' | 'off'
   readonly look: Look
   readonly kinds: readonly Kind[]
+}
+interface SiteValue {
+  readonly schema: 1
+  readonly title?: Register<string>
+  readonly tagline?: Register<string>
+  readonly about?: Register<string>
+  readonly colophon?: Register<string>
+  readonly stuff?: Register<readonly SiteLink[]>
+  readonly menu?: Register<readonly SiteLink[]>
+  readonly aboutPicture?: Register<string>
+  readonly language?: Register<string>
+  readonly timeZone?: Register<string>
+  readonly spamSince?: Register<number | null>
+  readonly spamBefore?: Register<number>
+  readonly comments?: Register<'open' | 'closed'>
+  readonly commentDays?: Register<number | null>
+  readonly webmentions?: Register<'on' | 'off'>
+  readonly views?: Register<'on' | 'off'>
+  readonly look?: Register<Look>
+  readonly kinds?: readonly StoredKind[]
+  readonly tagAddresses?: readonly TagAddress[]
 }
 interface SpamCheck {
   check(submission: Submission): Promise<Verdict>
@@ -1883,6 +1960,10 @@ interface Speech {
 interface StoreErrorOptions extends ErrorOptions {
   readonly node?: string | undefined
 }
+interface StoredKind {
+  readonly name: string
+  readonly schema: Register<StoredSchema | null>
+}
 interface Submission extends Omit<CommentText, 'clock'>, CommentVisitor {
   readonly createdAtMs: number
   readonly permalink: string
@@ -1905,12 +1986,22 @@ interface SubscriberRow {
   readonly state: Subscription
   readonly createdMs: number | undefined
 }
+interface SubscriberStep {
+  readonly kind: 'subscriber'
+  readonly hash: string
+}
 interface Subscribers {
   read(reader: string): Promise<Subscriber | undefined>
   ask(email: string, frequency: Frequency): Promise<void>
   onAsked(listener: () => void): () => void
   choose(reader: string, subscription: Subscription, by: string): Promise<Subscriber | undefined>
-  bring(row: SubscriberRow): Promise<boolean>
+  bring(
+    row: SubscriberRow,
+    how?: {
+      readonly note?: NoteSteps
+      readonly isDryRun?: boolean
+    },
+  ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
   list(
     state: SubscriberState,
@@ -1932,10 +2023,19 @@ interface Sweeper {
   }>
   healed(): number
 }
+interface TagAddress {
+  readonly at: string
+  readonly tag: string
+}
 interface TagCount {
   readonly tag: string
   readonly name: string
   readonly count: number
+}
+interface TakenBack {
+  readonly comments: Readonly<Record<'deleted' | 'restored' | 'kept', number>>
+  readonly settings: number
+  readonly subscribers: number
 }
 interface TextFields {
   readonly summary: string
@@ -2008,6 +2108,7 @@ interface ViewReport {
 }
 interface Views {
   count(timeZone: string, postId?: string, referrer?: string): void
+  keepIn(journals: Journals): void
   report(timeZone: string, days: number): Promise<ViewReport>
 }
 interface Web {
@@ -2129,6 +2230,7 @@ type Forms = {
   readonly [form in Exclude<Intl.LDMLPluralRule, 'other'>]?: string
 }
 type Frequency = 'each' | 'weekly'
+type ImportStep = PostStep | CommentStep | SettingsStep | SubscriberStep
 type JobBucket = {
   readonly type: string
   readonly bucket: string
@@ -2220,6 +2322,7 @@ type MapReducePhase =
     }
 type MergeOutcome = 'none' | 'clean' | 'conflict' | 'pending'
 type Named = Pick<PostEntry, 'slug' | 'kind' | 'title'>
+type NoteSteps = (steps: readonly ImportStep[]) => Promise<void>
 type OfMachine = 'clock' | 'random' | 'log' | 'passwords'
 type OnMachine<T> = Omit<T, OfMachine> & Partial<Pick<T, OfMachine & keyof T>>
 type OpenOptions = OnMachine<BlogOptions> & {
@@ -2295,6 +2398,9 @@ type StoreChange =
   | {
       readonly kind: 'settings'
     }
+type StoredSchema = KindSchema & {
+  readonly 'x-order'?: readonly string[]
+}
 type SubscriberState = Subscription | 'unconfirmed'
 type Subscription = Frequency | 'left' | 'dropped'
 type Verdict =
