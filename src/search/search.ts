@@ -3,8 +3,8 @@
  *
  *     query ─▶ index (in its thread) ─▶ ids ─▶ read the posts ─▶ leave out hidden ones ─▶ excerpts
  *
- * Invariant: results are read from the store, so a post that was deleted on another server a second ago is
- * not shown, even if the index still has it.
+ * Invariant: results are read again once the feed of changes has heard of a change, so a post that was deleted on
+ * another server a second ago is not shown, even if the index still has it.
  */
 
 import { isListed } from '../../buckets/post-fields.ts'
@@ -39,13 +39,12 @@ export interface Search {
   state(): KeptState
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.
-   * @param at - there are no results beyond `searchResultsMax`. `mayLag`: posts are read again only after a change has
-   *   been heard of, which halves the time of a search.
+   * @param at - there are no results beyond `searchResultsMax`.
    * @throws SearchAwayError `BLOG_UNAVAILABLE`, `BLOG_OVERLOADED`, `BLOG_TIMEOUT`; errors of the store.
    */
   find(
     query: string,
-    at: { readonly offset: number; readonly limit: number; readonly mayLag?: boolean },
+    at: { readonly offset: number; readonly limit: number },
     /** Abort it when nobody waits for the answer any more: then the search is cancelled. */
     signal?: AbortSignal,
   ): Promise<SearchAnswer>
@@ -61,7 +60,7 @@ export function openSearch(options: KeeperDeps): Search {
     stop: () => keeper.stop(),
     state: () => keeper.state(),
 
-    async find(query, { offset, limit, mayLag }, signal) {
+    async find(query, { offset, limit }, signal) {
       await keeper.prepare()
       const { thread } = keeper
       if (thread === undefined) {
@@ -70,7 +69,7 @@ export function openSearch(options: KeeperDeps): Search {
       const nowMs = clock.nowMs()
       const asked = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
       const found = await thread.ask('find', { query, nowMs, offset, limit: asked }, signal)
-      const tuning = mayLag ? { unchangedSinceMs: blog.changes.unchangedSinceMs('post') } : {}
+      const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post') }
       const news = await blog.walk.look(found.ids, tuning)
       const posts = found.ids
         .map((id) => news.get(id)?.post)

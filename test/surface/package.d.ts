@@ -1710,7 +1710,6 @@ interface Search {
     at: {
       readonly offset: number
       readonly limit: number
-      readonly mayLag?: boolean
     },
     signal?: AbortSignal,
   ): Promise<SearchAnswer>

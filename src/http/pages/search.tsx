@@ -37,8 +37,7 @@ export async function searchPage(
   if (isTooLong(words)) return loadResults(web, asked, <TooLong />, { status: 400, isKept: false })
   try {
     const offset = (page - 1) * searchPagePosts
-    const at = { offset, limit: searchPagePosts, mayLag: true }
-    const answer = await searchOf(web).find(words, at, signal)
+    const answer = await searchOf(web).find(words, { offset, limit: searchPagePosts }, signal)
     const dependsOn = answer.results.map(({ post }) => `post:${post.id}`)
     const found = <SearchOutcome {...asked} answer={answer} />
     const { isWhole, unread } = answer.state

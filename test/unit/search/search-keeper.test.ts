@@ -236,18 +236,7 @@ describe('a write', () => {
     expect(here.search.state().unread).toBe(0)
   })
 
-  test('that took a post back elsewhere is heeded before the sweep: what is shown is read', async () => {
-    const riak = memoryRiak()
-    const [id = ''] = await writeSome(riak, 3)
-    const here = await server(riak)
-    await whole(here)
-    const there = await blogOn(riak)
-    await there.posts.save(id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
-    expect(new Set(await here.find('heron'))).toEqual(new Set(['Post 1', 'Post 2']))
-    await there.stop()
-  })
-
-  test('is heeded by a search that may lag, which reads no post while nothing changes', async () => {
+  test('that took a post back elsewhere is heeded, though a search reads no post while nothing changes', async () => {
     const riak = memoryRiak()
     const [id = ''] = await writeSome(riak, 3)
     let reads = 0
@@ -256,7 +245,7 @@ describe('a write', () => {
     })
     await whole(here)
     const found = async (): Promise<number> =>
-      (await here.search.find('heron', { offset: 0, limit: 10, mayLag: true })).results.length
+      (await here.search.find('heron', { offset: 0, limit: 10 })).results.length
     await until('a search reads no post', 15_000, async () => {
       reads = 0
       return (await found()) === 3 && reads === 0
