@@ -47,7 +47,8 @@ export class Laboratory {
     await until('the nodes are one cluster', 120_000, () => {
       const ended = started.child.exitCode
       if (ended !== null) throw new Error(`ended with ${ended}: ${started.output()}`)
-      return started.stdout().includes('form one cluster')
+      // Printed last, when the page of the Lab is open, too.
+      return started.stdout().includes('To break it and to heal it')
     })
     return new Laboratory(data, started, basePort)
   }
