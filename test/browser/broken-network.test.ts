@@ -68,6 +68,8 @@ describe.runIf(hasBrowser && isWhole)(
     test('two authors write on in one text, and both find all of it when the network is whole', async () => {
       const id = await publish(ana, 'Both sides', body, headers)
       const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
+      // Ben's server sees the token now: all three of its copies may lie on the other side of the cut.
+      await read(ben, id, headers)
       await riak('partition', '1', '--', '2')
 
       await write(hers, 'The sky is blue.', 'The sky is red tonight.')

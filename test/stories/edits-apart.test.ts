@@ -31,8 +31,17 @@ async function openWriter(name: string, nodes: readonly string[]): Promise<Write
     SESSION_SECRET: 'a secret of thirty-two characters!!',
   }
   const { url } = own.remember(await serve(env))
-  return { url, token: await createToken(env) }
+  const token = await createToken(env)
+  // A server that has never seen a token cannot check it while all three of its copies are away.
+  await until(`${name} is let in`, patienceMs, async () => {
+    const headers = { authorization: `Bearer ${token}` }
+    return (await fetch(`${url}/api/drafts`, { headers })).ok
+  })
+  return { url, token }
 }
+
+/** The body of the last 503, for the message of a test that fails. */
+let lastRefusal = ''
 
 /** @returns undefined for a 503. */
 async function send(
@@ -52,7 +61,10 @@ async function send(
     body: JSON.stringify(fields),
   })
   const said = await answer.text()
-  if (answer.status === 503) return undefined
+  if (answer.status === 503) {
+    lastRefusal = said
+    return undefined
+  }
   expect(answer.status, said).toBe(method === 'POST' ? 201 : 200)
   return JSON.parse(said) as Post
 }
@@ -74,7 +86,7 @@ async function taken(request: () => Promise<Post | undefined>): Promise<Post> {
     const post = await request()
     if (post !== undefined) return post
   }
-  throw new Error(`nothing but 503 for ${patienceMs} ms`)
+  throw new Error(`nothing but 503 for ${patienceMs} ms: ${lastRefusal}`)
 }
 
 /** The nodes that have an object, once its three copies are at home and equal. */

@@ -81,6 +81,8 @@ describe.runIf(isWhole)('posts of other sites on both sides of a broken network'
     const write = (title: string) =>
       api(north, 'POST', '', { title, body: 'One.\n\nTwo.', tags: ['green'], status: 'published' })
     const [roses, tulips] = [await write('Roses'), await write('Tulips')]
+    // South sees the token now: all three of its copies may lie on the other side of the cut.
+    await api(south, 'PATCH', `/${roses.id}`, { title: 'Roses' })
     for (const site of ['garden', 'kitchen']) {
       const browser = new FormBrowser(north.url, new Map(), { 'x-forwarded-host': `${site}.test` })
       expect((await browser.post('/admin/login', { name: 'ada', password })).status).toBe(303)

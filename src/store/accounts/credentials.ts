@@ -86,7 +86,7 @@ export class IdentityCache<T> {
   }
 
   /**
-   * @param read - asks the store. If it does not answer, an identity that was valid within the last minute is
+   * @param read - asks the store. If it does not answer, an identity that was valid within `sessionAwayMs` is
    *   returned instead of the error.
    */
   async get(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {

@@ -126,7 +126,7 @@ export interface Sessions {
    * The account of a session, as it is now.
    *
    * @throws StoreError where the store does not answer. A session that was valid on this server within the
-   *   last minute stays valid meanwhile.
+   *   last hour stays valid meanwhile.
    */
   authenticate(
     token: string,
