@@ -13,6 +13,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { showCounts, showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import type { ImportNews } from './server/imports.ts'
 import { systemCode } from '../kernel/errors.ts'
 
 export interface ImportRun {
@@ -47,8 +48,12 @@ export async function importOwn(
     const { report, stopped, where } = await bring(archive, request, run)
     explain(report, terminal)
     const isDamaged = judge(path, report, terminal)
-    terminal.tell(run.isDryRun ? 'nothing was written: this was a dry run' : `in ${where}:`)
+    if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
+    else if (terminal.send === undefined) terminal.tell(`in ${where}:`)
     terminal.print(showCounts(report.of.posts))
+    terminal.send?.({
+      results: [{ ...report.of.posts, brings: 'blog', isStopped: stopped !== undefined }],
+    } satisfies ImportNews)
     if (stopped !== undefined) throw storeRefused(stopped)
     if (isDamaged) throw new CommandError('', 1)
   } finally {

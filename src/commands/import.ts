@@ -17,12 +17,13 @@ import {
   type ImportListener,
   type ImportReport,
 } from '../import/run/import-run.ts'
-import { SourceError } from '../import/source/import-source.ts'
+import { closedPosts, missingFiles, SourceError } from '../import/source/import-source.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { showCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import type { ImportNews } from './server/imports.ts'
 import { importOwn, type ImportRun, storeRefused } from './import-own.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
@@ -60,6 +61,7 @@ export async function runImport(
     await bring(opened, request, run).finally(() => opened.close())
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
+    request.terminal.send?.({ encodings: error.encodings } satisfies ImportNews)
     throw new CommandError(error.message, 2, { cause: error })
   }
 }
@@ -84,11 +86,21 @@ async function bring(opened: OpenedImport, request: StoreRequest, run: ImportRun
   explain(report, terminal)
   if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
   if (opened.brings === 'comments') terminal.tell('these are comments, not posts:')
-  if (!run.isDryRun) terminal.tell(`in ${store.where}:`)
+  // A server keeps the name of its data folder to itself.
+  if (!run.isDryRun && terminal.send === undefined) terminal.tell(`in ${store.where}:`)
   terminal.print(showCounts(report))
+  terminal.send?.(newsOfRun(report, opened, stopped !== undefined))
   if (stopped !== undefined) throw storeRefused(stopped, `${opened.brings} left: ${stopped.left}; `)
   // Each was named when it failed.
   if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
+}
+
+function newsOfRun(report: ImportReport, { brings }: OpenedImport, isStopped: boolean): ImportNews {
+  const { created, updated, unchanged, failed, noted } = report
+  const count = (kinds: readonly string[]): number =>
+    noted.reduce((sum, each) => sum + (kinds.includes(each.kind) ? each.count : 0), 0)
+  const notes = { closed: count([closedPosts]), missingFiles: count(Object.values(missingFiles)) }
+  return { results: [{ created, updated, unchanged, failed, ...notes, brings, isStopped }] }
 }
 
 /** Shows two progress bars, one after the other: files read, then posts stored. */
@@ -116,7 +128,8 @@ function showRun(
       reading.reached(amount(done))
     },
     found: (count) => begin(brings, count),
-    failed: (origin, reason) => {
+    failed: (origin, reason, { encodings } = {}) => {
+      if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportNews)
       const line = `failed: ${origin}: ${reason}`
       if (bar === undefined) terminal.tell(line)
       else bar.say(line)
@@ -130,7 +143,9 @@ function showRun(
     commented: (comments) => {
       if (clock.monotonicMs() - movedMs < longPostMs) return
       movedMs = clock.monotonicMs()
-      bar?.say(`${comments} comments`)
+      const progress = { done: comments, total: 0, what: 'comments' }
+      if (terminal.send === undefined) bar?.say(`${comments} comments`)
+      else terminal.send({ progress } satisfies ImportNews)
     },
   }
   return {

@@ -3,10 +3,13 @@
 import { undoImport, type Fate } from '../import/run/import-run.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
+import type { ImportNews } from './server/imports.ts'
 import type { BlogCommand } from './store/open-store.ts'
 
 /** Titles that are named of the posts that go; those that stay are all named. */
 const examplesMax = 10
+/** Posts that stay, of which `/admin/import` lists so many. */
+const stayingMax = 500
 
 const fateWords: Readonly<Record<Fate, string>> = {
   deleted: 'deleted',
@@ -39,6 +42,7 @@ export async function undo(
   terminal.tell(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
   const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
   const progress = showProgress(terminal, clock, 'posts')
+  const staying: { id: string; title: string }[] = []
   let isBegun = false
   const { comments, settings, subscribers } = await undoImport(logged, {
     blog,
@@ -46,6 +50,7 @@ export async function undo(
     isDryRun: !isSure,
     onPost(fate, post) {
       const isGoing = fate === 'deleted' || fate === 'restored'
+      if (!isGoing && staying.length < stayingMax) staying.push(post)
       if (++counts[fate] > examplesMax && isGoing) return
       progress.say(`${fateWords[fate]}: "${post.title}" (${post.id})`)
     },
@@ -56,6 +61,7 @@ export async function undo(
     },
   }).finally(progress.end)
   const { deleted, restored, changed, commented } = counts
+  const kept = changed + commented
   if (comments.deleted + comments.restored + comments.kept > 0) {
     terminal.tell(
       `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
@@ -65,5 +71,8 @@ export async function undo(
   if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
   terminal.tell('pictures stay; deleted posts keep their comments, and can be restored')
   if (!isSure) terminal.tell('nothing was written: add --yes to take it back')
-  terminal.print(`deleted ${deleted}, restored ${restored}, kept ${changed + commented}`)
+  terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
+  terminal.send?.({
+    undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },
+  } satisfies ImportNews)
 }

@@ -1,4 +1,4 @@
-/** Shows the progress of a long command: a bar on a terminal, else a line from time to time. */
+/** Shows the progress of a long command: a bar on a terminal, else a line, or values for a server, from time to time. */
 
 import { MultiBar, Presets } from 'cli-progress'
 import type { Clock } from '../kernel/ports.ts'
@@ -63,7 +63,8 @@ function lines(terminal: Terminal, clock: Clock, what: string): Progress {
   const say = (): void => {
     saidAtMs = clock.monotonicMs()
     saidDone = done
-    terminal.tell(total > 0 ? `${done} of ${total} ${what}` : `${done} ${what}`)
+    if (terminal.send !== undefined) terminal.send({ progress: { done, total, what } })
+    else terminal.tell(total > 0 ? `${done} of ${total} ${what}` : `${done} ${what}`)
   }
   return {
     begin: (count) => {

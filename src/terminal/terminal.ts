@@ -11,7 +11,12 @@ export interface Terminal {
   readonly ask: (text: string) => void
   /** Whether stderr is a terminal that can overwrite a line. */
   readonly isInteractive: boolean
+  /** Sends values to the server that has started this command. Absent: no server has. */
+  readonly send?: (news: object) => void
 }
+
+/** A server sets it for the commands that it starts with an IPC channel. */
+export const forServerVariable = 'RINGPOST_FOR_SERVER'
 
 /** Replaces control characters but line ends and tabs: strangers' texts may contain commands for the terminal. */
 function readable(text: string): string {
@@ -47,5 +52,9 @@ export function systemTerminal(): Terminal {
     tell: (text) => process.stderr.write(`${readable(text)}\n`),
     ask: (text) => process.stderr.write(readable(text)),
     isInteractive: process.stderr.isTTY,
+    // With a callback, a server that has ended is no error.
+    ...(forServerVariable in process.env && {
+      send: (news) => process.send?.(news, () => undefined),
+    }),
   }
 }

@@ -14,7 +14,8 @@ describe('files that are dropped together', () => {
   const { env, remember } = stage('dropped')
 
   test('an export and a text both come in, and the picture of the text is shown and is no failure', async () => {
-    const server = remember(await serve(env()))
+    // Each command warns of a mistyped variable, which is no failure of an import.
+    const server = remember(await serve({ ...env(), RINGPOST_CENTER: 'north' }))
     const ada = new FormBrowser(server.url)
     const [, token = ''] = /\/admin\/setup\?token=(\S+)/.exec(server.stdout()) ?? []
     const password = 'a few good words'
@@ -25,13 +26,26 @@ describe('files that are dropped together', () => {
     files.append('file', new File([text], 'pears.md'))
     files.append('file', new File([dot], 'dot.gif'))
     files.append('file', new File([wordpress], 'export.xml'))
-    expect((await ada.post('/admin/import', files)).status).toBe(303)
-    const report = await until('the import has ended', 90_000, async () => {
-      const page = await (await ada.get('/admin/import')).text()
-      return !page.includes('data-state="under way"') && page
-    })
+    const send = async (path: string, form: FormData | Record<string, string>): Promise<string> => {
+      expect((await ada.post(path, form)).status).toBe(303)
+      return until('the command has ended', 90_000, async () => {
+        const page = await (await ada.get('/admin/import')).text()
+        return !page.includes('data-state="under way"') && page
+      })
+    }
+    const report = await send('/admin/import', files)
     expect(report).not.toContain('no blog')
     expect(report).toContain('2 new posts')
     expect(await (await fetch(`${server.url}/posts/pears`)).text()).toContain('src="/media/dot-')
+
+    // The page has values from the commands: of an undo, of missing pictures, and of encodings.
+    const [, undo = ''] = /name="undo" value="(\w+)"/.exec(report) ?? []
+    expect(await send('/admin/import/next', { undo })).toContain('1 post deleted')
+    const faulty = new FormData()
+    faulty.append('file', new File(['# Figs\n![A fig](fig.gif)\n'], 'figs.md'))
+    faulty.append('file', new File([Buffer.from('cff0eee3f3ebeae0', 'hex')], 'old.md'))
+    const tried = await send('/admin/import?dry-run', faulty)
+    expect(tried).toMatch(/1 new post, 1 could not be imported.* 1 picture is missing/)
+    expect(tried).toMatch(/<select[^>]* name="encoding".*windows-1251/s)
   })
 })

@@ -269,10 +269,7 @@ const brokenReport: ClusterReport = {
 }
 
 const file = 'α.1'
-const counts = (what: string): readonly string[] => [
-  ...(what === 'comments' ? ['these are comments, not posts:'] : []),
-  'created 1, updated 2, unchanged 3, failed 4',
-]
+const counts = { created: 1, updated: 2, unchanged: 3, failed: 4, isStopped: false }
 const importStates: readonly ImportState[] = [
   { file, state: 'arriving', lines: [] },
   ...['posts', 'comments', 'files read', 'MiB read'].flatMap((what) =>
@@ -281,8 +278,8 @@ const importStates: readonly ImportState[] = [
     }),
   ),
   { file, state: 'failed', lines: ['ω'] },
-  { file, state: 'done', lines: counts('posts') },
-  { file, state: 'done', lines: counts('comments') },
+  { file, state: 'done', lines: ['ω'], results: [{ ...counts, brings: 'posts' }] },
+  { file, state: 'done', lines: ['ω'], results: [{ ...counts, brings: 'comments' }] },
 ]
 
 /** On a site beside two others, by somebody with an account on one of them. */

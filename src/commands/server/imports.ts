@@ -1,8 +1,8 @@
 /**
  * Imports and exports that are begun in the browser: `ringpost import` and `ringpost export` as processes of their own. They
- * say what they say at a terminal, and neither their memory nor a crash is the server's.
+ * print what they print at a terminal and send values over IPC, and neither their memory nor a crash is the server's.
  *
- *     files ─▶ DATA/import/NAME ─▶ ringpost import ─▶ its lines ─▶ /admin/import
+ *     files ─▶ DATA/import/NAME ─▶ ringpost import ─▶ its lines and news ─▶ /admin/import
  *     /admin/export ─▶ ringpost export DATA/import.zip ─▶ file
  *
  * Invariant: one of each at a time. The file is removed when it is done with; after a dry run or a crash, by the next one.
@@ -22,6 +22,7 @@ import type { FileToImport, Imports, ImportState } from '../../http/app.tsx'
 import { atATime } from '../../kernel/async.ts'
 import { ignoreMissing, OperationError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
+import { forServerVariable } from '../../terminal/terminal.ts'
 import type { Environment } from '../machine/environment.ts'
 
 /** Only the last lines that an import prints are shown. */
@@ -33,6 +34,9 @@ export interface RunningImports extends Imports {
   /** Ends the import that is running. */
   stop(): Promise<void>
 }
+
+/** What a command sends to the server, by `terminal.send`. */
+export type ImportNews = Pick<ImportState, 'progress' | 'results' | 'encodings' | 'undone'>
 
 type Mutable = { -readonly [Name in keyof ImportState]: ImportState[Name] } & { lines: string[] }
 
@@ -47,24 +51,10 @@ export function startImports(
   /** Two people who ask for the blog at once get it one after the other. */
   const inTurn = atATime(1)
 
-  const hear = (import_: Mutable, path: string, name: string, printed: string): void => {
-    const line = printed.replaceAll(path, name).slice(0, importLineCharsMax)
-    const [, done, total = '0', what] = /^(\d+)(?: of (\d+))? ([a-zA-Z ]+)$/.exec(line) ?? []
-    if (done !== undefined && what !== undefined) {
-      import_.progress = { done: Number(done), total: Number(total), what }
-      return
-    }
-    // It names the data folder, which is the server's own.
-    if (/^in .+:$/.test(line)) return
-    import_.lines.push(line)
-    // The summary comes last.
-    if (import_.lines.length > importLinesMax) import_.lines.shift()
-  }
-
   /** @param signal - ends it. @returns its exit code. */
   const command = async (
     args: readonly string[],
-    listen: (line: string) => void,
+    listener: Listener,
     signal?: AbortSignal,
   ): Promise<number | null> => {
     const program = process.argv[1] ?? ''
@@ -72,13 +62,15 @@ export function startImports(
       process.execPath,
       [...process.execArgv, program, ...args, '--site', environment.site],
       {
-        env: { ...process.env, RINGPOST_DATA: environment.dataFolder },
-        stdio: ['ignore', 'pipe', 'pipe'],
+        env: { ...process.env, RINGPOST_DATA: environment.dataFolder, [forServerVariable]: '1' },
+        stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       },
     )
     running.add(child)
     signal?.addEventListener('abort', () => child.kill('SIGTERM'))
-    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', listen)
+    for (const input of [child.stdout, child.stderr])
+      if (input !== null) createInterface({ input }).on('line', listener.line)
+    child.on('message', (news: ImportNews) => listener.news?.(news))
     const [code] = (await once(child, 'close').finally(() => running.delete(child))) as [
       number | null,
     ]
@@ -103,12 +95,11 @@ export function startImports(
     for (const name of areTexts ? [''] : sources) {
       if (sources.length > 1 && name !== '') import_.lines.push(`${name}:`)
       const path = join(folder, name)
-      const code = await command(['import', path, ...options], (line) => {
-        // Texts that failed do not end an import: an error does.
-        if (line.startsWith('ringpost: ')) isWhole = false
-        hear(import_, path, name || import_.file, line)
-      })
-      if (code !== 0 && code !== 1) isWhole = false
+      const before = import_.results?.length ?? 0
+      const listener = listenerFor(import_, path, name || import_.file)
+      await command(['import', path, ...options], listener)
+      // Texts that failed do not end an import: an error does.
+      if (import_.results?.[before]?.isStopped !== false) isWhole = false
     }
     import_.state = isWhole ? 'done' : 'failed'
   }
@@ -141,15 +132,15 @@ export function startImports(
         async (undo) => {
           await clean()
           const args = ['imports', 'undo', id, ...(undo.dryRun === undefined ? ['--yes'] : [])]
-          const code = await command(args, (line) => hear(undo, folder, file, line))
+          const code = await command(args, listenerFor(undo, folder, file))
           undo.state = code === 0 ? 'done' : 'failed'
         },
       )
     },
     confirm(dryRun) {
       if (last?.state !== 'done' || last.dryRun !== dryRun || tried === undefined) return
-      const { dryRun: _told, progress: _reached, ...same } = last
-      start({ ...same, lines: [] }, tried)
+      const { file, isUndo } = last
+      start({ file, state: 'running', lines: [], ...(isUndo && { isUndo }) }, tried)
     },
     async begin({ name, bytes, others, isDryRun, ...how }: FileToImport) {
       demandIdle()
@@ -196,7 +187,7 @@ export function startImports(
         const keep = (line: string): void => {
           lastLine = line.replaceAll(path, 'the file')
         }
-        await command(['export', path, '--format', 'markdown'], keep, signal)
+        await command(['export', path, '--format', 'markdown'], { line: keep }, signal)
         // The export names what could not be read, and is missing in it.
         const file = await open(path).catch(ignoreMissing)
         if (file === undefined) throw new OperationError('BLOG_OVERLOADED', lastLine)
@@ -214,6 +205,28 @@ export function startImports(
         await ended
       }
       if (last?.dryRun !== undefined) await clean().catch(() => undefined)
+    },
+  }
+}
+
+interface Listener {
+  readonly line: (printed: string) => void
+  readonly news?: (news: ImportNews) => void
+}
+
+/** @param name - is shown in place of `path`, which is the server's own. */
+function listenerFor(import_: Mutable, path: string, name: string): Listener {
+  return {
+    line(printed) {
+      import_.lines.push(printed.replaceAll(path, name).slice(0, importLineCharsMax))
+      // The summary comes last.
+      if (import_.lines.length > importLinesMax) import_.lines.shift()
+    },
+    news({ progress, undone, results = [], encodings = [] }) {
+      if (progress !== undefined) import_.progress = progress
+      if (undone !== undefined) import_.undone = undone
+      import_.results = [...(import_.results ?? []), ...results]
+      import_.encodings = [...new Set([...(import_.encodings ?? []), ...encodings])]
     },
   }
 }

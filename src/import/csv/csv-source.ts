@@ -43,7 +43,10 @@ export async function openCsv(
 ): Promise<ImportSource> {
   const bytes = await wholeFile(path, 'a table')
   const text = decodeText(bytes, encoding)?.replace(/^\uFEFF/, '')
-  if (text === undefined) throw new SourceError(`${path}: ${notUtf8(bytes)}`)
+  if (text === undefined) {
+    const fault = notUtf8(bytes)
+    throw new SourceError(`${path}: ${fault.reason}`, fault)
+  }
   return markdownSource(folderOfTexts(postsOf(path, text), (await stat(path)).mtimeMs))
 }
 

@@ -91,7 +91,8 @@ class DisqusRun {
     )
     for (const [thread, post] of results) {
       if (post.kind === 'post') found.set(thread, post.id)
-      else this.#tally.failed(threadName(thread), reasonOf(post, thread), thread.comments)
+      else
+        this.#tally.failed(threadName(thread), reasonOf(post, thread), { count: thread.comments })
     }
     return found
   }
@@ -135,7 +136,7 @@ class DisqusRun {
         await this.#importToPost(postId, comments)
       } catch (error) {
         if (!isAboutOnePost(error)) throw error
-        this.#tally.failed(`comments of post ${postId}`, error.message, comments.length)
+        this.#tally.failed(`comments of post ${postId}`, error.message, { count: comments.length })
       }
     })
   }
@@ -171,7 +172,7 @@ class DisqusRun {
     this.#tally.counts.created += created
     this.#tally.counts.unchanged += unchanged
     for (const { id, reason } of refused)
-      this.#tally.failed(`comment ${id} of post ${postId}`, reason, 1)
+      this.#tally.failed(`comment ${id} of post ${postId}`, reason)
   }
 }
 

@@ -6,7 +6,7 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
+import { knownToFeeds, type SourcePost, type Undecoded } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { withShownInstead } from '../html/shown-instead.ts'
@@ -65,7 +65,7 @@ export interface MarkdownPost {
 
 export type ReadPost =
   | MarkdownPost
-  | { readonly kind: 'odd'; readonly reason: string }
+  | ({ readonly kind: 'odd'; readonly reason: string } & Undecoded)
   /** The file is no post: what it is instead, in the plural. */
   | { readonly kind: 'left out'; readonly reason: string }
 

@@ -162,7 +162,7 @@ async function plan(
   for (const [index, file] of files.entries()) {
     folder.listener.read(index, files.length)
     const read = await readPost(folder, file)
-    if (read.kind === 'odd') folder.listener.failed(file.path, read.reason)
+    if (read.kind === 'odd') folder.listener.failed(file.path, read.reason, read)
     if (read.kind === 'left out') {
       leaveOut(folder, file.path, read.reason)
       leftOut += 1

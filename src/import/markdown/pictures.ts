@@ -7,7 +7,7 @@
 import { decodeUri } from '../../kernel/text.ts'
 import { contentTypeOf, endingOf, realTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { ImportedFile } from '../source/import-source.ts'
+import { missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import type { Note } from '../text/notes.ts'
@@ -42,13 +42,13 @@ export async function findPicture(
     if (target.startsWith('/')) return undefined
     if (inside === undefined) {
       const text = `${target} is outside the folder`
-      notes.push({ kind: 'pictures outside the folder', text })
-    } else notes.push({ kind: 'pictures that are not there', text: `${target} is not there` })
+      notes.push({ kind: missingFiles.outside, text })
+    } else notes.push({ kind: missingFiles.absent, text: `${target} is not there` })
     return undefined
   }
   if (file.byteLength > limits.mediaBytesMax) {
     const text = `${target} is larger than ${limits.mediaBytesMax} bytes`
-    notes.push({ kind: 'pictures too large', text })
+    notes.push({ kind: missingFiles.largePictures, text })
     return undefined
   }
   return importedFile(file, contentType)

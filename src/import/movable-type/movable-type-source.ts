@@ -28,7 +28,8 @@ export async function openMovableType(path: string, options: FormatOptions): Pro
   const foreign = text.match(/[^\x00-\x7f]/g) ?? []
   // Single broken letters are reported with their post.
   if (foreign.filter((sign) => sign === '\uFFFD').length > foreign.length / 2) {
-    throw new SourceError(`${path}: ${notUtf8(beginning)}`)
+    const fault = notUtf8(beginning)
+    throw new SourceError(`${path}: ${fault.reason}`, fault)
   }
   // Other languages have a few such letters.
   const isJapanese = (text.match(/[\u3041-\u30ff]/g)?.length ?? 0) > text.length / 50

@@ -25,12 +25,14 @@ import { zoneName } from '../../kernel/time-zone.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { checkPostInput } from '../../store/blog/post-input.ts'
 import {
+  closedPosts,
   SourceError,
   type SourceItem,
   type SourceComment,
   type SourcePost,
   type ImportSource,
   type SourceListener,
+  type Undecoded,
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
 import { lastImported, isAboutOnePost, ImportTarget } from './import-target.ts'
@@ -101,10 +103,7 @@ const postsListedTogether = 500
 const commentsAtOnce = 500
 /** An export may have nearly every post so, without its author ever having chosen it. */
 const flagNotes: Readonly<Record<FlagName, Note>> = {
-  commentsClosed: {
-    kind: 'posts that take no comments, as in the old blog',
-    text: '“Comments” in its editor opens them',
-  },
+  commentsClosed: { kind: closedPosts, text: '“Comments” in its editor opens them' },
   pinned: { kind: 'sticky or featured posts, which are pinned', text: 'it is pinned' },
   unlisted: { kind: 'posts that only their link opens', text: 'no list or feed has it' },
 }
@@ -135,9 +134,9 @@ export class Tally implements SourceListener {
     this.#listener.read(done, total)
   }
 
-  failed(origin: string, reason: string, count = 1): void {
-    this.counts.failed += count
-    this.#listener.failed(origin, reason)
+  failed(origin: string, reason: string, more?: Undecoded & { readonly count?: number }): void {
+    this.counts.failed += more?.count ?? 1
+    this.#listener.failed(origin, reason, more)
     this.#listener.done(this.counts)
   }
 

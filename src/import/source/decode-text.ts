@@ -7,7 +7,7 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { limits } from '../../kernel/limits.ts'
-import { SourceError } from './import-source.ts'
+import { SourceError, type Undecoded } from './import-source.ts'
 
 /** @param codePage - for bytes that are no UTF-8 or UTF-16. @returns undefined where the text cannot be decoded. */
 export function decodeText(bytes: Uint8Array, codePage?: string): string | undefined {
@@ -77,7 +77,7 @@ const frequent = new Set(
 const shownMax = 3
 
 /** The error for bytes that are not UTF-8: the line, and how it reads in the likely code pages. */
-export function notUtf8(bytes: Uint8Array): string {
+export function notUtf8(bytes: Uint8Array): Undecoded & { readonly reason: string } {
   const [before = ''] = new TextDecoder().decode(bytes).split('\uFFFD', 1)
   const start = new TextEncoder().encode(before).lastIndexOf(10) + 1
   const feed = bytes.indexOf(10, start)
@@ -85,7 +85,7 @@ export function notUtf8(bytes: Uint8Array): string {
   const number = before.split('\n').length
   if (isDamaged(bytes)) {
     const shown = new TextDecoder().decode(line).trim().slice(0, 60)
-    return `line ${number} has a letter that is no UTF-8: write it again in "${shown}"`
+    return { reason: `line ${number} has a letter that is no UTF-8: write it again in "${shown}"` }
   }
   const beginning = bytes.subarray(0, 16_384)
   const foreign = beginning.filter((byte) => byte > 127).length
@@ -100,12 +100,14 @@ export function notUtf8(bytes: Uint8Array): string {
       .slice(0, 40)
       .join('')
     const isText = text !== '' && !/[\p{Cc}\p{Co}\p{Cn}\uFFFD]/u.test(text.replace(/\s/g, ''))
-    if (isText && !readings.has(text)) readings.set(text, `"${text}" in ${name}`)
+    if (isText && !readings.has(text)) readings.set(text, name)
   }
   const how = 'say which with --encoding, or save it as UTF-8'
-  const shown = [...readings.values()].slice(0, shownMax).join(', ')
+  const likely = [...readings].slice(0, shownMax)
+  const shown = likely.map(([text, name]) => `"${text}" in ${name}`).join(', ')
   const seen = shown === '' ? '' : `; it reads ${shown}`
-  return `the text is not UTF-8, line ${number}${seen}: ${how}`
+  const reason = `the text is not UTF-8, line ${number}${seen}: ${how}`
+  return { reason, encodings: likely.map(([, name]) => name) }
 }
 
 function shareOfFrequent(bytes: Uint8Array, codePage: string): number {

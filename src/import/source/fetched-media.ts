@@ -19,7 +19,7 @@ import type { Downloads } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
 import { targetsOf } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
-import type { ImportedFile } from './import-source.ts'
+import { missingFiles, type ImportedFile } from './import-source.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** Files that are downloaded at the same time. */
@@ -105,8 +105,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
       known.set(address, found)
       const file = await found
       if (typeof file !== 'string') return file
-      const kind = 'files that could not be fetched: their links stay'
-      notes.push({ kind, text: `${address.slice(0, 200)}: ${file}` })
+      notes.push({ kind: missingFiles.notFetched, text: `${address.slice(0, 200)}: ${file}` })
       return undefined
     },
     close: () => rm(folder, { recursive: true, force: true }),

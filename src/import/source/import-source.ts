@@ -83,10 +83,25 @@ export interface SourceItem {
   comments?(): AsyncIterable<SourceComment> | Iterable<SourceComment>
 }
 
+/** Kinds of notes that `/admin/import` counts, too. */
+export const closedPosts = 'posts that take no comments, as in the old blog'
+export const missingFiles = {
+  absent: 'pictures that are not there',
+  outside: 'pictures outside the folder',
+  largePictures: 'pictures too large',
+  largeFiles: 'files that are too large',
+  notFetched: 'files that could not be fetched: their links stay',
+} as const
+
+export interface Undecoded {
+  /** Encodings that a text which is not UTF-8 may have, the likeliest first. */
+  readonly encodings?: readonly string[]
+}
+
 /** Receives what a format reports while it reads. */
 export interface SourceListener {
   /** Something that should have been a post and cannot be imported; once each. */
-  failed(origin: string, reason: string): void
+  failed(origin: string, reason: string, more?: Undecoded): void
   noted(origin: string, note: Note): void
   /** Progress of the first pass, in the units of `ImportSource.readsIn`. */
   read(done: number, total: number): void
@@ -127,6 +142,12 @@ export interface ImportSource {
 /** The source, or one file of it, cannot be read: another format, another version, damaged. */
 export class SourceError extends Error {
   override readonly name = 'SourceError'
+  readonly encodings: readonly string[]
+
+  constructor(message: string, options: ErrorOptions & Undecoded = {}) {
+    super(message, options)
+    this.encodings = options.encodings ?? []
+  }
 }
 
 /** What readers of the old feeds know of a post. @param feedId - empty: not known. */

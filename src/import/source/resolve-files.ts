@@ -8,7 +8,12 @@
  */
 
 import { sha256 } from '../../kernel/sha256.ts'
-import { SourceError, type ImportedFile, type TextWithFiles } from './import-source.ts'
+import {
+  missingFiles,
+  SourceError,
+  type ImportedFile,
+  type TextWithFiles,
+} from './import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { mediaPath, shortNameOf } from '../../../buckets/media/addresses.ts'
 import { endingOf, contentTypeOf } from '../../../buckets/media/file-types.ts'
@@ -100,7 +105,7 @@ export function filesOf(
     const text = target.slice(0, 200)
     const file = await find(target)
     if (file === 'too large') {
-      notes.push({ kind: 'files that are too large', text })
+      notes.push({ kind: missingFiles.largeFiles, text })
       return undefined
     }
     if (file !== undefined) return file

@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import { SourceError, type ImportedFile } from './import-source.ts'
+import { SourceError, type ImportedFile, type Undecoded } from './import-source.ts'
 import { decodeText, notUtf8 } from './decode-text.ts'
 import { isMarkdownName, isTextName, isLeftOut, listed } from './text-names.ts'
 import type { Listed, SourceFile } from './text-names.ts'
@@ -37,7 +37,7 @@ export interface SourceFolder extends Listed {
 
 export type ReadText =
   | ({ readonly kind: 'text'; readonly text: string } & FileTimes)
-  | { readonly kind: 'odd'; readonly reason: string }
+  | ({ readonly kind: 'odd'; readonly reason: string } & Undecoded)
 
 export interface FoundFile {
   readonly name: string
@@ -193,7 +193,7 @@ export function textOfFile(
   codePage: string | undefined,
 ): ReadText {
   const text = decodeText(bytes, codePage)
-  if (text === undefined) return { kind: 'odd', reason: notUtf8(bytes) }
+  if (text === undefined) return { kind: 'odd', ...notUtf8(bytes) }
   // One may be a slip, of which the report of the import tells.
   if (text.split('\0', 4).length > 3) {
     return { kind: 'odd', reason: 'not a text: it contains zero bytes' }

@@ -6,10 +6,9 @@
 import { ReadableStream } from 'node:stream/web'
 import type { Child } from 'hono/jsx'
 
-import type { ImportCounts } from '../../../import/run/import-run.ts'
 import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { ImportState } from '../../common/web.ts'
+import type { ImportResult, ImportState } from '../../common/web.ts'
 import { describeError, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith, type Forms } from '../../words/words.ts'
@@ -23,7 +22,7 @@ import {
 import { Field, Select, Button } from '../common/field.tsx'
 import { InEnglish, Notice, linkTo } from '../common/parts.tsx'
 import { openSentFile } from './sent-file.ts'
-import { Confirm, EarlierImports, noteCount, Undone } from './undoing.tsx'
+import { Confirm, EarlierImports, Undone } from './undoing.tsx'
 import type { Reason } from '../../../kernel/faults.ts'
 
 /** Programs, and where each gives out its file. */
@@ -43,15 +42,6 @@ const sources = {
   ringpost: 'Ringpost',
 } as const
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
-
-/** Encodings that the last file may have, if its texts were not UTF-8: the likeliest first. */
-function encodingsIn(lines: readonly string[]): readonly string[] {
-  const asked = lines.filter((line) => line.includes('--encoding'))
-  const found = asked.flatMap((line) =>
-    Array.from(line.matchAll(/" in ([\w-]+)/g), ([, name = '']) => name),
-  )
-  return [...new Set(found)]
-}
 
 function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
   const words = useAdminWords().importing
@@ -103,30 +93,12 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
   )
 }
 
-/** What the last lines of the command say, of all files together. */
-function countsIn(lines: readonly string[]): ImportCounts | undefined {
-  const counts = lines.flatMap((line) => {
-    const found = /^created (\d+), updated (\d+), unchanged (\d+), failed (\d+)$/.exec(line)
-    return found === null ? [] : [found.slice(1).map(Number)]
-  })
-  const sum = (at: number): number => counts.reduce((all, each) => all + (each[at] ?? 0), 0)
-  if (counts.length === 0) return undefined
-  return { created: sum(0), updated: sum(1), unchanged: sum(2), failed: sum(3) }
-}
-
-const missing =
-  /^(?:pictures (?:that are not there|too large|outside the folder)|files that (?:could not be fetched: their links stay|are too large)): (\d+)$/
-
-const closed = /^posts that take no comments, as in the old blog: (\d+)$/
-
-const missingIn = (lines: readonly string[]): number => noteCount(lines, missing)
-
 /** An export of Ringpost also brings settings and subscribers, which only the report counts. */
-const isMoreThanPosts = (lines: readonly string[]): boolean =>
-  countsIn(lines) === undefined || lines.some((line) => line.startsWith('an export of '))
+const isMoreThanPosts = (results: readonly ImportResult[]): boolean =>
+  results.length === 0 || results.some(({ brings }) => brings === 'blog')
 
 function State({ last }: { last: ImportState }): Child {
-  const { state, file, lines } = last
+  const { state, file, lines, results = [] } = last
   const isUnderWay = state === 'arriving' || state === 'running'
   const words = useAdminWords().importing
   return (
@@ -140,8 +112,8 @@ function State({ last }: { last: ImportState }): Child {
         <details
           open={
             state === 'failed' ||
-            (last.dryRun !== undefined && isMoreThanPosts(lines) && last.isUndo !== true) ||
-            missingIn(lines) > 0
+            (last.dryRun !== undefined && isMoreThanPosts(results) && last.isUndo !== true) ||
+            results.some(({ missingFiles = 0 }) => missingFiles > 0)
           }
         >
           <summary>{words.report}</summary>
@@ -187,13 +159,12 @@ function UnderWay({ last }: { last: ImportState }): Child {
 }
 
 function Ended({ last }: { last: ImportState }): Child {
-  const { state, file, lines, dryRun, isUndo = false } = last
+  const { state, file, results = [], dryRun, isUndo = false } = last
   if (isUndo) return <Undone last={last} />
-  const counts = countsIn(lines)
   const words = useAdminWords().importing
   const named = <strong>{file}</strong>
   if (state === 'failed') {
-    const phrase = counts === undefined || dryRun !== undefined ? words.failed : words.failedHalfway
+    const phrase = results.length === 0 || dryRun !== undefined ? words.failed : words.failedHalfway
     return <p>{fillWith(phrase, { file: named })}</p>
   }
 
@@ -201,7 +172,7 @@ function Ended({ last }: { last: ImportState }): Child {
     <>
       <p>
         {fillWith(dryRun === undefined ? words.done : words.wouldBring, { file: named })}{' '}
-        {counts && <Counts counts={counts} lines={lines} />}
+        {results.length === 0 ? null : <Counts results={results} />}
       </p>
       {dryRun === undefined ? (
         <p>
@@ -219,20 +190,22 @@ function Ended({ last }: { last: ImportState }): Child {
   )
 }
 
-function Counts({ counts, lines }: { counts: ImportCounts; lines: readonly string[] }): Child {
-  const { created, updated, unchanged, failed } = counts
-  const hasComments = lines.some((line) => line.startsWith('these are comments'))
+/** Counts all files together. */
+function Counts({ results }: { results: readonly ImportResult[] }): Child {
+  const sum = (name: Exclude<keyof ImportResult, 'brings' | 'isStopped'>): number =>
+    results.reduce((all, each) => all + (each[name] ?? 0), 0)
+  const hasComments = results.some(({ brings }) => brings === 'comments')
   const speech = useSpeech()
   const words = useAdminWords().importing
   const others = [
-    [words.changed, updated],
-    [words.asBefore, unchanged],
-    [words.notImported, failed],
-    [words.closed, noteCount(lines, closed)],
-    [words.missingPictures, missingIn(lines)],
+    [words.changed, sum('updated')],
+    [words.asBefore, sum('unchanged')],
+    [words.notImported, sum('failed')],
+    [words.closed, sum('closed')],
+    [words.missingPictures, sum('missingFiles')],
   ] as const
   const parts = [
-    counted(speech, hasComments ? words.newComments : words.newPosts, created),
+    counted(speech, hasComments ? words.newComments : words.newPosts, sum('created')),
     ...others.flatMap(([phrase, count]) => (count > 0 ? [counted(speech, phrase, count)] : [])),
   ]
   return parts.join(speech.comma) + speech.stop
@@ -254,7 +227,7 @@ export async function show(visit: AdminVisit, refused?: Reason, status = 200): P
         <Notice isBad>{refused && reasonWords(speech, refused)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
         {imports !== undefined ? (
-          <Form encodings={encodingsIn(last?.lines ?? [])} />
+          <Form encodings={last?.encodings ?? []} />
         ) : (
           <p>{words.impossible}</p>
         )}

@@ -45,32 +45,22 @@ export function Confirm({ last, label }: { last: ImportState; label: string }): 
   )
 }
 
-/** The sum of the numbers that lines of a report have in the first group of `note`. */
-export const noteCount = (lines: readonly string[], note: RegExp): number =>
-  lines.reduce((all, line) => all + Number(note.exec(line)?.[1] ?? 0), 0)
-
-/** What `ringpost imports undo` has said. */
 export function Undone({ last }: { last: ImportState }): Child {
   const speech = useSpeech()
   const words = useAdminWords().importing
   const file = <strong>{last.file}</strong>
-  const summary = /^deleted (\d+), restored (\d+), kept (\d+)$/m.exec(last.lines.join('\n'))
-  if (summary === null) return <p>{fillWith(words.undoFailed, { file })}</p>
-  const [, deleted = 0, restored = 0, kept = 0] = summary.map(Number)
+  if (last.undone === undefined) return <p>{fillWith(words.undoFailed, { file })}</p>
+  const { deleted, restored, kept, staying, comments, settings, subscribers } = last.undone
   const others = [
     [words.asBefore, restored],
-    [words.commentsDeleted, noteCount(last.lines, /^comments: deleted (\d+)/)],
-    [words.settingsAsBefore, noteCount(last.lines, /^settings as before: (\d+)/)],
-    [words.subscribersRemoved, noteCount(last.lines, /^subscribers removed: (\d+)/)],
+    [words.commentsDeleted, comments],
+    [words.settingsAsBefore, settings],
+    [words.subscribersRemoved, subscribers],
   ] as const
   const parts = [
     counted(speech, words.deleted, deleted),
     ...others.flatMap(([forms, count]) => (count > 0 ? [counted(speech, forms, count)] : [])),
   ]
-  const staying = last.lines.flatMap((line) => {
-    const [, title, id] = /^stays, [a-z ]+: "(.*)" \((\w+)\)$/.exec(line) ?? []
-    return id === undefined ? [] : [{ id, title }]
-  })
   return (
     <>
       <p>

@@ -135,6 +135,15 @@ describe('the file of another blog', () => {
 })
 
 describe('the page of the import', () => {
+  const nothing = {
+    created: 0,
+    updated: 0,
+    unchanged: 0,
+    failed: 0,
+    brings: 'posts',
+    isStopped: false,
+  } as const
+
   test('says how far it is, to whoever comes back', async () => {
     const progress = { done: 120, total: 500, what: 'posts' }
     last = { file: '<b>.xml', state: 'running', progress, lines: [] }
@@ -144,23 +153,21 @@ describe('the page of the import', () => {
   })
 
   test('then has the counts in words, and the report of the command', async () => {
-    const lines = ['texts that are drafts now: 2', 'created 12, updated 0, unchanged 3, failed 1']
-    last = { file: 'blog.xml', state: 'done', lines }
+    const lines = ['texts that are drafts now: 2']
+    const results = [{ ...nothing, created: 12, unchanged: 3, failed: 1 }]
+    last = { file: 'blog.xml', state: 'done', lines, results }
     const html = await page()
     expect(html).toContain('12 new posts, 3 as before, 1 could not be imported')
     expect(html).toContain('texts that are drafts now: 2')
   })
 
   test('has the counts of all files together, and says what is missing', async () => {
-    const counts = (created: number): string =>
-      `created ${created}, updated 0, unchanged 0, failed 0`
-    const lines = [
-      counts(2),
-      'pictures that are not there: 3',
-      '    a.md: b.png is not there',
-      counts(5),
+    const lines = ['pictures that are not there: 3', '    a.md: b.png is not there']
+    const results = [
+      { ...nothing, created: 2, missingFiles: 3 },
+      { ...nothing, created: 5 },
     ]
-    last = { file: 'a.zip, b.zip', state: 'done', lines }
+    last = { file: 'a.zip, b.zip', state: 'done', lines, results }
     const html = await page()
     expect(html).toContain('7 new posts, 3 pictures are missing: see the report.')
     expect(html).toMatch(/<details open.*b\.png is not there/s)
@@ -168,9 +175,7 @@ describe('the page of the import', () => {
 
   test('asks for the encoding of texts that are not UTF-8, once it has met some', async () => {
     expect(await page()).not.toContain('name="encoding"')
-    const line =
-      'a.md: the text is not UTF-8, line 1; it reads "Привет" in windows-1251, "оПХБЕР" in koi8-r: say which with --encoding, or save it as UTF-8'
-    last = { file: 'blog.zip', state: 'done', lines: [line] }
+    last = { file: 'blog.zip', state: 'done', lines: [], encodings: ['windows-1251', 'koi8-r'] }
     expect(await page()).toMatch(/<select[^>]* name="encoding".*windows-1251.*koi8-r/s)
     const chosen = '--XyZ\r\nContent-Disposition: form-data; name="encoding"\r\n\r\nkoi8-r\r\n'
     await send(chosen + fileOf('a'), 1_000)
@@ -190,8 +195,9 @@ test('taking an import back names the posts that stay, and waits for an administ
   const [, undo = ''] = /name="undo" value="(\w+)"/.exec(await page()) ?? []
   expect((await press({ undo }, 'edna')).status).toBe(403)
   await press({ undo })
-  const lines = [`stays, changed since: "<Nets>" (${undo})`, 'deleted 3, restored 0, kept 1']
-  last = { file: 'blog.xml', state: 'done', isUndo: true, dryRun: 'first', lines }
+  const posts = { deleted: 3, restored: 0, kept: 1, staying: [{ id: undo, title: '<Nets>' }] }
+  const undone = { ...posts, comments: 0, settings: 0, subscribers: 0 }
+  last = { file: 'blog.xml', state: 'done', isUndo: true, dryRun: 'first', lines: [], undone }
   const html = await page()
   expect(html).toMatch(/Nothing is changed yet\..*3 posts deleted\..*&lt;Nets&gt;<\/a>/s)
   await press({ confirm: /name="confirm" value="(\w+)"/.exec(html)?.[1] ?? '' })

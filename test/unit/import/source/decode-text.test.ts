@@ -26,7 +26,9 @@ const texts: readonly (readonly [codePage: string, hex: string])[] = [
 test.each(texts)('a text in %s reads as its author wrote it', (codePage, hex) => {
   const bytes = Buffer.from(hex, 'hex')
   const [title = ''] = new TextDecoder(codePage).decode(bytes).split('\n', 1)
-  expect(notUtf8(bytes)).toContain(`it reads "${title}" in ${codePage}`)
+  const { reason, encodings } = notUtf8(bytes)
+  expect(reason).toContain(`it reads "${title}" in ${codePage}`)
+  expect(encodings).toContain(codePage)
 })
 
 test('quotes and dashes of windows-1252 are read', () => {
