@@ -14,6 +14,7 @@ import {
   type AppDeps,
   type BlogApp,
   type Library,
+  type ServedSites,
 } from '../http/app.tsx'
 import { journalsIn } from '../runtime/journals.ts'
 import { wholeFile } from '../runtime/whole-file.ts'
@@ -121,7 +122,10 @@ export async function closeAll(stops: readonly (() => unknown)[]): Promise<void>
 }
 
 /** How the further sites of a server are opened and looked after. */
-export function otherSites(server: ServerParts, firstApp: BlogApp): SiteOpener {
+export function otherSites(
+  server: ServerParts,
+  firstApp: BlogApp,
+): SiteOpener & Pick<ServedSites, 'invite'> {
   const { machine, asked } = server
   const searches = new Searches(machine.clock)
   /** It costs no read of the store. */

@@ -1,13 +1,13 @@
 /**
  * `ringpost serve`: the blog.
  *
- *     listen on PORT ─▶ embedded node (or RIAK_NODES) ─▶ blog ─▶ pages ─▶ sweeper, keeper
- *                                                          └ further sites: server/sites/
+ *     listen on PORT ─▶ embedded node (or RIAK_NODES) ─▶ blog ─▶ list of sites ─▶ first site ─▶ all sites ─▶ sweeper, keeper
  *     Ctrl-C: closed in the opposite order
  */
 
 import { join } from 'node:path'
 
+import type { Library, ServedSites } from '../http/app.tsx'
 import { wholeFile } from '../runtime/whole-file.ts'
 import { probeDisk, startChecks } from './checks/at-start.ts'
 import { storeToExamine } from './checks/examine-store.ts'
@@ -24,7 +24,7 @@ import type { Opened } from './program-options.ts'
 import { startPageServer } from './server/page-server.ts'
 import { sessionSecret } from './machine/session-secret.ts'
 import { openLibrary } from './server/sites/library.ts'
-import { Sites } from './server/sites/sites.ts'
+import { openSiteList, Sites } from './server/sites/sites.ts'
 import { startSearch } from './server/start-search.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
@@ -95,14 +95,21 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   const itsFaults = () => wrongConfiguration(environment, clock.nowMs())
   const { asked } = pages
   const file = wholeFile(join(environment.dataFolder, 'sites.json'))
-  const sites = new Sites({ list: blog.others, firstUrl: url, trustProxy, file, clock, log })
+  const list = await openSiteList(blog.others, file, log)
+  // Pages call back into the sites that are made after them: no request comes before `pages.show`.
+  const ask: Library['ask'] = (each, path) => sites.ask(each, path)
+  const served: ServedSites = {
+    refresh: list.refresh,
+    counts: () => sites.counts(),
+    invite: (each, account, by) => others.invite(each, account, by),
+  }
   const openBlog = (of: Environment) => openBlogOn(riak, of, machine, { firstBlog: blog })
   const library = openLibrary({
     first: { name: environment.site, url },
-    others: () => sites.others(),
+    others: list.others,
     open: ({ name }) => openBlog({ ...environment, site: name }),
     rolesAt: (name, at) => blog.authors.sitesOf(name, at),
-    ask: (each, path) => sites.ask(each, path),
+    ask,
     clock,
   })
   const server = { environment, machine, version, secret, library, asked, openBlog }
@@ -112,13 +119,16 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
     config: { publicUrl: url, trustProxy, secret, setup: setup?.offer },
     importFolder: 'import',
     search: startSearch(blog, environment, machine, asked),
-    more: { cluster: clusterReports(store, node?.http?.port, itsFaults), sites },
+    more: { cluster: clusterReports(store, node?.http?.port, itsFaults), sites: served },
   })
   stops.unshift(() => site.close())
   if (site.spamCheck.state() !== 'unset') void tellWrongKey(site.spamCheck, terminal)
 
+  const others = otherSites(server, site.app)
+  const first = { first: site.app, firstUrl: url }
+  const sites = new Sites({ ...first, ...others, list, trustProxy, clock, log })
   stops.unshift(() => sites.close())
-  await Promise.all([site.app.start(), sites.start(site.app, otherSites(server, site.app))])
+  await Promise.all([site.app.start(), sites.start()])
   if (ending.isAsked()) return
   pages.show(sites)
   // From now on it uses all the others.

@@ -28,88 +28,55 @@ const sitesFirstMs = 1_000
 /** How often the list of sites is read. */
 export const sitesLookMs = 5_000
 
-export interface SitesOptions {
-  readonly list: Pick<OtherSites, 'list'>
-  /** Address of the first site. */
-  readonly firstUrl: string
-  readonly trustProxy: number
-  /** Where the list outlives the server. */
-  readonly file: WholeFile
-  readonly clock: Clock
-  readonly log: Log
-}
-
 export interface SiteOpener {
   readonly open: (site: OtherSite) => Promise<OpenSite>
   /** Does what a sleeping site needs done. */
   readonly visit: RoundsOptions['visit']
-  readonly invite: ServedSites['invite']
 }
 
-/** The first site, and what opens the others and looks after them. */
-interface Started {
+export interface SitesOptions extends SiteOpener {
+  readonly list: SiteList
+  /** The app of the first site, and its address. */
   readonly first: Fetching
-  readonly awake: AwakeSites
-  readonly rounds: Rounds
-  readonly turns: Recurring
-  readonly invite: ServedSites['invite']
+  readonly firstUrl: string
+  readonly trustProxy: number
+  readonly clock: Clock
+  readonly log: Log
 }
 
 /** What a server itself is asked, whatever it is called. */
 const serversOwn = /^\/(?:healthz|readyz|metrics)(?:\?|$)/
 
-export class Sites implements Fetching, ServedSites {
+export class Sites implements Fetching {
   readonly #options: SitesOptions
-  readonly #kept: ReturnType<typeof keptList>
-  #started: Started | undefined
-  #others: readonly OtherSite[] = []
-  #isListRead = false
-  /** Made for the first request after a change. */
-  #choice: HostChoice | undefined
+  readonly #awake: AwakeSites
+  readonly #rounds: Rounds
+  readonly #turns: Recurring
+  /** Made for the first request after a change of the list. */
+  #choice: { readonly others: readonly OtherSite[]; readonly find: HostChoice } | undefined
   #isStopped = false
 
   constructor(options: SitesOptions) {
     this.#options = options
-    this.#kept = keptList(options.file, options.log)
+    this.#awake = new AwakeSites(options)
+    this.#rounds = new Rounds(options)
+    const turn = () => this.#turn()
+    this.#turns = recurring(options.clock, () => sitesLookMs, turn)
   }
 
-  /** All but the first one; undefined: the list was never read. */
-  others(): readonly OtherSite[] | undefined {
-    return this.#isListRead || this.#others.length > 0 ? this.#others : undefined
+  get #others(): readonly OtherSite[] {
+    return this.#options.list.others() ?? []
   }
 
-  /** How many there are, the first one among them, and how many of them are open. */
-  counts(): { readonly listed: number; readonly awake: number } {
-    return { listed: this.#others.length + 1, awake: (this.#started?.awake.count ?? 0) + 1 }
-  }
-
-  /** Makes the first account of a site, while it is open for this alone. */
-  async invite(site: OtherSite, account: string, by: string): Promise<string | undefined> {
-    return this.#started?.invite(site, account, by)
+  counts(): ReturnType<ServedSites['counts']> {
+    return { listed: this.#others.length + 1, awake: this.#awake.count + 1 }
   }
 
   /** Resolves when it is known which sites there are, as far as the store answers. */
-  async start(first: Fetching, { open, visit, invite }: SiteOpener): Promise<void> {
-    const { clock, log } = this.#options
-    this.#show(await this.#kept.read())
-    const awake = new AwakeSites({ open, clock, log })
-    const rounds = new Rounds({ visit, clock, log })
-    const turn = () => this.#turn(awake, rounds)
-    const turns = recurring(clock, () => sitesLookMs, turn)
-    this.#started = { first, awake, rounds, turns, invite }
-    await waitAtMost(clock, sitesFirstMs, this.refresh(), () => undefined)
-    if (!this.#isStopped) turns.start()
-  }
-
-  /** Reads the list at once, after a change. */
-  async refresh(): Promise<void> {
-    try {
-      this.#show(await this.#options.list.list())
-      this.#isListRead = true
-      await this.#kept.write(this.#others)
-    } catch (error) {
-      logStoreError(this.#options.log, 'debug', 'the list of sites cannot be read', error)
-    }
+  async start(): Promise<void> {
+    const { clock, list } = this.#options
+    await waitAtMost(clock, sitesFirstMs, list.refresh(), () => undefined)
+    if (!this.#isStopped) this.#turns.start()
   }
 
   /** As a reader on this machine does. @param path - with its query. */
@@ -120,45 +87,39 @@ export class Sites implements Fetching, ServedSites {
 
   async close(): Promise<void> {
     this.#isStopped = true
-    await this.#started?.turns.stop()
-    await this.#started?.rounds.stop()
-    await this.#started?.awake.close()
+    await this.#turns.stop()
+    await this.#rounds.stop()
+    await this.#awake.close()
   }
 
-  async #turn(awake: AwakeSites, rounds: Rounds): Promise<void> {
-    await this.refresh()
+  async #turn(): Promise<void> {
+    await this.#options.list.refresh()
+    const others = this.#others
     // Closing one may take its time: the list is read again meanwhile.
-    if (awake.count > 0) void awake.rest(this.#others)
-    if (this.#others.length === 0 || this.#isStopped) return
-    rounds.step(
-      this.#others.filter(({ name }) => !awake.has(name)),
-      this.#others.length,
-    )
-  }
-
-  #show(others: readonly OtherSite[]): void {
-    if (others === this.#others) return
-    this.#others = others
-    this.#choice = undefined
+    if (this.#awake.count > 0) void this.#awake.rest(others)
+    if (others.length === 0 || this.#isStopped) return
+    const sleeping = others.filter(({ name }) => !this.#awake.has(name))
+    this.#rounds.step(sleeping, others.length)
   }
 
   fetch(request: Request, bindings: object): Response | Promise<Response> {
-    if (this.#started === undefined) return refusal()
-    const { first, awake } = this.#started
-    if (this.#others.length === 0) return first.fetch(request, bindings)
+    const { first, firstUrl, trustProxy } = this.#options
+    const others = this.#others
+    if (others.length === 0) return first.fetch(request, bindings)
     const { incoming } = bindings as { readonly incoming?: IncomingMessage }
     const headers = incoming?.headers ?? {}
     const forwarded = headers['x-forwarded-host']?.toString()
-    const { firstUrl, trustProxy } = this.#options
-    this.#choice ??= hostChoice({ firstUrl, trustProxy, others: this.#others })
-    const choice = this.#choice(headers.host, forwarded)
+    if (this.#choice?.others !== others)
+      this.#choice = { others, find: hostChoice({ firstUrl, trustProxy, others }) }
+    const choice = this.#choice.find(headers.host, forwarded)
     if (choice === 'first') return first.fetch(request, bindings)
     const url = incoming?.url ?? ''
     if (serversOwn.test(url) && (choice === 'unknown' || !url.startsWith('/metrics'))) {
       return first.fetch(request, bindings)
     }
-    if (choice === 'unknown') return refusal()
-    const answer = awake.fetch(choice, request, bindings)
+    // RFC 9110 §15.5.20.
+    if (choice === 'unknown') return plain(421, 'This server has no site of this name.\n')
+    const answer = this.#awake.fetch(choice, request, bindings)
     return answer instanceof Promise ? answer.catch((error: unknown) => this.#away(error)) : answer
   }
 
@@ -169,11 +130,6 @@ export class Sites implements Fetching, ServedSites {
       'retry-after': '5',
     })
   }
-}
-
-/** RFC 9110 §15.5.20. */
-function refusal(): Response {
-  return plain(421, 'This server has no site of this name.\n')
 }
 
 function plain(status: number, text: string, headers: Record<string, string> = {}): Response {
@@ -248,31 +204,46 @@ function forwardedHost(header: string, hops: number): string | undefined {
 
 const schema = z.array(z.object({ name: z.string(), url: z.string() }))
 
-/** The list on disk. Neither reading nor writing throws: without the file there is one site. */
-function keptList(file: WholeFile, log: Log) {
+/** Neither method throws. */
+export interface SiteList {
+  /** All sites but the first one; undefined: it is not known yet whether there are any. */
+  readonly others: () => readonly OtherSite[] | undefined
+  /** Reads the list from the store. */
+  readonly refresh: () => Promise<void>
+}
+
+/** @param file - where the list outlives the server. */
+export async function openSiteList(
+  store: Pick<OtherSites, 'list'>,
+  file: WholeFile,
+  log: Log,
+): Promise<SiteList> {
+  let others: readonly OtherSite[] | undefined
   let written = '[]'
+  try {
+    const text = Buffer.from((await file.read()) ?? written).toString()
+    const kept = schema.parse(JSON.parse(text))
+    if (kept.length > 0) others = kept
+    written = text
+  } catch (error) {
+    log.write('warn', 'the kept list of sites cannot be read', { error: String(error) })
+  }
+  const keep = async (text: string): Promise<void> => {
+    try {
+      if (text !== written) await file.replace(Buffer.from(text))
+      written = text
+    } catch (error) {
+      log.write('warn', 'the list of sites could not be kept on disk', { error: String(error) })
+    }
+  }
   return {
-    async read(): Promise<readonly OtherSite[]> {
+    others: () => others,
+    async refresh() {
       try {
-        const bytes = await file.read()
-        if (bytes === undefined) return []
-        const text = Buffer.from(bytes).toString()
-        const sites = schema.parse(JSON.parse(text))
-        written = text
-        return sites
+        others = await store.list()
+        await keep(JSON.stringify(others))
       } catch (error) {
-        log.write('warn', 'the kept list of sites cannot be read', { error: String(error) })
-        return []
-      }
-    },
-    async write(sites: readonly OtherSite[]) {
-      const text = JSON.stringify(sites)
-      if (text === written) return
-      try {
-        await file.replace(Buffer.from(text))
-        written = text
-      } catch (error) {
-        log.write('warn', 'the list of sites could not be kept on disk', { error: String(error) })
+        logStoreError(log, 'debug', 'the list of sites cannot be read', error)
       }
     },
   }

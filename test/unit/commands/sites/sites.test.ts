@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { Sites, sitesLookMs } from '../../../../src/commands/server/sites/sites.ts'
+import { openSiteList, Sites, sitesLookMs } from '../../../../src/commands/server/sites/sites.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { OtherSite } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
@@ -15,25 +15,29 @@ function world() {
   const visits: string[] = []
   const first = { fetch: () => new Response('first') }
   const start = async (): Promise<Sites> => {
-    const sites = new Sites({
-      list: {
+    const log = recordingLog()
+    const list = await openSiteList(
+      {
         list: async () => {
           if (store.others === 'away') throw new OperationError('BLOG_UNAVAILABLE', 'away')
           return store.others
         },
       },
-      firstUrl: 'https://blog.example',
-      trustProxy: 0,
-      file: {
+      {
         read: async () => file.bytes,
         replace: async (bytes) => {
           file.bytes = bytes
         },
       },
+      log,
+    )
+    const sites = new Sites({
+      list,
+      first,
+      firstUrl: 'https://blog.example',
+      trustProxy: 0,
       clock,
-      log: recordingLog(),
-    })
-    await sites.start(first, {
+      log,
       open: async ({ name }) => ({
         fetch: () => new Response(name),
         isBusy: () => false,
@@ -42,8 +46,8 @@ function world() {
       visit: async ({ name }) => {
         visits.push(name)
       },
-      invite: async () => undefined,
     })
+    await sites.start()
     return sites
   }
   const ask = async (sites: Sites, host: string, url = '/'): Promise<[number, string]> => {
