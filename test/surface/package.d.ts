@@ -919,6 +919,12 @@ interface HttpConfig {
   readonly setup?: SetupOffer | undefined
   readonly sendsMail?: boolean
 }
+interface ImportCounts {
+  readonly created: number
+  readonly updated: number
+  readonly unchanged: number
+  readonly failed: number
+}
 interface ImportLog {
   begin(name: string, sinceMs: number): Promise<() => Promise<void>>
   readonly note: NoteSteps
@@ -926,6 +932,12 @@ interface ImportLog {
   list(): Promise<readonly LoggedImport[]>
   close(): Promise<void>
   remove(logged: LoggedImport): Promise<void>
+}
+interface ImportResult extends ImportCounts {
+  readonly brings: 'posts' | 'comments' | 'blog'
+  readonly closed?: number
+  readonly missingFiles?: number
+  readonly isStopped: boolean
 }
 interface ImportRuns {
   isOneOpen(): Promise<boolean>
@@ -941,6 +953,9 @@ interface ImportState {
     readonly what: string
   }
   readonly lines: readonly string[]
+  readonly results?: readonly ImportResult[]
+  readonly encodings?: readonly string[]
+  readonly undone?: UndoResult
   readonly isUndo?: true
   readonly dryRun?: string
 }
@@ -2092,6 +2107,18 @@ interface Tokens {
 }
 interface Translation extends Named {
   readonly language: string
+}
+interface UndoResult {
+  readonly deleted: number
+  readonly restored: number
+  readonly kept: number
+  readonly staying: readonly {
+    readonly id: string
+    readonly title: string
+  }[]
+  readonly comments: number
+  readonly settings: number
+  readonly subscribers: number
 }
 interface Uploads {
   receive<T>(request: Request, act: (files: readonly SentFile[]) => Promise<T>): Promise<T>
