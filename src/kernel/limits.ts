@@ -31,8 +31,6 @@ export const limits = {
   /** A comment and its author's name. */
   commentBodyBytesMax: 32_768,
   commentAuthorCharsMax: 100,
-  /** The site's title, its tagline, the name of a link in the sidebar. */
-  siteLineCharsMax: 200,
   /** Fields of one kind. */
   kindFieldsMax: 50,
   /** The highest number for spam that an earlier program blocked. */
@@ -95,8 +93,6 @@ export const limits = {
   keyBytesMax: 65_536,
   /** Values of all puts that are under way in a node; further ones are refused as `overload`. */
   putBytesInFlightMax: 268_435_456,
-
-  // Between the nodes of a cluster
 
   // MapReduce in the embedded node
   /** Phases of a job; some 500 would overflow the stack. */
@@ -214,21 +210,13 @@ export const limits = {
   // Signing in
   loginFormBytesMax: 16_384,
 
-  // Connections to the pages
-  /** Further connections to the pages are refused. */
-  httpConnectionsMax: 8_192,
+  // Connections to the pages, and to the HTTP port of the embedded node
   /** Time for the headers of a request. */
   httpHeadersMs: 15_000,
   /** Time for a whole request. */
   httpRequestMs: 60_000,
-  /** How often the times of connections are checked. */
-  httpCheckEveryMs: 5_000,
   /** Longer than that of common proxies (60 s): the proxy must close a connection first. */
   httpKeepAliveMs: 65_000,
-  /** Time for an upload, the largest file at 600 kbit/s, and for packing a blog to download. */
-  httpUploadMs: 900_000,
-  /** A client that reads nothing of its answer for this long is disconnected. */
-  httpSilenceMs: 60_000,
 
   // Search
   searchQueryCharsMax: 200,
@@ -300,19 +288,4 @@ export const limits = {
   importTextCharsMax: 2_097_152,
   /** Redirects of a download. */
   fetchRedirectsMax: 5,
-
-  // Writing together
-  /** Posts that are open in editors, and windows on each, of which a server knows. */
-  openPostsMax: 200,
-  openWindowsMax: 50,
-  /** Shared texts in a server's memory. */
-  sharedTextsMax: 32,
-  /** What was typed in one, as Yjs encodes it: in base64 it fits into an object. */
-  sharedTextBytesMax: 720_000,
-  /** Saves that one shared text takes in. */
-  sharedSavesMax: 1_000,
-  sharedMarkCharsMax: 48_000,
-  /** A shared text that nobody has open is dropped after this time if it is saved, else after the second. */
-  sharedQuietMs: 600_000,
-  sharedUnsavedMs: 2_592_000_000,
 } as const

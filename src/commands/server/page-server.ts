@@ -49,18 +49,20 @@ export interface PageServer {
 }
 
 /** Timeouts and numbers of connections. */
-export type PageServerBounds = Readonly<
-  Record<
-    | 'httpHeadersMs'
-    | 'httpRequestMs'
-    | 'httpUploadMs'
-    | 'httpKeepAliveMs'
-    | 'httpSilenceMs'
-    | 'httpCheckEveryMs'
-    | 'httpConnectionsMax',
-    number
-  >
->
+export const usualBounds = {
+  httpHeadersMs: limits.httpHeadersMs as number,
+  httpRequestMs: limits.httpRequestMs as number,
+  httpKeepAliveMs: limits.httpKeepAliveMs as number,
+  /** Further connections to the pages are refused. */
+  httpConnectionsMax: 8_192,
+  /** How often the times of connections are checked. */
+  httpCheckEveryMs: 5_000,
+  /** Time for an upload, the largest file at 600 kbit/s, and for packing a blog to download. */
+  httpUploadMs: 900_000,
+  /** A client that reads nothing of its answer for this long is disconnected. */
+  httpSilenceMs: 60_000,
+} as const
+export type PageServerBounds = Readonly<Record<keyof typeof usualBounds, number>>
 
 function optionsOf(bounds: PageServerBounds): ServerOptions {
   return {
@@ -133,7 +135,7 @@ const stoppedBeforeStart: Fetching = {
 /** @throws CommandError that names PORT or HOST if the address cannot be used. */
 export async function startPageServer(
   at: { readonly host: string; readonly port: number },
-  bounds: PageServerBounds = limits,
+  bounds: PageServerBounds = usualBounds,
 ): Promise<PageServer> {
   let app: Fetching | undefined
   let release: (app: Fetching) => void = () => undefined

@@ -22,6 +22,8 @@ import {
   type KindSchema,
 } from '../../../buckets/sites/kinds.ts'
 
+/** The site's title, its tagline, the name of a link in the sidebar. */
+const siteLineCharsMax = 200
 /** A text in the sidebar, which is on every page. */
 const siteTextBytesMax = 16_384
 const siteLinksMax = 200
@@ -39,7 +41,7 @@ type Checks = {
   readonly [K in keyof SettingsChange]-?: (issues: Issues, value: unknown) => SettingsChange[K]
 }
 
-const line = { charsMax: limits.siteLineCharsMax }
+const line = { charsMax: siteLineCharsMax }
 const block = { bytesMax: siteTextBytesMax }
 
 /** @param thisYear - `spamSince` may not be in the future. */
@@ -113,8 +115,7 @@ function checkLook(issues: Issues, value: unknown): Look {
   if (look.accent !== undefined && !/^(?:#[0-9a-f]{6})?$/i.test(look.accent)) {
     issues.add('look', 'accent: a colour such as #8a3b12')
   }
-  const title = (text = ''): string =>
-    issues.line('look', text, { charsMax: limits.siteLineCharsMax })
+  const title = (text = ''): string => issues.line('look', text, { charsMax: siteLineCharsMax })
   const listed = [...(look.blocks ?? []), ...(look.menu ?? [])]
   if (listed.length > siteLinksMax) {
     issues.add('look', `at most ${siteLinksMax} blocks and entries of the menu`)
@@ -151,7 +152,7 @@ function checkLinks(issues: Issues, field: 'stuff' | 'menu', value: unknown): re
   const most = field === 'menu' ? menuLinksMax : siteLinksMax
   return issues.list(field, value, most).map((each, index) => {
     const link = each as Partial<Link>
-    const name = issues.line(field, link.name, { charsMax: limits.siteLineCharsMax })
+    const name = issues.line(field, link.name, { charsMax: siteLineCharsMax })
     const line = issues.line(field, link.url, { charsMax: limits.urlCharsMax })
     const url = webOrOwnAddress(line)
     if (name === '') issues.add(field, reason('linkName', { line: index + 1 }))
@@ -247,7 +248,7 @@ function checkKind(issues: Issues, value: unknown): KindChange {
 }
 
 function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSchema {
-  const line = { charsMax: limits.siteLineCharsMax }
+  const line = { charsMax: siteLineCharsMax }
   refuseOthers(issues, kind, schema, schemaWords)
   const fields = Object.entries(schema.properties)
   if (fields.length > limits.kindFieldsMax) {

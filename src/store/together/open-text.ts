@@ -32,7 +32,6 @@ import {
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
-import { limits } from '../../kernel/limits.ts'
 import type { SharedNews, SharedReport, SharedSave, WindowReport } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
@@ -40,6 +39,10 @@ import type { History } from '../posts/history.ts'
 import type { MergedPost, PostSource } from '../posts/post-source.ts'
 import { hasAll, SavedStates, stateOf, type State } from './saved-states.ts'
 
+/** What was typed, as Yjs encodes it: in base64 it fits into an object. */
+export const sharedTextBytesMax = 720_000
+/** A shared text that is not saved and that nobody has open is dropped after this time. */
+const sharedUnsavedMs = 2_592_000_000
 /** What other servers have stored is read so often. */
 const readEveryMs = 250
 /** Keystrokes that come within this time of a put share the next one. */
@@ -120,7 +123,7 @@ export class OpenText {
     return this.#ask(post, undefined, () => ({
       isCurrent: this.#saves.includes(this.#post.view.heads) && !this.#isFull(),
       isSaved: this.#isSaved,
-      isLarge: this.#bytes() > limits.sharedTextBytesMax / 8,
+      isLarge: this.#bytes() > sharedTextBytesMax / 8,
     }))
   }
 
@@ -143,7 +146,7 @@ export class OpenText {
     await this.#follow()
     const atMs = clock.nowMs()
     const isSaved = this.#isSaved && hasAll(this.#doc, clocksIn(found.value.older))
-    if (!isSaved && atMs - found.value.atMs < limits.sharedUnsavedMs) return
+    if (!isSaved && atMs - found.value.atMs < sharedUnsavedMs) return
     const empty = { schema: 1, update: noUpdate, stamp: '', writers: {}, atMs } as const
     if (older !== undefined) await objects.put(sharedTexts, this.#olderKey, empty, older)
     await objects.put(sharedTexts, this.#key, empty, found)
@@ -244,7 +247,7 @@ export class OpenText {
     const { objects, clock } = this.#core
     const found = await this.#readOlder()
     const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
-    if (all.length <= limits.sharedTextBytesMax) {
+    if (all.length <= sharedTextBytesMax) {
       await objects.putUnseen(sharedTexts, this.#olderKey, this.#valueWith(all), found)
     }
     // What the read has missed is still there.
@@ -292,7 +295,7 @@ export class OpenText {
   }
 
   #isFull(): boolean {
-    return this.#bytes() > limits.sharedTextBytesMax
+    return this.#bytes() > sharedTextBytesMax
   }
 
   #newsFor({ shared, was }: Report): SharedNews {

@@ -15,8 +15,10 @@ import type { OpenConflict, Revision } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
 import { asBase64, bodyIn, bytesIn, newDoc, seedOf } from '../../../buckets/sites/shared-text.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
-import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
+
+/** Saves that one shared text takes in. */
+const sharedSavesMax = 1_000
 
 /** Encoded: Yjs changes snapshots while it merges them. */
 export type State = Uint8Array
@@ -93,7 +95,7 @@ export class SavedStates {
     const visit = async (id: string): Promise<Standing> => {
       const known = this.#known.get(id)
       if (known !== undefined) return known
-      if (tried.has(id) || Math.max(tried.size, this.#known.size) > limits.sharedSavesMax) {
+      if (tried.has(id) || Math.max(tried.size, this.#known.size) > sharedSavesMax) {
         return 'waiting'
       }
       tried.add(id)

@@ -18,7 +18,6 @@ import {
 import { recurring, type Recurring } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
-import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ulid.ts'
 import type { Blog, Together, WindowReport } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
@@ -30,6 +29,13 @@ import type { History } from '../posts/history.ts'
 import type { PostAbsence, MergedPost, PostSource } from '../posts/post-source.ts'
 import type { OpenText } from './open-text.ts'
 
+/** Posts that are open in editors, and windows on each, of which a server knows. */
+const openPostsMax = 200
+const openWindowsMax = 50
+/** Shared texts in a server's memory. */
+const sharedTextsMax = 32
+/** A shared text that is saved and that nobody has open is dropped after this time. */
+export const sharedQuietMs = 600_000
 /** The post and its windows are read so often; a report waits for that only if the last look is older than a second. */
 const lookEveryMs = 300
 const lookTrustedMs = 1_000
@@ -58,9 +64,9 @@ export interface TogetherOptions extends StoreCore {
 
 export function openTogether(options: TogetherOptions): Together & Pick<Recurring, 'stop'> {
   const { clock, objects, source, history, log } = options
-  const rooms = latestEntries<Room>(limits.openPostsMax)
+  const rooms = latestEntries<Room>(openPostsMax)
   /** By `<post>/<first revision>`. */
-  const texts = latestEntries<OpenText>(limits.sharedTextsMax)
+  const texts = latestEntries<OpenText>(sharedTextsMax)
 
   function forget(postId: string): void {
     rooms.delete(postId)
@@ -77,7 +83,7 @@ export function openTogether(options: TogetherOptions): Together & Pick<Recurrin
     return Object.entries(windows)
       .filter(([, { atMs }]) => clock.nowMs() - atMs < silentMs)
       .sort(([, a], [, b]) => b.atMs - a.atMs)
-      .slice(0, limits.openWindowsMax)
+      .slice(0, openWindowsMax)
   }
   const openIn = ({ windows }: Room) => recent(windows).filter(([, { isClosed }]) => !isClosed)
 
@@ -179,10 +185,9 @@ export function openTogether(options: TogetherOptions): Together & Pick<Recurrin
 
   const tidying = recurring(
     clock,
-    () => limits.sharedQuietMs / 10,
+    () => sharedQuietMs / 10,
     async () => {
-      const isQuiet = (room: Room): boolean =>
-        clock.monotonicMs() - room.usedAtMs >= limits.sharedQuietMs
+      const isQuiet = (room: Room): boolean => clock.monotonicMs() - room.usedAtMs >= sharedQuietMs
       for (const room of [...rooms.values()].filter(isQuiet)) {
         const isDone = await tidy(room).catch((error: unknown) =>
           log.write('warn', 'a shared text was not dropped', { error: String(error) }),

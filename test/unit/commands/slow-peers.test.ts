@@ -6,9 +6,8 @@
 import type { Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 
-import { startPageServer } from '../../../src/commands/server/page-server.ts'
+import { startPageServer, usualBounds } from '../../../src/commands/server/page-server.ts'
 import type { PageServer, PageServerBounds } from '../../../src/commands/server/page-server.ts'
-import { limits } from '../../../src/kernel/limits.ts'
 import { answersIn, openRaw, type Peer } from '../../support/raw-http.ts'
 import { until } from '../../support/program.ts'
 
@@ -198,9 +197,9 @@ test('one connection more than there is place for is refused, until one ends', a
 })
 
 test('the bounds of a running blog: a head in 15 s, a request in a minute, a silent reader for a minute', () => {
-  const { httpHeadersMs, httpRequestMs, httpKeepAliveMs, httpSilenceMs } = limits
+  const { httpHeadersMs, httpRequestMs, httpKeepAliveMs, httpSilenceMs } = usualBounds
   expect([httpHeadersMs, httpRequestMs, httpSilenceMs]).toEqual([15_000, 60_000, 60_000])
-  expect(limits.httpConnectionsMax).toBe(8_192)
+  expect(usualBounds.httpConnectionsMax).toBe(8_192)
   // Proxies close first: they hold on to a connection for 60 s.
   expect(httpKeepAliveMs).toBeGreaterThan(60_000)
 })

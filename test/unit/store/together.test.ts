@@ -3,11 +3,12 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { noUpdate } from '../../../buckets/sites/shared-text.ts'
-import { limits } from '../../../src/kernel/limits.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
+import { sharedTextBytesMax } from '../../../src/store/together/open-text.ts'
+import { sharedQuietMs } from '../../../src/store/together/together.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -28,7 +29,7 @@ const clock: Clock = {
   ...machine,
   nowMs: () => machine.nowMs() + aheadMs,
   monotonicMs: () => machine.monotonicMs() + aheadMs,
-  after: (ms, task) => machine.after(ms === limits.sharedQuietMs / 10 ? 20 : ms, task),
+  after: (ms, task) => machine.after(ms === sharedQuietMs / 10 ? 20 : ms, task),
 }
 
 let left: Side
@@ -173,7 +174,7 @@ describe('a shared text', () => {
     await ann.save(left.blog)
     const { revisions = [] } = (await left.blog.posts.revisions(id, { limit: 1 })) ?? {}
     expect(revisions).toMatchObject([{ by: 'ann', with: ['ben'] }])
-    aheadMs += limits.sharedQuietMs
+    aheadMs += sharedQuietMs
     await expect.poll(() => storedUpdate(left)).toBe(noUpdate)
 
     ben.typeBehind('white', ' and cold')
@@ -207,14 +208,14 @@ describe('a shared text', () => {
     expect(cho.text.toJSON()).toBe(ann.text.toJSON().replace('white', 'white?'))
 
     await ann.save(left.blog)
-    aheadMs += limits.sharedQuietMs
+    aheadMs += sharedQuietMs
     for (const part of ['', '-older'])
       await expect.poll(() => storedUpdate(left, part)).toBe(noUpdate)
   })
 
   test('that is full says so, and stores no more', async () => {
     await meet([ann, left])
-    ann.typeBehind('blue', 'e'.repeat(limits.sharedTextBytesMax))
+    ann.typeBehind('blue', 'e'.repeat(sharedTextBytesMax))
     expect((await ann.exchange(left.blog))?.shared).toMatchObject({ isFull: true })
     expect(await storedUpdate(left)).toBeUndefined()
   })

@@ -24,12 +24,14 @@ import {
 import { readRelation, relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/tags.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
-import { limits } from '../../../kernel/limits.ts'
 import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { dataText, dataTyped } from '../../../store/blog/kind-data.ts'
 import { WebError } from '../../request/problem.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
+
+/** The longest mark of a shared text in a form. */
+const sharedMarkCharsMax = 48_000
 
 const ownNames = [
   'title',
@@ -238,7 +240,7 @@ export function statusAfter(deed: Deed, nowMs: number): Pick<PostInput, 'status'
  */
 export function readMark(form: URLSearchParams): string {
   const [mark = '', text = ''] = /^([0-9a-f]{64}\.)[\w+/=]*$/.exec(form.get('together') ?? '') ?? []
-  return mark.length > limits.sharedMarkCharsMax ? text : mark
+  return mark.length > sharedMarkCharsMax ? text : mark
 }
 
 /** Revisions that the text in the form was based on; empty: the post is new. */
