@@ -60,7 +60,6 @@ const foreignTags: ReadonlySet<number> = new Set([
 
 /** Deeper nesting is refused unless said otherwise: a hostile term must not exhaust the stack. */
 const depthMaxDefault = 64
-const latin1 = new TextDecoder('latin1')
 const utf8 = new TextDecoder('utf-8', { fatal: true })
 
 export function atom(name: string): Atom {
@@ -260,9 +259,9 @@ class TermReader extends ByteReader {
       case 111:
         return this.big(this.uint32())
       case 100:
-        return { atom: latin1.decode(this.raw(this.uint16())) }
+        return { atom: this.latin1(this.uint16()) }
       case 115:
-        return { atom: latin1.decode(this.raw(this.uint8())) }
+        return { atom: this.latin1(this.uint8()) }
       case 118:
         return { atom: this.utf8(this.uint16()) }
       case 119:

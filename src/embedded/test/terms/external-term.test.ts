@@ -25,6 +25,7 @@ describe('external term format', () => {
     ['836d00000002' + '6b32', bin('k2')],
     ['8368026102' + '6d000000026b32', tuple(2, bin('k2'))],
     ['83640009756e646566696e6564', atom('undefined')],
+    ['8364000380' + '9fe9', atom('\x80\x9fé')],
   ])('%s', (bytes, term) => {
     expect(show(encodeTerm(term))).toBe(bytes)
     expect(decodeTerm(Uint8Array.from(Buffer.from(bytes, 'hex')))).toEqual(term)
