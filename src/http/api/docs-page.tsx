@@ -22,9 +22,11 @@ export function docsPage(web: Web, c: Context<Env>, document: ApiDocument): Prom
         {Object.entries(document.components.schemas).map(([name, schema]) => (
           <section class="body" id={bodyId(name)}>
             <h3>{name}</h3>
-            <p>
-              <Text>{schema['description']}</Text>
-            </p>
+            {schema['description'] === undefined ? null : (
+              <p>
+                <Text>{schema['description']}</Text>
+              </p>
+            )}
             <ul class="fields">
               {fieldsOf(schema).map((field) => (
                 <Item {...field} />

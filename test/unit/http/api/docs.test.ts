@@ -30,6 +30,10 @@ test('every operation and every body is on the page, and each of its links leads
   expect(html).not.toMatch(/undefined|\[object|anything/)
 })
 
+test('no paragraph is empty', () => {
+  expect(html.match(/<p>\s*<\/p>/g)).toBeNull()
+})
+
 test('it needs no script, asks nobody else for anything, and is valid HTML', async () => {
   expect(html).not.toContain('<script')
   expect(answer.headers.get('content-security-policy')).toContain("script-src 'none'")
