@@ -34,11 +34,11 @@ const add = (file) => {
   line.append(element('strong', file.name), bar, state)
   list.append(line)
   bar.setAttribute('aria-label', file.name)
-  const fail = (why, isPassing) => {
+  const fail = (why, isTransient) => {
     bar.remove()
     state.textContent = why + ' '
     state.className = 'failed'
-    if (!isPassing) return
+    if (!isTransient) return
     const again = element('button', said.tryAgain)
     again.type = 'button'
     again.addEventListener('click', () => {

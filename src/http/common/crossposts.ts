@@ -31,7 +31,7 @@ import { postPath } from './links.ts'
 /**
  * What the sites of one server read of each other. Run by `src/commands/server/sites`.
  *
- * A post has one home. Another site carries it by a post of its own, without a text, that names it (`carries`).
+ * A post has one home. Another site crossposts it by a post of its own, without a text, that names it (`carries`).
  */
 export interface Library {
   /** All sites of the server, the first one too. @throws StoreError while the list was never read. */

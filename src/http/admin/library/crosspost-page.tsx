@@ -26,7 +26,7 @@ interface FormOutcome {
 
 export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
   const { c, web, speech } = visit
-  const words = speech.admin.carried
+  const words = speech.admin.crosspost
   const post = await demandOwnPost(visit)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
   const seen = await web.crossposts.post(post)
@@ -72,7 +72,7 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
 
 /** @param props.seen - the post as readers see it. */
 function Standing({ post, seen }: Record<'post' | 'seen', PostView>): Child {
-  const words = useAdminWords().carried
+  const words = useAdminWords().crosspost
   if (post.status !== 'published' || seen.home === undefined) {
     const site = post.carries?.site ?? ''
     return (

@@ -325,7 +325,7 @@ const makeButton = (label, act) => {
 
 /** Says why a text was not saved, and tries again where that may help. @param isOrder - a button was pressed. */
 function explain({ status, problem = {}, message }, isOrder = false) {
-  const isPassing = status === undefined || status === 429 || status >= 500
+  const isTransient = status === undefined || status === 429 || status >= 500
   const again = makeButton(phrases.tryNow, () => work())
   if (problem.code === 'BLOG_OTHER_WRITER') {
     const goOn = makeButton(phrases.saveAnyway, () => {
@@ -336,7 +336,7 @@ function explain({ status, problem = {}, message }, isOrder = false) {
     tell(phrases.keptHere)
     return trouble(problem.detail + ' ', goOn)
   }
-  if (!isPassing && status !== 401) {
+  if (!isTransient && status !== 401) {
     if (!isOrder) {
       // A button was pressed meanwhile: its save will say what is wrong.
       if (order) return work()
