@@ -88,12 +88,9 @@ export function openCopies(options: CopiesOptions): Copies {
 
     mediaChunks: (value) => options.media.chunks(value),
 
-    async bring(copy, note) {
-      if (copy.type === 'media') throw refused(copy, 'media are brought with their bytes')
-      return bringers[copy.type](options, copy, note)
-    },
+    bring: (copy, note) => copierFor(copy).bring(options, copy, note),
 
-    compare: (copy) => compare(options, copy),
+    compare: (copy) => copierFor(copy).compare(options, copy),
 
     takeBack: (steps, isDryRun) => takeBack(options, steps, isDryRun),
 
@@ -128,55 +125,55 @@ function broughtAs(isNew: boolean, isWritten: boolean): BroughtAs {
   return isWritten ? 'updated' : 'unchanged'
 }
 
-type Bring = (options: CopiesOptions, copy: Copy, note?: NoteSteps) => Promise<BroughtAs>
-
-const bringers: Readonly<Record<Exclude<CopyType, 'media'>, Bring>> = {
-  posts: bringPost,
-  revisions: bringRevision,
-  comments: bringComment,
-  drafts: bringDraft,
-  sites: (options, copy, note) =>
-    (isSubscriber(copy) ? bringSubscriber : bringSettings)(options, copy, note),
-  counters: bringCounter,
-  quarantine: bringQuarantine,
+/** Brings one kind of object; `compare` tells what `bring` would do. */
+interface Copier {
+  readonly bring: (options: CopiesOptions, copy: Copy, note?: NoteSteps) => Promise<BroughtAs>
+  readonly compare: (options: CopiesOptions, copy: Copy) => Promise<BroughtAs>
 }
 
-const isSubscriber = ({ key }: Copy): boolean => key.startsWith(`${subscribersPrefix}/`)
+const copiers: Readonly<Record<CopyType | 'subscribers' | 'otherSites', Copier>> = {
+  posts: {
+    bring: bringPost,
+    compare: merging(postBucket, undefined, (known, value) => {
+      const earlier = headsBeforeUndone(known, value)
+      return earlier && broughtAs(earlier.length === 0, true)
+    }),
+  },
+  revisions: { bring: bringRevision, compare: merging(revisionBucket) },
+  comments: { bring: bringComment, compare: merging(commentBucket, mergeComment) },
+  drafts: { bring: bringDraft, compare: merging(draftBucket) },
+  sites: { bring: bringSettings, compare: merging(siteBucket, mergeSettings) },
+  otherSites: { bring: bringOtherSites, compare: merging(otherSites) },
+  subscribers: { bring: bringSubscriber, compare: merging(subscribers) },
+  counters: {
+    bring: bringCounter,
+    compare: async (options, copy) =>
+      broughtAs(false, (await spamBeforeOf(options, copy)) !== undefined),
+  },
+  quarantine: { bring: bringQuarantine, compare: () => Promise.resolve('unchanged') },
+  media: {
+    bring: (_options, copy) => Promise.reject(refused(copy, 'media are brought with their bytes')),
+    compare: merging(mediaBucket),
+  },
+}
 
-async function compare(options: CopiesOptions, copy: Copy): Promise<BroughtAs> {
-  const { objects, clock } = options
-  const merging = async <T>(
-    bucket: Bucket<T>,
-    merge: (known: T, value: T, nowMs: number) => T = (a, b) => bucket.merge(a, b),
-    again?: (known: T, value: T) => BroughtAs | undefined,
-  ): Promise<BroughtAs> => {
+function copierFor({ type, key }: Copy): Copier {
+  if (type !== 'sites') return copiers[type]
+  if (key.startsWith(`${subscribersPrefix}/`)) return copiers.subscribers
+  return key === othersKey ? copiers.otherSites : copiers.sites
+}
+
+function merging<T>(
+  bucket: Bucket<T>,
+  merge: (known: T, value: T, nowMs: number) => T = (a, b) => bucket.merge(a, b),
+  again?: (known: T, value: T) => BroughtAs | undefined,
+): Copier['compare'] {
+  return async ({ objects, clock }, copy) => {
     const value = parse(bucket, copy)
     const known = (await objects.read(bucket, copy.key, 'edit'))?.value
     if (known === undefined) return 'created'
     const isKept = isSame(bucket, known, merge(known, value, clock.nowMs()))
     return again?.(known, value) ?? broughtAs(false, !isKept)
-  }
-  switch (copy.type) {
-    case 'posts':
-      return merging(postBucket, undefined, (known, value) => {
-        const earlier = headsBeforeUndone(known, value)
-        return earlier && broughtAs(earlier.length === 0, true)
-      })
-    case 'comments':
-      return merging(commentBucket, mergeComment)
-    case 'sites':
-      if (isSubscriber(copy)) return merging(subscribers)
-      return copy.key === othersKey ? merging(otherSites) : merging(siteBucket, mergeSettings)
-    case 'revisions':
-      return merging(revisionBucket)
-    case 'drafts':
-      return merging(draftBucket)
-    case 'media':
-      return merging(mediaBucket)
-    case 'counters':
-      return broughtAs(false, (await spamBeforeOf(options, copy)) !== undefined)
-    case 'quarantine':
-      return 'unchanged'
   }
 }
 
@@ -239,14 +236,15 @@ async function bringDraft({ objects, source }: CopiesOptions, copy: Copy): Promi
   return outcome(await objects.mergeInto(draftBucket, copy.key, value))
 }
 
+async function bringOtherSites({ objects }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+  return outcome(await objects.mergeInto(otherSites, othersKey, parse(otherSites, copy)))
+}
+
 async function bringSettings(
-  { settings, objects }: CopiesOptions,
+  { settings }: CopiesOptions,
   copy: Copy,
   note?: NoteSteps,
 ): Promise<BroughtAs> {
-  if (copy.key === othersKey) {
-    return outcome(await objects.mergeInto(otherSites, othersKey, parse(otherSites, copy)))
-  }
   if (copy.key !== 'settings') throw refused(copy, 'these are not the settings')
   return (await settings.bring(parse(siteBucket, copy), note)) ? 'updated' : 'unchanged'
 }

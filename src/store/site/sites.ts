@@ -26,6 +26,7 @@ import type {
 } from '../blog/blog.ts'
 import { checkSettings } from './site-input.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { isAsFound } from '../objects/merged-object.ts'
 
 export const settingsKey = 'settings'
 
@@ -85,16 +86,17 @@ export function openSite(
 
   const bring = (brought: SiteValue, note?: NoteSteps): Promise<boolean> =>
     queue.run(`${sites.type}/${settingsKey}`, async () => {
-      learn((await objects.read(sites, settingsKey, 'edit'))?.value)
+      const found = await objects.read(sites, settingsKey, 'edit')
+      learn(found?.value)
       const merged = mergeSettings(last, brought, clock.nowMs())
       const after = mapRegisters(merged, last, (next, known) =>
         next.clock === known?.clock ? undefined : next,
       )
       const before = mapRegisters(after, last, (_next, known) => known)
       if (registerCount(after) > 0) await note?.([{ kind: 'settings', before, after }])
-      const { value, isWritten } = await objects.mergeInto(sites, settingsKey, merged)
-      learn(value)
-      return isWritten
+      if (found !== undefined && isAsFound(sites, merged, found)) return false
+      learn((await objects.putUnion(sites, settingsKey, merged, found)).value)
+      return true
     })
 
   return {
