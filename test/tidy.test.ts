@@ -1,5 +1,6 @@
 /** Rules of the house that no linter knows. One pass over the sources. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { transformSync } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { limits } from '../src/kernel/limits.ts'
 
@@ -29,6 +30,16 @@ describe('tidy', () => {
     const program = /^src\/(main|runtime\/|commands\/|embedded\/commands\/)/
     const own = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !program.test(file) && own.test(text(file)))).toEqual([])
+  })
+
+  test('no string has a brace followed by three dots, which the build would take for a spread', () => {
+    const spread = /\{\s+\.\.\./
+    const hasItInString = (file: string): boolean => {
+      const loader = file.endsWith('x') ? 'tsx' : 'ts'
+      // Only strings keep their blanks.
+      return spread.test(transformSync(text(file), { loader, minifyWhitespace: true }).code)
+    }
+    expect(sources.filter((file) => spread.test(text(file)) && hasItInString(file))).toEqual([])
   })
 
   test('the lock file names no registry host', () => {
