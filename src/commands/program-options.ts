@@ -24,8 +24,12 @@ export async function open(
   }
   const { systemMachine } = await import('./machine/machine.ts')
   const { usualLogLevel } = await import('../runtime/system-ports.ts')
-  // How much the heap may grow before the next collection: a quarter less memory, in the same time. V8's default is up to 300.
-  if (kind === 'command') setFlagsFromString('--heap-growing-percent=70')
+  if (kind === 'command') {
+    // How much the heap may grow before the next collection: a quarter less memory, in the same time. V8's default is up to 300.
+    setFlagsFromString('--heap-growing-percent=70')
+    // The optimising compiler takes a quarter of an import's CPU time: with less inlining the import needs 8 % less.
+    setFlagsFromString('--max-inlined-bytecode-size-cumulative=200')
+  }
   const logLevel = environment.logLevel ?? usualLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel) }
 }

@@ -12,9 +12,9 @@ export function rowOf<List extends string>(
   columns: List,
   cell: (column: string) => string | undefined,
 ): Row<List> {
-  return Object.fromEntries(
-    columns.split(' ').map((column) => [column, cell(column) ?? '']),
-  ) as Row<List>
+  const row: Record<string, string> = {}
+  for (const column of columns.split(' ')) row[column] = cell(column) ?? ''
+  return row as Row<List>
 }
 
 /** @returns the cells of each row; quotes around them are gone. */

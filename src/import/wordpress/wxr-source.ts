@@ -91,8 +91,8 @@ function itemOf(
   commentsLeftOut: number,
 ): WxrItem {
   const field = fieldsOf(item)
-  const named = (name: string): readonly XmlElement[] =>
-    partsIn(item).filter((part) => part.name === name)
+  const parts = partsIn(item)
+  const named = (name: string): readonly XmlElement[] => parts.filter((part) => part.name === name)
   return {
     kind: 'item',
     row: rowIn(field, postColumns),
@@ -117,22 +117,21 @@ function itemOf(
 }
 
 /** Groups, and elements with only a text, at any depth: where a closing tag is missing, all that follows is within. */
-function partsOf(element: XmlElement): readonly XmlElement[] {
-  return group.test(element.name) || !element.children.some(isElement)
-    ? [element]
-    : partsIn(element)
+function partsOf(element: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
+  if (!element.children.some(isElement) || group.test(element.name)) parts.push(element)
+  else partsIn(element, parts)
+  return parts
 }
 
-const partsIn = ({ children }: XmlElement): readonly XmlElement[] =>
-  children.filter(isElement).flatMap(partsOf)
+function partsIn({ children }: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
+  for (const child of children) if (isElement(child)) partsOf(child, parts)
+  return parts
+}
 
 /** @returns a function that gives the text of the first element of a name. */
 function fieldsOf(element: XmlElement): (name: string) => string {
-  const parts = new Map(
-    partsIn(element)
-      .toReversed()
-      .map((part) => [part.name, part]),
-  )
+  const parts = new Map<string, XmlElement>()
+  for (const part of partsIn(element).toReversed()) parts.set(part.name, part)
   return (name) => DomUtils.textContent(parts.get(name) ?? [])
 }
 
