@@ -24,11 +24,10 @@ import { withAlerts } from './note-boxes.ts'
 import { withMarkdownInHtml } from '../text/whole-blocks.ts'
 import { leadPictureOf, type LeadPicture } from './pictures.ts'
 import { hasJsx, withoutComponents } from './mdx.ts'
-import { authorOf, tagsOf, isYes, headWith, textAt } from '../front-matter/names.ts'
+import { authorOf, tagsOf, isYes, headWith } from '../front-matter/names.ts'
 import { isRest, markdownOfRest } from '../rest/rest-to-markdown.ts'
 import { flagsInHead, statusOf } from '../front-matter/publication.ts'
 import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/site.ts'
-import { isLanguage } from '../sites/sections.ts'
 import { fromPandoc } from './pandoc.ts'
 import { withoutTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
 import { changeOf, dateOfText, type DateHabits } from '../front-matter/text-date.ts'
@@ -49,8 +48,6 @@ export interface SourceText extends FileTimes, DateHabits {
   readonly text: string
   /** Current time, epoch ms: tells scheduled and expired texts. */
   readonly nowMs: number
-  /** The `lang` of most texts of the folder, without a region. Absent: most have none. */
-  readonly usualLanguage?: string | undefined
 }
 
 export interface MarkdownPost {
@@ -104,9 +101,7 @@ function postOfText(
   site: Site | undefined,
   notes: Note[],
 ): MarkdownPost {
-  const { head, path } = placed
-  // Some generators tell languages by the path alone.
-  const language = 'language' in placed ? placed.language : otherLanguage(head, source)
+  const { head, path, language } = placed
   const plain = markdownOf({ path: source.path, head, body: text }, notes, site)
   const titled = titleOf(head, plain) ?? untitled(path, plain, notes)
   const title = titleLine(titled.title, notes)
@@ -151,11 +146,6 @@ function postOfText(
     oldAddress: addresses.isWhole ? undefined : address,
     language,
   }
-}
-
-function otherLanguage(head: HeadTable, { usualLanguage }: SourceText): string | undefined {
-  const code = (textAt(head, 'lang') ?? '').toLowerCase().replaceAll('_', '-')
-  return isLanguage(code) && code.split('-')[0] !== usualLanguage ? code : undefined
 }
 
 /** Excalidraw, Kanban and other plugins of Obsidian keep their data in notes. */

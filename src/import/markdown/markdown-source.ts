@@ -28,7 +28,6 @@ import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-p
 import type { DateHabits } from '../front-matter/text-date.ts'
 import { isNotebook, markdownOfNotebook } from './notebook.ts'
 import { openSite } from '../sites/open-site.ts'
-import { isLanguage } from '../sites/sections.ts'
 import { leftOut, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { parsedJson } from '../../kernel/json.ts'
@@ -54,14 +53,12 @@ interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly rank: number
 }
 
-type Habits = DateHabits & { readonly usualLanguage: string | undefined }
-
 interface Folder extends TargetBlog {
   readonly files: SourceFolder
   /** Undefined: no site generator was recognised. */
   readonly site: Site | undefined
   readonly listener: SourceListener
-  readonly habits: Habits
+  readonly habits: DateHabits
 }
 
 export function markdownSource(files: SourceFolder): ImportSource {
@@ -112,26 +109,16 @@ const zonedDate =
 const numericDate =
   /^["']?[\w -]{0,20}(?:date|publish|created)[\w -]{0,20}["']?\s*[:=]\s*["']?(?:\d\d?:\d\d )?(\d\d?)([-/])(\d\d?)\2\d{4}\b/im
 
-const statedLanguage = /^["']?lang["']?\s*[:=]\s*["']?([a-z]{2,3})(?![a-z])/im
-
-/**
- * The time zone that fits the offsets of the texts' dates, whether only days or only months above 12 stand first, and the
- * language that most texts state.
- */
-async function habitsSeen(folder: SourceFolder): Promise<Habits> {
+/** The time zone that fits the offsets of the texts' dates, and whether only days or only months above 12 stand first. */
+async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
   const { files } = folder
   const step = Math.ceil(files.length / datesSeenMax)
   const times: OffsetTime[] = []
   const firsts = new Set<boolean>()
-  // Where two are equally frequent, no language comes first, then English.
-  const languages = new Map([undefined, 'en'].map((code) => [code, 0]))
   for (const [at, { path, problem }] of files.entries()) {
     if (at % step !== 0 || problem !== undefined) continue
     const read = await folder.readText(path)
     const beginning = read.kind === 'text' ? read.text.slice(0, 4_096) : ''
-    const code = statedLanguage.exec(beginning)?.[1]?.toLowerCase() ?? ''
-    const language = isLanguage(code) ? code : undefined
-    languages.set(language, (languages.get(language) ?? 0) + 1)
     const [, first, , second] = numericDate.exec(beginning) ?? []
     if (Number(first) > 12 || Number(second) > 12) firsts.add(Number(first) > 12)
     const found = zonedDate.exec(beginning)
@@ -141,9 +128,8 @@ async function habitsSeen(folder: SourceFolder): Promise<Habits> {
     const ms = Date.parse(`${day}T${time}Z`) - offsetMs
     if (!Number.isNaN(ms)) times.push({ ms, offsetMs })
   }
-  const [isDayFirst] = firsts.size === 1 ? firsts : []
-  const usualLanguage = [...languages].sort((a, b) => b[1] - a[1])[0]?.[0]
-  return { zone: zoneOfOffsets(times), isDayFirst, usualLanguage }
+  const [isDayFirst] = firsts
+  return { zone: zoneOfOffsets(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
 }
 
 function adviceFor({ files, foreign }: SourceFolder, site: Site | undefined): string {

@@ -172,7 +172,7 @@ export function languagesSeen(paths: readonly string[]): ReadonlySet<string> {
 
 const names = new Intl.DisplayNames(['en'], { type: 'language', fallback: 'none' })
 
-export function isLanguage(code: string): boolean {
+function isLanguage(code: string): boolean {
   try {
     return code !== '' && names.of(code) !== undefined
   } catch {

@@ -48,31 +48,6 @@ const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${bo
 const statusOf = ({ posts }: Read): unknown =>
   Object.fromEntries(Object.entries(posts).map(([slug, { status }]) => [slug, status]))
 
-describe('`lang` in front matter', () => {
-  const tagsBySlug = async (files: Files): Promise<unknown> =>
-    Object.fromEntries(
-      Object.values((await read(files)).posts).map(({ slug, tags }) => [slug, tags]),
-    )
-
-  test('marks a translation, which leaves the plain slug to its original', async () => {
-    const files = {
-      'boats-de.md': text('title: Boote\nslug: boats\nlang: de'),
-      'boats.md': text('title: Boats\nslug: boats'),
-      'code.md': text('title: Code\nlang: python'),
-    }
-    expect(await tagsBySlug(files)).toEqual({ boats: [], 'boats-de': ['de'], code: [] })
-  })
-
-  test('is no tag where it is that of most texts', async () => {
-    const files = {
-      'a.md': text('title: A\nlang: de'),
-      'b.md': text('title: B\nlang: "de_AT"'),
-      'c.md': text('title: C\nlang: en'),
-    }
-    expect(await tagsBySlug(files)).toEqual({ a: [], b: [], c: ['en'] })
-  })
-})
-
 describe('a site of Jekyll', () => {
   test('without posts has pages, and its layouts are none', async () => {
     const { posts } = await read({
