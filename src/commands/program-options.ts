@@ -24,12 +24,11 @@ export async function open(
   }
   const { systemMachine } = await import('./machine/machine.ts')
   const { usualLogLevel } = await import('../runtime/system-ports.ts')
-  if (kind === 'command') {
-    // How much the heap may grow before the next collection: a quarter less memory, in the same time. V8's default is up to 300.
-    setFlagsFromString('--heap-growing-percent=70')
-    // The optimising compiler takes a quarter of an import's CPU time: with less inlining the import needs 8 % less.
-    setFlagsFromString('--max-inlined-bytecode-size-cumulative=200')
-  }
+  // How much the heap may grow before the next full collection. V8 chooses 30 to 300: with 70 an import needs a quarter less
+  // memory, and a busy server holds up its readers a third as often.
+  setFlagsFromString('--heap-growing-percent=70')
+  // The optimising compiler takes a quarter of an import's CPU time: with less inlining the import needs 8 % less.
+  if (kind === 'command') setFlagsFromString('--max-inlined-bytecode-size-cumulative=200')
   const logLevel = environment.logLevel ?? usualLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel) }
 }

@@ -46,6 +46,15 @@ describe('bodies of pages', () => {
     expect((await own.encoded('identity')).bytes.toString()).toBe(text)
   })
 
+  test('a page that was sent once holds only its compressed bytes, and still has its text', async () => {
+    const own = new PageBody(text, true)
+    const before = own.bytesMax
+    const { bytes } = await own.encoded(browser)
+    expect(bytes.buffer.byteLength).toBe(bytes.length)
+    expect(own.bytesMax).toBeLessThan(before / 2)
+    expect(await own.text()).toBe(text)
+  })
+
   test('a reader who takes brotli but no gzip waits for neither', async () => {
     const body = new PageBody(text)
     expect(await body.encoded('br, gzip;q=0')).toMatchObject({ encoding: 'identity' })
