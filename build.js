@@ -134,7 +134,7 @@ function prepareModules(program) {
         // esbuild drops the unused parts of a namespace import: half of zod.
         .replace("import { z } from 'zod'", "import * as z from 'zod'")
         // Node 20 makes a new hidden class for every `{ ...a, b }` whose `a` has no `b`, unless the spread is not the first:
-        // 8 µs instead of 0.2, and a tenth of an import's time. `test/tidy.test.ts` keeps the pattern out of strings.
+        // 8 µs instead of 0.2, and a tenth of an import's CPU time. `test/tidy.test.ts` keeps the pattern out of strings.
         .replace(/\{\s+\.\.\./g, '$&null, ...')
         // One character beyond Latin-1, and V8 keeps the whole file with two bytes for each.
         .replace(/[^\0-\x7f]/g, escaped)

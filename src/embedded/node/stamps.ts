@@ -13,17 +13,14 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { ObjectContent, ObjectValue } from '../objects/riak-object.ts'
 
 const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-const eight = 62n ** 8n
 
 /** The bytes as one unsigned number, most significant first, without leading zeros. */
 export function base62(bytes: Uint8Array): string {
   let text = ''
-  // Eight digits at a time fit a number, which is much quicker than a bigint.
-  for (let rest = BigInt(`0x0${Buffer.from(bytes).toString('hex')}`); rest > 0n; rest /= eight) {
-    let part = Number(rest % eight)
-    for (let n = 0; n < 8; n++, part = Math.floor(part / 62)) text = digits.charAt(part % 62) + text
+  for (let rest = BigInt(`0x0${Buffer.from(bytes).toString('hex')}`); rest > 0n; rest /= 62n) {
+    text = digits.charAt(Number(rest % 62n)) + text
   }
-  return text.replace(/^0+/, '') || '0'
+  return text || '0'
 }
 
 /** @param micros - since 1970, unique on this node. */
