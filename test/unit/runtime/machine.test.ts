@@ -31,9 +31,12 @@ describe('system clock', () => {
 
   test('what is late already runs at once, and Node has nothing to warn of', async () => {
     const asked = vi.spyOn(globalThis, 'setTimeout')
-    await new Promise<void>((resolve) => systemClock().after(-0.3, resolve))
-    expect(asked.mock.calls.map(([, delayMs]) => delayMs)).toEqual([0])
+    const ran = new Promise<void>((resolve) => systemClock().after(-0.3, resolve))
+    // Before anything is awaited: the process has other timers, too.
+    const delays = asked.mock.calls.map(([, delayMs]) => delayMs)
     asked.mockRestore()
+    await ran
+    expect(delays).toEqual([0])
   })
 })
 
