@@ -54,7 +54,7 @@ export default defineConfig({
             'test/tidy.test.ts',
             'src/embedded/test/**/*.test.ts',
           ],
-          setupFiles: ['test/support/seed.ts'],
+          setupFiles: ['test/support/seed.ts', 'test/support/stop-blogs.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
           // Sources are loaded once a process, not once a file: no module of ours may keep what a test did.

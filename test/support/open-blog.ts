@@ -51,6 +51,9 @@ function nextSeed(): number {
   return 1_000 + opened.count
 }
 
+/** For `stop-blogs.ts`. Weak, because some tests measure memory. */
+export const openedBlogs: WeakRef<Blog>[] = []
+
 export async function blogOn(
   riak: RiakKv,
   options: {
@@ -65,7 +68,7 @@ export async function blogOn(
     readonly judgePassword?: JudgePassword
   } = {},
 ): Promise<Blog> {
-  return openBlog({
+  const blog = await openBlog({
     riak,
     clock: options.clock ?? patientClock(),
     random: seededRandom(nextSeed()),
@@ -77,4 +80,6 @@ export async function blogOn(
     isSingleNode: options.isSingleNode ?? true,
     isAlone: options.isAlone ?? false,
   })
+  openedBlogs.push(new WeakRef(blog))
+  return blog
 }
