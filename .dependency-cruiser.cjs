@@ -191,6 +191,7 @@ const doors = {
   'src/import': [
     ...['open-import', 'own/own-(archive|run)', 'run/import-run', 'source/import-source'],
     'html/(formulas|pasted)',
+    'csv/subscriber-csv',
   ],
   'src/riak': ['[^/]+$', 'client/connect-riak'],
   'src/store': ['blog/', 'open-blog', 'ring/ring-view'],

@@ -110,6 +110,8 @@ async function bundle(aside) {
     format: 'esm',
     platform: 'node',
     external,
+    // sanitize-html would bring a second copy of it, in CommonJS.
+    alias: { htmlparser2: fileURLToPath(import.meta.resolve('htmlparser2')) },
     // V8 reads every character before the first page. Lines end, so that a stack names more than a file.
     minifyWhitespace: true,
     lineLimit: 160,

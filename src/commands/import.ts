@@ -6,18 +6,18 @@ import { basename, resolve } from 'node:path'
 import type { SyncOption } from '../embedded/index.ts'
 import { isOwnExport } from '../import/own/own-archive.ts'
 
-import {
-  openImport,
-  type OpenedImport,
-  type SourceOptions,
-  type ImportFormat,
-} from '../import/open-import.ts'
+import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
 import {
   ImportStoppedError,
   type ImportListener,
   type ImportReport,
 } from '../import/run/import-run.ts'
-import { closedPosts, missingFiles, SourceError } from '../import/source/import-source.ts'
+import {
+  closedPosts,
+  missingFiles,
+  SourceError,
+  type ImportFormat,
+} from '../import/source/import-source.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'

@@ -1,9 +1,9 @@
 /** What happens between commander and a command: the environment is read, and the command's code is loaded. */
 
-import { setFlagsFromString } from 'node:v8'
 import type { Command } from 'commander'
 import { mistypedNames, readEnvironment, type Environment } from './machine/environment.ts'
 import type { Machine } from './machine/machine.ts'
+import { tuneV8 } from './machine/tune-v8.ts'
 import type { StoreRequest, BlogCommand } from './store/open-store.ts'
 import { systemTerminal, type Terminal } from '../terminal/terminal.ts'
 
@@ -24,11 +24,6 @@ export async function open(
   }
   const { systemMachine } = await import('./machine/machine.ts')
   const { usualLogLevel } = await import('../runtime/system-ports.ts')
-  // How much the heap may grow before the next full collection. V8 chooses 30 to 300: with 70 an import needs a quarter less
-  // memory, and a busy server holds up its readers a third as often.
-  setFlagsFromString('--heap-growing-percent=70')
-  // The optimising compiler takes a quarter of an import's CPU time: with less inlining the import needs 8 % less.
-  if (kind === 'command') setFlagsFromString('--max-inlined-bytecode-size-cumulative=200')
   const logLevel = environment.logLevel ?? usualLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel) }
 }
@@ -55,7 +50,9 @@ export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): 
       const opened = await open({ RINGPOST_SITE: site })
       const firstSite = site === undefined ? undefined : readEnvironment().site
       const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
-      await choose(await load())(request, ...given)
+      const code = await load()
+      tuneV8('command')
+      await choose(code)(request, ...given)
     }
   const onBlog: Actions<Code>['onBlog'] = (choose) =>
     onStore((code) => async (request, ...given) => {

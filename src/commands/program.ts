@@ -1,7 +1,7 @@
 /** `ringpost`: all commands with their options. The code of a command is loaded only when it is called. */
 
 import { Command, Option } from 'commander'
-import { importFormats } from '../import/open-import.ts'
+import { importFormats } from '../import/source/import-source.ts'
 import { fullCommandName, open, actionsOf } from './program-options.ts'
 import {
   addRiak,

@@ -23,6 +23,7 @@ import { closeAll, openSite, otherSites } from './open-site.ts'
 import type { Opened } from './program-options.ts'
 import { startPageServer } from './server/page-server.ts'
 import { sessionSecret } from './machine/session-secret.ts'
+import { tuneV8 } from './machine/tune-v8.ts'
 import { openLibrary } from './server/sites/library.ts'
 import { openSiteList, Sites } from './server/sites/sites.ts'
 import { startSearch } from './server/start-search.ts'
@@ -53,6 +54,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   const stops: Stop[] = []
   try {
     await open(options, stops, ending)
+    tuneV8('server')
     await ending.asked
   } finally {
     await closeAll(stops)

@@ -1,4 +1,4 @@
-/** Which formats `ringpost import` reads, how one is told from another, and what opens them. */
+/** How the formats of `ringpost import` are told from one another, and what opens them. */
 
 import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
@@ -9,7 +9,7 @@ import type { Downloads } from '../kernel/ports.ts'
 import { importAll, type ImportOptions, type ImportReport } from './run/import-run.ts'
 import { decoderOf, isEncoding } from './source/decode-text.ts'
 import { fetchNothing, openFetchedMedia } from './source/fetched-media.ts'
-import { SourceError, type ImportSource } from './source/import-source.ts'
+import { SourceError, type ImportFormat, type ImportSource } from './source/import-source.ts'
 import type { FormatOptions } from './source/resolve-files.ts'
 import { isMarkdownName, isTextName } from './source/text-names.ts'
 import { xmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
@@ -17,25 +17,6 @@ import { systemCode } from '../kernel/errors.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
 import { unpackedAlone, isZipName, openFolder } from './source/zip-folder.ts'
-
-export { readSubscribers, subscriberColumns, subscriberLine } from './csv/subscriber-csv.ts'
-
-export const importFormats = [
-  'markdown',
-  'wxr',
-  'blogger',
-  'movabletype',
-  'ghost',
-  'disqus',
-  'tumblr',
-  'livejournal',
-  'writefreely',
-  'dotclear',
-  'feed',
-  'csv',
-  'database',
-] as const
-export type ImportFormat = (typeof importFormats)[number]
 
 export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
   /** Undefined: told from what the path is. */

@@ -11,7 +11,8 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 
-import { openImport, type ImportFormat } from '../../src/import/open-import.ts'
+import { openImport } from '../../src/import/open-import.ts'
+import type { ImportFormat } from '../../src/import/source/import-source.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { everyPage } from '../support/every-page.ts'
 import { largeSlug, oldAddress, wordpressExport } from '../support/large-blog.ts'

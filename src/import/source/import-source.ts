@@ -15,6 +15,23 @@ import type { Flags, PostKind, PostStatus, TextFields } from '../../../buckets/p
 import type { CommentToBring } from '../../store/blog/blog.ts'
 import type { Note } from '../text/notes.ts'
 
+export const importFormats = [
+  'markdown',
+  'wxr',
+  'blogger',
+  'movabletype',
+  'ghost',
+  'disqus',
+  'tumblr',
+  'livejournal',
+  'writefreely',
+  'dotclear',
+  'feed',
+  'csv',
+  'database',
+] as const
+export type ImportFormat = (typeof importFormats)[number]
+
 /** Where a post's date comes from. A copy of a file has another `mtime`: a post that is there keeps its first one. */
 export type DateSource = 'stated' | 'path' | 'mtime' | 'none'
 

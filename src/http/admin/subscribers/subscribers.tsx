@@ -11,7 +11,11 @@ import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
-import { readSubscribers, subscriberColumns, subscriberLine } from '../../../import/open-import.ts'
+import {
+  readSubscribers,
+  subscriberColumns,
+  subscriberLine,
+} from '../../../import/csv/subscriber-csv.ts'
 import { eachBounded, retryWhileBusy, waitAtMost } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { boundaryOf, partsOf } from '../../files/multipart.ts'
