@@ -25,7 +25,7 @@ import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from
 import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { parse } from 'yaml'
 import { draftNow, type Note } from '../text/notes.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { zoneNamed, readDate } from '../text/dates.ts'
 import { TagAddresses } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -39,7 +39,6 @@ import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
 import { type Piece } from './cards.ts'
 import { fromDialect } from '../text/dialects.ts'
 import { textOfHtml } from '../html/post-html.ts'
-import type { JsonObject } from '../../kernel/json.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
 type PlannedPost = GhostPost & Pick<SourcePost, 'id' | 'slug' | 'aliases'>

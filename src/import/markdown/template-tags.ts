@@ -28,8 +28,7 @@ import {
   shownByInclude,
   argumentValues,
 } from './theme-tags.ts'
-import type { HeadTable, HeadValue } from '../front-matter/head-values.ts'
-import { isTable } from '../front-matter/head-values.ts'
+import { isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
 
 interface Tag {
   readonly start: number

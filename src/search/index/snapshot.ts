@@ -8,8 +8,7 @@
 
 import { deserialize, serialize } from 'node:v8'
 import { crc32 } from 'node:zlib'
-import type { SearchIndex } from './search-index.ts'
-import { type SavedIndex } from './search-index.ts'
+import { type SearchIndex, type SavedIndex } from './search-index.ts'
 
 /** Raise it whenever a saved index would give other results, e.g. after a change of `tokens.ts`. */
 const format = 4

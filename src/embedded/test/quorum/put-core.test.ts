@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judgeWrite } from '../../quorum/put-core.ts'
-import type { VnodeEvent, WriteQuorum } from '../../quorum/put-core.ts'
+import { judgeWrite, type VnodeEvent, type WriteQuorum } from '../../quorum/put-core.ts'
 import type { PutEvent } from '../../vnode/vnode-transport.ts'
 
 const quorum = (more: Partial<WriteQuorum> = {}): WriteQuorum => ({

@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { checkRead, checkWrite, place } from '../../quorum/request.ts'
-import type { Cluster } from '../../quorum/request.ts'
+import { checkRead, checkWrite, place, type Cluster } from '../../quorum/request.ts'
 import type { Buckets } from '../../ring/buckets.ts'
 import { claimFresh } from '../../../../test/support/fresh-ring.ts'
 import type { NodeGetOptions, NodePutOptions } from '../../objects/requests.ts'
