@@ -1273,6 +1273,7 @@ interface NodeBindings {
       readonly remoteAddress?: string | undefined
     }
   }
+  readonly uncachedTurn?: () => Promise<void>
 }
 interface NodeHealth {
   readonly address: string
@@ -1347,6 +1348,7 @@ interface PageServer {
     request: Request,
     bindings: NodeBindings | undefined,
   ): Response | Promise<Response> | undefined
+  isRenewed(request: Request, bindings: NodeBindings | undefined): boolean
 }
 interface Passkey {
   readonly id: string

@@ -18,12 +18,18 @@ import { listenAt } from '../../runtime/listen-at.ts'
 import { limits } from '../../kernel/limits.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { systemCode } from '../../kernel/errors.ts'
+import { createTurns } from './turns.ts'
 
 /** After so many requests the connection is closed, so that a load balancer can choose another server. */
 const httpRequestsPerConnectionMax = 10_000
 export const httpHeaderBytesMax = 16_384
-/** Requests that are started in one turn of the event loop. */
-export const httpRequestsPerTurn = 3
+/** Requests that start in one turn of the event loop. Every answer of the store waits for them, and a comment needs ten. */
+export const httpRequestsPerTurn = 64
+/**
+ * So many of them go on if the page cache has no answer. Those take as long as 30 to 80 cached pages: in one queue with
+ * them, the slowest of a hundred readers waited twice as long (`load.peak`).
+ */
+const uncachedPerTurn = 1
 /** A server that is stopped waits this long for its requests. */
 const stopMsMax = 10_000
 
@@ -90,39 +96,6 @@ function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void 
   incoming.once('close', () => clearTimeout(timer))
 }
 
-/**
- * Starts only a few requests in each turn of the event loop.
- *
- * Hundreds may arrive at once. If all started in one turn, every answer of the store would wait for all of them, and a
- * comment needs ten such answers.
- */
-function createTurns(perTurn: number): (begin: () => void) => void {
-  let waiting: (() => void)[] = []
-  let left = perTurn
-  let isTurnAhead = false
-  const turn = (): void => {
-    left = perTurn
-    const now = waiting.slice(0, perTurn)
-    waiting = waiting.slice(perTurn)
-    isTurnAhead = now.length > 0
-    if (isTurnAhead) setImmediate(turn)
-    for (const begin of now) {
-      left -= 1
-      begin()
-    }
-  }
-  return (begin) => {
-    if (!isTurnAhead) {
-      isTurnAhead = true
-      setImmediate(turn)
-    }
-    if (left > 0 && waiting.length === 0) {
-      left -= 1
-      begin()
-    } else waiting.push(begin)
-  }
-}
-
 /** Answers the requests that waited for an app when the server was stopped before there was one. */
 const stoppedBeforeStart: Fetching = {
   fetch: () =>
@@ -143,11 +116,15 @@ export async function startPageServer(
     release = resolve
   })
   const show = (given: Fetching): void => release((app ??= given))
+  const inUncachedTurns = createTurns(uncachedPerTurn)
+  const uncachedTurn = (): Promise<void> => new Promise(inUncachedTurns)
   // This replaces the globals `Request` and `Response`: their bodies are Buffers instead of streams, which takes a
   // quarter of the time.
   const answer = getRequestListener(
-    (request, bindings) =>
-      app?.fetch(request, bindings) ?? shown.then((given) => given.fetch(request, bindings)),
+    (request, { incoming, outgoing }) => {
+      const bindings = { incoming, outgoing, uncachedTurn }
+      return app?.fetch(request, bindings) ?? shown.then((given) => given.fetch(request, bindings))
+    },
     // For requests without `Host`, such as HTTP/1.0 checks of proxies. It never appears in links.
     { hostname: 'localhost' },
   )

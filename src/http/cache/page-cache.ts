@@ -80,6 +80,8 @@ export interface PageCache {
   counts(): CacheCounts
   /** Whether the page is kept, and nothing that it depends on was written here since. */
   holds(key: string): boolean
+  /** Whether the page is kept, of any age, or is being rendered. */
+  knows(key: string): boolean
   /** The page for the file of copies; undefined where a part is missing from it, or it sets a cookie. */
   copyOf(key: string): PageCopy | undefined
   /** Keys of the pages that people come back to, the one asked for last first. */
@@ -274,6 +276,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     drop,
     clear: () => drop(['settings', ...entries.dependencies()]),
     counts: () => ({ hits, misses, stale }),
+    knows: (key) => entries.peek(key) !== undefined || renderings.has(key),
     holds(key) {
       const entry = entries.peek(key)
       return entry !== undefined && entry.isSuperseded !== true

@@ -7,6 +7,8 @@ export interface NodeBindings {
     readonly headers: Readonly<Record<string, string | string[] | undefined>>
     readonly socket: { readonly remoteAddress?: string | undefined }
   }
+  /** Resolves when a request that the page cache cannot answer may go on. Absent: at once. */
+  readonly uncachedTurn?: () => Promise<void>
 }
 
 // A type literal, because Hono wants an index signature and an interface has none.

@@ -122,7 +122,7 @@ describe('the page server', () => {
     await ended
   })
 
-  test('a crowd of requests does not hold up what one of them waits for: a few begin in a turn', async () => {
+  test('a crowd of requests does not hold up what one of them waits for: only so many begin in a turn', async () => {
     const { port, show } = await start()
     const perTurn: number[] = []
     let begun = 0
@@ -145,7 +145,7 @@ describe('the page server', () => {
     const socket = connect(port, '127.0.0.1')
     await once(socket, 'connect')
     // Ahead of their answers, in one piece: all of them are there in one turn.
-    const crowd = 40
+    const crowd = 5 * httpRequestsPerTurn
     let answered = ''
     socket.setEncoding('latin1').on('data', (chunk: string) => (answered += chunk))
     socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(crowd))

@@ -1,10 +1,12 @@
 import { type IncomingHttpHeaders, request } from 'node:http'
+import { connect } from 'node:net'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type PageServer, startPageServer } from '../../../src/commands/server/page-server.ts'
 import { type BlogApp, createApp } from '../../../src/http/app.tsx'
 import { openWatchedBlog } from '../../support/watched-blog.ts'
+import { until } from '../../support/program.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 interface Answer {
   readonly status: number | undefined
@@ -16,8 +18,9 @@ interface Answer {
 describe('a page on the wire', () => {
   let server: PageServer
   let app: BlogApp
+  let clock: VirtualClock
   beforeEach(async () => {
-    const clock = createVirtualClock()
+    clock = createVirtualClock()
     const blog = openWatchedBlog(clock)
     await fillSampleBlog(blog)
     const log = { write: () => undefined }
@@ -106,5 +109,35 @@ describe('a page on the wire', () => {
     expect(textOf(own)).toBe(textOf(shared))
     expect(own.headers).toContain('cache-control: private, no-store')
     expect(own.headers).toContain('x-content-type-options: nosniff')
+  })
+
+  /** Sends requests in one piece, so that they arrive in one turn. @returns their paths, in the order of their answers. */
+  const crowd = async (paths: readonly string[]): Promise<readonly string[]> => {
+    const answered: string[] = []
+    const usual = app.fetch
+    app.fetch = async (asked, ...more) => {
+      const answer = await usual(asked, ...more)
+      answered.push(new URL(asked.url).pathname)
+      return answer
+    }
+    const socket = connect(server.port, '127.0.0.1').resume()
+    // As it is kept: unpacking it in a thread would take any number of turns.
+    const headers = 'Host: x\r\nAccept-Encoding: gzip\r\n\r\n'
+    socket.write(paths.map((path) => `GET ${path} HTTP/1.1\r\n${headers}`).join(''))
+    await until('all are answered', 10_000, () => answered.length === paths.length)
+    socket.destroy()
+    return answered
+  }
+  const uncached = Array.from({ length: 30 }, () => '/api/tags')
+
+  test('a cached page does not wait behind requests that came before it', async () => {
+    await ask('/archive', {})
+    expect((await crowd([...uncached, '/archive'])).indexOf('/archive')).toBeLessThan(2)
+  })
+
+  test('nor does a page that is made again for all who ask for it', async () => {
+    await ask('/archive', {})
+    clock.advance(6_000)
+    expect((await crowd([...uncached, '/archive'])).indexOf('/archive')).toBeLessThan(2)
   })
 })
