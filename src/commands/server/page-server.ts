@@ -27,9 +27,10 @@ export const httpHeaderBytesMax = 16_384
 export const httpRequestsPerTurn = 64
 /**
  * So many of them go on if the page cache has no answer. Those take as long as 30 to 80 cached pages: in one queue with
- * them, the slowest of a hundred readers waited twice as long (`load.peak`).
+ * them, the slowest of a hundred readers waited twice as long (`load.peak`). A server that stays busy takes more
+ * of them, or a comment would wait for seconds.
  */
-const uncachedPerTurn = 1
+const uncachedPerTurn = (waitedMs: number): number => (waitedMs < 100 ? 1 : 3)
 /** A server that is stopped waits this long for its requests. */
 const stopMsMax = 10_000
 
@@ -128,7 +129,7 @@ export async function startPageServer(
     // For requests without `Host`, such as HTTP/1.0 checks of proxies. It never appears in links.
     { hostname: 'localhost' },
   )
-  const inTurns = createTurns(httpRequestsPerTurn)
+  const inTurns = createTurns(() => httpRequestsPerTurn)
   let asked = 0
   /** The last answer on each connection. A listener for each answer would take a third of a cached page's time. */
   const answers = new Map<Socket, ServerResponse>()

@@ -1,16 +1,22 @@
 /** Spreads requests that arrive together over turns of the event loop, in their order. */
 
-/** @returns a function that calls `begin` at once, or in a later turn if `perTurn` have begun in this one. */
-export function createTurns(perTurn: number): (begin: () => void) => void {
-  const waiting: (() => void)[] = []
-  let left = perTurn
+/**
+ * @param perTurn - how many begin in a turn, by how long the first of them has waited.
+ * @returns a function that calls `begin` at once, or in a later turn.
+ */
+export function createTurns(perTurn: (waitedMs: number) => number): (begin: () => void) => void {
+  const waiting: { readonly begin: () => void; readonly sinceMs: number }[] = []
+  let left = perTurn(0)
   let isTurnAhead = false
   const turn = (): void => {
-    const now = waiting.splice(0, perTurn)
-    left = perTurn - now.length
-    isTurnAhead = now.length > 0
+    const [first] = waiting
+    left = perTurn(first === undefined ? 0 : performance.now() - first.sinceMs)
+    isTurnAhead = first !== undefined
     if (isTurnAhead) setImmediate(turn)
-    for (const begin of now) begin()
+    for (const { begin } of waiting.splice(0, left)) {
+      left -= 1
+      begin()
+    }
   }
   return (begin) => {
     if (!isTurnAhead) {
@@ -20,6 +26,6 @@ export function createTurns(perTurn: number): (begin: () => void) => void {
     if (left > 0 && waiting.length === 0) {
       left -= 1
       begin()
-    } else waiting.push(begin)
+    } else waiting.push({ begin, sinceMs: performance.now() })
   }
 }
