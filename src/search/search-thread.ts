@@ -28,8 +28,8 @@ import { OperationError } from '../kernel/errors.ts'
 export const searchQueueMax = 256
 /** … and so are new ones if the first has waited this long. */
 export const searchLineMsMax = 500
-/** Searches that are sent to the search thread at the same time. */
-export const searchAskedMax = 2
+/** Requests that the search thread has at the same time. A busy server starts three searches in a turn, and each may ask twice. */
+export const searchAskedMax = 6
 /** A search thread that does not answer for this long is restarted. */
 export const searchSilenceMsMax = 30_000
 

@@ -25,6 +25,9 @@ function stage() {
 const askedIds = ({ posted }: FakeThread): readonly number[] =>
   posted.map((letter) => (letter as ThreadRequest).id)
 
+/** Ids of the questions that the thread gets at once. */
+const atOnce = Array.from({ length: searchAskedMax }, (_, at) => at + 1)
+
 describe('the thread of the search', () => {
   test('answers go to who asked, in whichever order they come', async () => {
     const { fake, ask } = stage()
@@ -49,10 +52,10 @@ describe('the thread of the search', () => {
   test('the thread has few questions at a time; the others follow as it answers', async () => {
     const { fake, ask } = stage()
     const all = Array.from({ length: searchAskedMax + 2 }, ask)
-    expect(askedIds(fake)).toEqual([1, 2])
+    expect(askedIds(fake)).toEqual(atOnce)
     fake.say({ id: 1, value: 'one' })
     expect(await all[0]).toBe('one')
-    expect(askedIds(fake)).toEqual([1, 2, 3])
+    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 1])
     fake.break('the end')
     await Promise.allSettled(all)
   })
@@ -65,8 +68,8 @@ describe('the thread of the search', () => {
     fake.say({ id: 1, value: 'late' })
     const next = ask()
     fake.say({ id: 2, value: 'late' })
-    expect(askedIds(fake)).toEqual([1, 2, 5])
-    fake.say({ id: 5, value: 'in time' })
+    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 3])
+    fake.say({ id: searchAskedMax + 3, value: 'in time' })
     expect(await next).toBe('in time')
   })
 
@@ -80,9 +83,9 @@ describe('the thread of the search', () => {
     await expect(left).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
     await expect(thread.ask('find', question, leaving.signal)).rejects.toThrow('Nobody waits')
     fake.say({ id: 1, value: 'one' })
-    expect(askedIds(fake)).toEqual([1, 2, 4])
-    fake.say({ id: 4, value: 'four' })
-    expect(await stays).toBe('four')
+    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 2])
+    fake.say({ id: searchAskedMax + 2, value: 'last' })
+    expect(await stays).toBe('last')
     fake.break('the end')
     await Promise.allSettled(before)
   })
@@ -93,7 +96,7 @@ describe('the thread of the search', () => {
     const nothing = { words: [], phrases: [] }
     const excerpts = thread.ask('excerpts', { sought: nothing, texts: [] })
     fake.say({ id: 1, value: 'one' })
-    expect(askedIds(fake)).toEqual([1, 2, 4])
+    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 2])
     fake.break('the end')
     await Promise.allSettled([...all, excerpts])
   })
