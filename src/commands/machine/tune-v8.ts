@@ -1,4 +1,4 @@
-/** Flags of V8. They are set when the program is loaded: after any change of them, Node compiles its own modules anew. */
+/** Flags of V8. Set them after the program is loaded: once a flag has changed, Node no longer uses its precompiled modules. */
 
 import { setFlagsFromString } from 'node:v8'
 
