@@ -17,6 +17,8 @@ export interface Ending {
 }
 
 const lookMs = 200
+/** A signal within this time after the first is the same one: a terminal sends Ctrl-C to npm, too, which passes it on. */
+const sameSignalMs = 1_000
 
 let running = 0
 
@@ -31,13 +33,16 @@ export function listenForEnding({ tell }: Pick<Terminal, 'tell'>): Ending {
     resolveAsked = resolve
   })
   let isAsked = false
+  let askedAtMs = 0
   const receive = (signal: NodeJS.Signals): void => {
     if (isAsked) {
+      if (performance.now() - askedAtMs < sameSignalMs) return
       tell('Ended at once.')
       // As a shell tells of a program that was ended by a signal.
       process.exit(128 + constants.signals[signal])
     }
     isAsked = true
+    askedAtMs = performance.now()
     tell(`${signal}: stopping. Once more ends it at once.`)
     resolveAsked()
   }

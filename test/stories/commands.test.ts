@@ -169,12 +169,15 @@ describe('ringpost', () => {
     const socket = connect(Number(new URL(server.url).port), '127.0.0.1')
     await once(socket, 'connect')
     socket.on('error', () => undefined)
-    socket.write('POST /api/posts HTTP/1.1\r\nHost: x\r\nContent-Length: 1000\r\n\r\n{')
-    await until('the request is under way', 20_000, () => fetch(server.url).then(() => true))
+    const headers = 'Host: x\r\nContent-Length: 1000\r\nExpect: 100-continue'
+    socket.write(`POST /posts/any/comments HTTP/1.1\r\n${headers}\r\n\r\n`)
+    await once(socket, 'data')
     server.child.kill('SIGINT')
     await until('it says that it is stopping', 20_000, () => server.output().includes('stopping'))
-    server.child.kill('SIGINT')
-    expect(await server.ended).toBe(130)
+    // One that follows the first closely is taken for the same. The last may meet a process that is ending.
+    await until('it has ended', 20_000, () => !server.child.kill('SIGINT'))
+    expect([130, 'SIGINT']).toContain(await server.ended)
+    await until('it has said why', 20_000, () => server.output().includes('Ended at once.'))
     socket.destroy()
   })
 
