@@ -54,7 +54,7 @@ import { openTogether } from './together/together.ts'
 import { openChangeFeed } from './upkeep/change-feed.ts'
 import { openUpkeep } from './upkeep/upkeep.ts'
 import { openViews } from './views/views.ts'
-import type { StoreCore } from './objects/core.ts'
+import type { OwnWriteListener, StoreCore } from './objects/core.ts'
 
 export interface BlogOptions {
   readonly riak: RiakKv
@@ -111,6 +111,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
   const searchListeners = new Listeners<[PostNews]>()
+  const ownWrites = new Listeners<Parameters<OwnWriteListener>>()
   const derived = latestEntries<number>(limits.sweepRemembered)
 
   const lists = openLists(core)
@@ -133,6 +134,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     emit,
     log,
     derived,
+    tellOwnWrite: ownWrites.tell,
     tellSearch: (merged) => searchListeners.tell(postNews(merged)),
   })
   const desk = openDesk({ ...core, source })
@@ -143,6 +145,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     threads: threads.writer,
     emit,
     derived,
+    tellOwnWrite: ownWrites.tell,
     erasedPosts: erased,
   })
   const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
@@ -199,9 +202,9 @@ export function assembleBlog(options: BlogOptions): Blog {
   const changes = openChangeFeed({
     ...core,
     source,
-    derived,
     emit,
     onChange,
+    onOwnWrite: ownWrites.add,
     onErased: erasedListeners.add,
     tellSearch: searchListeners.tell,
     readSettings: settings.settings,

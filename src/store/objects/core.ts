@@ -17,3 +17,10 @@ export interface StoreCore {
   /** One writer at a time for each object. */
   readonly queue: KeyedQueue
 }
+
+/**
+ * Hears of a post or comment that this server has written, and not of one that a sweep only checks.
+ *
+ * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
+ */
+export type OwnWriteListener = (name: string, changedMs: number) => void

@@ -8,15 +8,13 @@
  * the feed is not current, and pages are kept for seconds only.
  */
 
-import type { LRUCache } from 'lru-cache'
-
 import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { Blog, ChangeFeed, PostNews, StoreChange } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
+import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -44,8 +42,7 @@ interface ToldChange {
 
 export interface ChangeFeedOptions extends StoreCore {
   readonly source: PostSource
-  /** `<type>/<key>` → the `changed_int` that this server has derived. */
-  readonly derived: LRUCache<string, number>
+  readonly onOwnWrite: (listener: OwnWriteListener) => unknown
   readonly emit: (change: StoreChange) => void
   readonly onChange: Blog['onChange']
   readonly onErased: (listener: () => void) => unknown
@@ -55,8 +52,7 @@ export interface ChangeFeedOptions extends StoreCore {
 }
 
 export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Recurring, 'stop'> {
-  const { riak, site, clock, cluster, log, source, derived, emit, tellSearch, readSettings } =
-    options
+  const { riak, site, clock, cluster, log, source, emit, tellSearch, readSettings } = options
   const many = new Listeners()
   const looked = new Listeners()
   const told = latestEntries<ToldChange>(limits.sweepRemembered)
@@ -70,6 +66,7 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
   const changedAtMs = { post: -Infinity, comment: -Infinity, settings: -Infinity }
   options.onChange(({ kind }) => (changedAtMs[kind] = clock.monotonicMs()))
   const allChanged = (): number => (changedAtMs.post = changedAtMs.comment = clock.monotonicMs())
+  options.onOwnWrite((name, changedMs) => told.set(name, { changedMs, atMs: 0, isToldAgain: true }))
   options.onErased(allChanged)
   many.add(allChanged)
 
@@ -85,9 +82,7 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
     const atMs = clock.monotonicMs()
     const changes = new Map<string, ToldChange>()
     for (const [key, changedMs] of latest) {
-      const name = `${type}/${key}`
-      if (derived.get(name) === changedMs) continue
-      const before = told.get(name)
+      const before = told.get(`${type}/${key}`)
       const isTold = before?.changedMs === changedMs
       if (isTold && (before.isToldAgain || atMs - before.atMs < toldAgainMs)) continue
       changes.set(key, { changedMs, atMs, isToldAgain: isTold })

@@ -14,6 +14,7 @@ const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shar
 let clock: VirtualClock
 let isIndexAway: boolean
 let queries: number
+let threadsWritten: Promise<void> | undefined
 let here: { readonly blog: Blog; readonly app: BlogApp }
 let there: Blog
 
@@ -21,7 +22,9 @@ beforeEach(async () => {
   clock = createVirtualClock()
   isIndexAway = false
   queries = 0
+  threadsWritten = undefined
   const riak = interceptRiak(memoryRiak(clock), {
+    beforePut: ({ type }) => (type === 'threads' ? threadsWritten : undefined),
     beforeQuery: () => {
       queries += 1
       if (isIndexAway) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
@@ -95,6 +98,26 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await own()).toContain('1 comment')
   })
 
+  test('a title and a comment that the sweeper here has met first', async () => {
+    const [retitled, answered] = [await write('First'), await write('Second')]
+    await readFor(12_000, '/posts/first')
+    await read('/posts/second')
+    const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+    await there.posts.save(retitled, { title: 'Changed' }, save)
+    await there.comments.add(
+      answered,
+      { author: 'Ada', body: 'Well said.' },
+      { verdict: 'approved' },
+    )
+    await there.settle()
+    const sweep = { isOver: false }
+    const swept = here.blog.sweeper.sweepOnce(0).finally(() => (sweep.isOver = true))
+    while (!sweep.isOver) await pass(5)
+    await swept
+    expect.soft(await readFor(1_500, '/posts/first')).toContain('Changed')
+    expect.soft(await read('/posts/second')).toContain('Well said.')
+  })
+
   test('the settings', async () => {
     await readFor(12_000, '/')
     await there.changeSettings({ tagline: 'seen from a boat' }, 'ann')
@@ -121,6 +144,20 @@ test('while nobody can say what was written, a page is made again after five sec
   await readFor(4_000, '/')
   await write('Second')
   expect(await readFor(6_000, '/')).toContain('Second')
+})
+
+test('a held comment that this server is still writing is not taken for a change of another', async () => {
+  const id = await write('First')
+  await readFor(12_000, '/')
+  const told: unknown[] = []
+  here.blog.onChange((change) => told.push(change))
+  let goOn = (): void => undefined
+  threadsWritten = new Promise((resolve) => (goOn = resolve))
+  const added = here.blog.comments.add(id, { author: 'Ada', body: 'Hm.' }, { verdict: 'pending' })
+  await readFor(2_000, '/')
+  goOn()
+  await added
+  expect(told).toEqual([])
 })
 
 test('a blog that nobody reads asks the store for nothing', async () => {
