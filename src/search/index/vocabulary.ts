@@ -43,12 +43,13 @@ export class Vocabulary {
     if (known !== undefined) return known
     const term = this.words.push(word) - 1
     const sameBeginning = this.#byBeginning.get(keyOf(word)) ?? []
-    const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
     sameBeginning.push(term)
-    sameLength.terms.push(term)
-    sameLength.letters.push(lettersOf(word))
     this.#byBeginning.set(keyOf(word), sameBeginning)
     this.#terms.set(word, term)
+    if (threeDigits.test(word)) return term
+    const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
+    sameLength.terms.push(term)
+    sameLength.letters.push(lettersOf(word))
     return term
   }
 
@@ -58,7 +59,7 @@ export class Vocabulary {
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
-  /** Other words with at most `distanceMax` typing errors. */
+  /** Other words with at most `distanceMax` typing errors. @param word - without digits. @param distanceMax - 1 or 2. */
   near(word: string, distanceMax: number): readonly Near[] {
     const wanted = lettersOf(word)
     const found: Near[] = []
@@ -78,6 +79,9 @@ export class Vocabulary {
 
 /** The shortest beginning that is searched for: three letters of Latin script, one of others. */
 const keyOf = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
+
+/** No two typing errors lead to such a word. In a blog of release notes most words are: ids of commits. */
+const threeDigits = /\d\D*\d\D*\d/
 
 const kinds = 26
 

@@ -27,12 +27,13 @@ interface Match {
   readonly queryWord: number
 }
 
-function matchesIn(text: string, { words, phrases }: PreparedQuery): readonly Match[] {
+function matchesIn(text: string, query: PreparedQuery): readonly Match[] {
+  const { words, phrases } = query
   const matches: Match[] = []
   /** For each word of the text its match, if there is one; to find phrases. */
   const inOrder: (Match | undefined)[] = []
   // Phrases need all words, in their order.
-  for (const token of tokens(text, phrases.length === 0 ? words : undefined)) {
+  for (const token of phrases.length === 0 ? query.likelyTokens(text) : tokens(text)) {
     const numbers = numbersOf(token, words)
     const queryWord = numbers.find((number) => number !== undefined)
     const match = queryWord === undefined ? undefined : { at: token.at, end: token.end, queryWord }

@@ -11,7 +11,7 @@
 import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
 import { readableText } from '../words/readable-text.ts'
-import { isDense } from '../words/tokens.ts'
+import { isDense, tokens, type Token } from '../words/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** The words of a query, to find and mark them in texts. */
@@ -107,7 +107,8 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 }
 
 /** Signs within words, and before or after them. Without them `Node.js` is `nodejs`. */
-const signs = /[.'’_\-*`~\\]+/g
+const sign = "[.'’_\\-*`~\\\\]"
+const signs = new RegExp(`${sign}+`, 'g')
 
 /** The query, prepared once for all texts. It finds its words in a passage by their letters. */
 export class PreparedQuery {
@@ -118,6 +119,9 @@ export class PreparedQuery {
   /** A pattern for each query word or phrase, with the number of its words. */
   readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
 
+  /** Finds the letters of any word, with signs between them, and whatever must be folded before it can be compared. */
+  readonly #hint: RegExp
+
   constructor({ words, phrases }: SoughtWords) {
     this.words = new Map(words)
     this.phrases = phrases
@@ -127,6 +131,10 @@ export class PreparedQuery {
       sources.set(queryWord, beginnings(letters).map(escaped).join('|'))
     }
     this.queryWords = sources.size
+    const hints = beginnings(words.map(([word]) => word.replace(signs, ''))).map((letters) =>
+      Array.from(letters, escaped).join(`${sign}*`),
+    )
+    this.#hint = new RegExp(['[^\\0-\\x7f]', ...hints].join('|'), 'gi')
     // In scripts without spaces the words overlap: look for each by itself.
     const apart = new Set(words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord))
     const whole = phrases.filter((phrase) => !phrase.some((queryWord) => apart.has(queryWord)))
@@ -152,6 +160,19 @@ export class PreparedQuery {
       if (pattern.test(passage.letters)) count += queryWords
     }
     return Math.min(count, this.queryWords)
+  }
+
+  /** The words of a text that may match, and some others. Skipping the rest saves a quarter of a search. */
+  *likelyTokens(text: string): Generator<Token> {
+    for (let to = 0; to < text.length; to += 1) {
+      this.#hint.lastIndex = to
+      const at = this.#hint.exec(text)?.index
+      if (at === undefined) return
+      const from = text.lastIndexOf(' ', at) + 1
+      to = text.indexOf(' ', at)
+      if (to === -1) to = text.length
+      yield* tokens(text.slice(from, to), from)
+    }
   }
 }
 

@@ -51,14 +51,12 @@ export function isDense(term: string): boolean {
 /** Most words: nothing to take apart, no accents. */
 const plain = /^[A-Za-z]+$/
 
-/** @param sought - ordinary words that are not among them are left out; default: none is. */
-export function* tokens(text: string, sought?: ReadonlyMap<string, unknown>): Generator<Token> {
-  for (const match of text.matchAll(word)) {
-    const [whole] = match
-    if (plain.test(whole)) {
-      if (sought?.has(whole.toLowerCase()) !== false) yield plainToken(whole, match.index)
-    } else if (isDense(whole)) yield* mixed(whole, match.index)
-    else yield spaced(whole, match.index)
+/** @param from - is added to all offsets: where the text begins in a longer one. */
+export function* tokens(text: string, from = 0): Generator<Token> {
+  for (const { 0: whole, index } of text.matchAll(word)) {
+    if (plain.test(whole)) yield plainToken(whole, from + index)
+    else if (isDense(whole)) yield* mixed(whole, from + index)
+    else yield spaced(whole, from + index)
   }
 }
 

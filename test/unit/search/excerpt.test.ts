@@ -1,9 +1,11 @@
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
 import { excerptOf as excerptOfText, marked } from '../../../src/search/query/excerpt.ts'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'
+import { termsOf, tokens } from '../../../src/search/words/tokens.ts'
 
 const sought = (...words: string[]): PreparedQuery =>
   new PreparedQuery({ words: words.map((word, queryWord) => [word, queryWord]), phrases: [] })
@@ -81,4 +83,17 @@ describe('an excerpt', () => {
     const pieces = marked('<script>otter</script>', sought('otter'))
     expect(pieces.map(({ text }) => text).join('')).toBe('<script>otter</script>')
   })
+})
+
+test('no word of a text is skipped that the query has, however it is written', () => {
+  const unit = fc.constantFrom(...Array.from("aAbCÉß1索  \n.'’_-+#$/"), '++', 'Node.js')
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
+      for (const token of tokens(text)) {
+        for (const term of termsOf(token)) {
+          expect([...sought(term).likelyTokens(text)]).toContainEqual(token)
+        }
+      }
+    }),
+  )
 })

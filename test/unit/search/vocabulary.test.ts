@@ -31,7 +31,7 @@ describe('words that are nearly so', () => {
       fc.property(words, fc.integer({ min: 1, max: 2 }), (known, max) => {
         const vocabulary = new Vocabulary()
         for (const word of known) vocabulary.number(word)
-        for (const asked of known.slice(0, 5)) {
+        for (const asked of known.slice(0, 5).map((word) => word.replaceAll('7', 'a'))) {
           const near = vocabulary.near(asked, max)
           const expected = [...new Set(known)]
             .map((word): [string, number] => [word, distance(asked, word)])
@@ -41,6 +41,11 @@ describe('words that are nearly so', () => {
         }
       }),
     )
+  })
+
+  test('may have a digit for each typing error', () => {
+    const near = new Vocabulary(['base64', 'base128']).near('base', 2)
+    expect(near.map(({ word }) => word)).toEqual(['base64'])
   })
 
   test('are found in a vocabulary that was saved, too', () => {
