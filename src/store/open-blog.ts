@@ -111,7 +111,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
   const searchListeners = new Listeners<[PostNews]>()
-  const ownWrites = new Listeners<Parameters<OwnWriteListener>>()
+  const { add: onOwnWrite, tell: tellOwnWrite } = new Listeners<Parameters<OwnWriteListener>>()
   const derived = latestEntries<number>(limits.sweepRemembered)
 
   const lists = openLists(core)
@@ -121,7 +121,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const source = new PostSource({ objects, history, log, ownHost: hostOf(options.url) })
   const erasedListeners = new Listeners<[postId: string]>()
   const erased = new ErasedPosts(core, history, erasedListeners.tell)
-  const writer = new PostWriter({ source, history, queue, clock, erased })
+  const writer = new PostWriter({ source, history, queue, clock, erased, tellOwnWrite })
   const slugs = new Slugs(objects, queue)
   const absence = new PostAbsence(core)
   const emptyThreads = new EmptyThreads(objects)
@@ -134,18 +134,16 @@ export function assembleBlog(options: BlogOptions): Blog {
     emit,
     log,
     derived,
-    tellOwnWrite: ownWrites.tell,
     tellSearch: (merged) => searchListeners.tell(postNews(merged)),
   })
   const desk = openDesk({ ...core, source })
 
-  const commentSource = new CommentSource(core)
+  const commentSource = new CommentSource({ ...core, tellOwnWrite })
   const commentDeriver = new CommentDeriver({
     source: commentSource,
     threads: threads.writer,
     emit,
     derived,
-    tellOwnWrite: ownWrites.tell,
     erasedPosts: erased,
   })
   const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
@@ -204,7 +202,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     source,
     emit,
     onChange,
-    onOwnWrite: ownWrites.add,
+    onOwnWrite,
     onErased: erasedListeners.add,
     tellSearch: searchListeners.tell,
     readSettings: settings.settings,

@@ -13,7 +13,6 @@ import { commentRows, heldOf, threadOf } from '../../../mapreduce/rows.ts'
 import type { StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
-import type { OwnWriteListener } from '../objects/core.ts'
 import type { CommentSource } from './comment-source.ts'
 
 interface Options {
@@ -21,7 +20,6 @@ interface Options {
   readonly threads: ListingWriter<ThreadRow>
   readonly emit: (change: StoreChange) => void
   readonly derived: LRUCache<string, number>
-  readonly tellOwnWrite: OwnWriteListener
   readonly erasedPosts: Pick<ErasedPosts, 'has'>
 }
 
@@ -43,13 +41,11 @@ export class CommentDeriver {
     mode: WriteMode = 'cached',
     { isSeen = true }: { readonly isSeen?: boolean } = {},
   ): Promise<boolean> {
-    const { threads, emit, derived, tellOwnWrite } = this.#options
-    const name = `comments/${value.postId}/${value.id}`
-    if (mode !== 'fresh') tellOwnWrite(name, commentClock(value))
+    const { threads, emit, derived } = this.#options
     const flushed = await Promise.all(
       threadEntries(value).map(([listing, entry]) => threads.put(listing, entry, mode)),
     )
-    derived.set(name, commentClock(value))
+    derived.set(`comments/${value.postId}/${value.id}`, commentClock(value))
     const isWritten = flushed.some((each) => each.isWritten)
     if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
     return isWritten

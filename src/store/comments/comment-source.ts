@@ -14,7 +14,7 @@ import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isId } from '../../kernel/ulid.ts'
 import type { CommentView, WriteTuning } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
+import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import type { ReadUse } from '../objects/quorums.ts'
 import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
@@ -26,12 +26,14 @@ export interface WrittenComment {
   readonly isWritten: boolean
 }
 
+type Core = StoreCore & { readonly tellOwnWrite: OwnWriteListener }
+
 export class CommentSource {
-  readonly #core: StoreCore
+  readonly #core: Core
   /** Comment id → key. The key of a comment never changes. */
   readonly #keys = latestEntries<string>(limits.acknowledgedRemembered)
 
-  constructor(core: StoreCore) {
+  constructor(core: Core) {
     this.#core = core
   }
 
@@ -153,9 +155,10 @@ export class CommentSource {
     before: MergedObject<CommentValue> | undefined,
     tuning: WriteTuning | undefined,
   ): Promise<WrittenComment> {
-    const { objects } = this.#core
+    const { objects, tellOwnWrite } = this.#core
     const stored = await objects.putUnion(commentBucket, key, value, before, tuning)
     this.#keys.set(value.id, key)
+    tellOwnWrite(`comments/${key}`, commentClock(value))
     return { value: stored.value, isWritten: true }
   }
 }

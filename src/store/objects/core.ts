@@ -19,7 +19,7 @@ export interface StoreCore {
 }
 
 /**
- * Hears of a post or comment that this server has written, and not of one that a sweep only checks.
+ * Hears of a post or comment that this server has put: the feed of changes need not tell it.
  *
  * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
  */

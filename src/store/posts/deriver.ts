@@ -29,7 +29,6 @@ import type { ListingName, StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
 import { allPlacesOf, relationsByListing, slugOfListing } from '../listings/relations.ts'
-import type { OwnWriteListener } from '../objects/core.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
 import type { PostSource, MergedPost } from './post-source.ts'
@@ -61,7 +60,6 @@ export class PostDeriver {
   readonly #log: Log
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
-  readonly #tellOwnWrite: OwnWriteListener
   /** Called with every post that is derived. */
   readonly #tellSearch: (merged: MergedPost) => void
   /** Posts for which something could not be written. The next `flush` or the sweeper tries again. */
@@ -79,7 +77,6 @@ export class PostDeriver {
     emit: (change: StoreChange) => void
     log: Log
     derived: LRUCache<string, number>
-    tellOwnWrite: OwnWriteListener
     tellSearch: (merged: MergedPost) => void
   }) {
     this.#slugs = options.slugs
@@ -90,7 +87,6 @@ export class PostDeriver {
     this.#emit = options.emit
     this.#log = options.log
     this.#derived = options.derived
-    this.#tellOwnWrite = options.tellOwnWrite
     this.#tellSearch = options.tellSearch
   }
 
@@ -189,7 +185,6 @@ export class PostDeriver {
     const { value, view } = addressed.merged
     const { id } = value
     const clock = Math.max(...value.heads.map((head) => head.clock))
-    if (mode !== 'fresh') this.#tellOwnWrite(`posts/${id}`, clock)
     this.#tellSearch(addressed.merged)
     const isPublished = view.fields.status === 'published'
     const isKnown = (version: string): boolean =>

@@ -5,6 +5,7 @@
  */
 
 import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
+import type { OwnWriteListener } from '../objects/core.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import { isErased, type PostSource, type MergedPost } from './post-source.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -57,6 +58,7 @@ export class PostWriter {
   readonly #queue: KeyedQueue
   readonly #clock: Clock
   readonly #erased: ErasedPosts
+  readonly #tellOwnWrite: OwnWriteListener
 
   constructor(options: {
     source: PostSource
@@ -64,7 +66,9 @@ export class PostWriter {
     queue: KeyedQueue
     clock: Clock
     erased: ErasedPosts
+    tellOwnWrite: OwnWriteListener
   }) {
+    this.#tellOwnWrite = options.tellOwnWrite
     this.#erased = options.erased
     this.#source = options.source
     this.#history = options.history
@@ -220,6 +224,7 @@ export class PostWriter {
       await this.#erased.clean(id)
       throw new ErasedPostError(id)
     }
+    this.#tellOwnWrite(`posts/${id}`, Math.max(...merged.value.heads.map(({ clock }) => clock)))
     const merge = hasMetRival ? afterRival(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }

@@ -118,6 +118,16 @@ describe('within a second and a half, a page that is asked for all the time show
     expect.soft(await read('/posts/second')).toContain('Well said.')
   })
 
+  test('a comment that its sender has sent to both servers', async () => {
+    const id = await write('First')
+    await readFor(12_000, '/posts/first')
+    for (const blog of [there, here.blog]) {
+      await blog.comments.add(id, { author: 'Ada', body: 'Well said.' }, { verdict: 'approved' })
+      await blog.settle()
+    }
+    expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
+  })
+
   test('the settings', async () => {
     await readFor(12_000, '/')
     await there.changeSettings({ tagline: 'seen from a boat' }, 'ann')
