@@ -76,6 +76,8 @@ export interface PageCache {
   own<T>(make: () => Promise<T>): Promise<T>
   /** Pages that depend on any of these are not shown again. @param options.mayStandIn - but while the store is away. */
   drop(dependencies: readonly string[], options?: { readonly mayStandIn: boolean }): void
+  /** Sidebar, menu or related posts of any page may have changed: pages are made again, as many as a busy server can afford. */
+  outdate(): void
   clear(): void
   counts(): CacheCounts
   /** Whether the page is kept, and nothing that it depends on was written here since. */
@@ -100,6 +102,11 @@ const unheard: Ages = [limits.pageFreshMs, pageStaleMs]
 const heard: Ages = [60_000, 120_000]
 /** Such pages are made again one in this time: a thousand that are due together would take a third of the CPU. */
 const refreshEveryMs = 50
+/** So many outdated pages may be made again at once: on a quiet blog nobody sees one. */
+const refreshesAtOnce = 20
+
+/** Whether a kept page is made again: before this visitor is answered, or after. */
+type Due = 'first' | 'afterwards' | false
 
 /** Visitors can ask for any number of such pages. */
 function isUnbounded({ isMissing, isUnbounded }: Page): boolean {
@@ -124,12 +131,14 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const inTurn = renderTurns(rendersAtOnce)
   const ownInTurn = renderTurns(ownRendersAtOnce)
   const changedAtMs = latestEntries<number>(changedRemembered)
-  let refreshedAtMs = -Infinity
+  let nextRefreshMs = -Infinity
+  /** Counts the calls of `outdate`. */
+  let edition = 0
   let hits = 0
   let misses = 0
   let stale = 0
 
-  function keep(key: string, page: CachedPage, made: Page): void {
+  function keep(key: string, page: CachedPage, made: Page, madeIn: number): void {
     const now = clock.monotonicMs()
     const wasJustChanged = made.dependsOn.some(
       (each) => now - (changedAtMs.get(each) ?? -Infinity) < limits.pageUnrestMs,
@@ -149,6 +158,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       madeAtMs: clock.nowMs(),
       isWhole: !isBrief,
       keptAtMs: now,
+      edition: madeIn,
       ...(isBrief ? { briefMs: freshMs } : {}),
       expiresAtMs: made.expiresAtMs ?? Infinity,
     }
@@ -178,6 +188,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       isRestored: true,
       isWhole: true,
       keptAtMs: -Infinity,
+      edition,
       expiresAtMs: Infinity,
     }
     entries.put(key, entry, false)
@@ -198,12 +209,13 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     try {
       return await inTurn(async () => {
         const isUnchanged = begin()
+        const madeIn = edition
         const made = await make()
         const page = new CachedPage(made, isUnbounded(made))
         const isKept = made.isKept !== false
         if (isKept) await page.compressed()
         const isCurrent = isUnchanged(made.dependsOn)
-        if (isCurrent && isKept) keep(key, page, made)
+        if (isCurrent && isKept) keep(key, page, made, madeIn)
         return { found: { page, isStale: false }, isCurrent }
       })
     } catch (error) {
@@ -219,8 +231,6 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   /** In the background, while this visitor gets the older page. */
   function refresh(key: string, make: MakePage): void {
-    if (renderings.has(key)) return
-    refreshedAtMs = clock.monotonicMs()
     renderings.get(key, make).catch((error: unknown) => {
       if (isStoreAway(error)) return
       // The fault is in the page: the next request must see the error, not an older copy.
@@ -229,8 +239,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     })
   }
 
-  /** What can be shown at once, and whether it is time to make it again. */
-  function lookUp(key: string): { readonly found: PageHit; readonly isDue: boolean } | undefined {
+  /** What is kept, and whether it is time to make it again. */
+  function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
     // Whoever reads a page keeps the feed of changes going, whatever page it is.
     const ages = hearsOthers() ? heard : unheard
@@ -239,14 +249,18 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     const { page, failedAtMs, briefMs } = entry
     if (failedAtMs !== undefined) {
       // The store was away a moment ago: readers do not wait for another time-out.
-      return { found: older(entry), isDue: now - failedAtMs >= pageRetryMs }
+      return { found: older(entry), due: now - failedAtMs >= pageRetryMs && 'afterwards' }
     }
     const ageMs = now - entry.keptAtMs
     const [freshMs, staleMs] = briefMs === undefined ? ages : [briefMs, briefMs]
     const isCurrent = !entry.isSuperseded && clock.nowMs() < entry.expiresAtMs
     if (!isCurrent || ageMs >= staleMs) return undefined
-    const mustWait = ages === heard && now - refreshedAtMs < refreshEveryMs
-    return { found: { page, isStale: false }, isDue: ageMs >= freshMs && !mustWait }
+    const found = { page, isStale: false }
+    if (ages === unheard) return { found, due: ageMs >= freshMs && 'afterwards' }
+    const isOutdated = page.isDocument && entry.edition < edition
+    const aheadMs = nextRefreshMs - now
+    if (isOutdated && aheadMs < refreshesAtOnce * refreshEveryMs) return { found, due: 'first' }
+    return { found, due: ageMs >= freshMs && aheadMs <= 0 && 'afterwards' }
   }
 
   function counted(found: PageHit): PageHit {
@@ -258,7 +272,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   return {
     peek(key) {
       const seen = lookUp(key)
-      const isEnough = seen !== undefined && (!seen.isDue || renderings.has(key))
+      const isEnough = seen !== undefined && (seen.due === false || renderings.has(key))
       return isEnough ? counted(seen.found) : undefined
     },
     standIn,
@@ -267,13 +281,20 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     async get(key, make) {
       const seen = lookUp(key)
       if (seen) {
-        if (seen.isDue) refresh(key, make)
-        return counted(seen.found)
+        if (seen.due === false || renderings.has(key)) return counted(seen.found)
+        nextRefreshMs = Math.max(nextRefreshMs, clock.monotonicMs()) + refreshEveryMs
+        if (seen.due === 'afterwards') {
+          refresh(key, make)
+          return counted(seen.found)
+        }
       }
       misses += 1
       return renderings.get(key, make)
     },
     drop,
+    outdate() {
+      edition += 1
+    },
     clear: () => drop(['settings', ...entries.dependencies()]),
     counts: () => ({ hits, misses, stale }),
     knows: (key) => entries.peek(key) !== undefined || renderings.has(key),

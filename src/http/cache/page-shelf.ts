@@ -103,6 +103,8 @@ export interface KeptEntry extends Shelved {
   readonly isWhole: boolean
   /** Monotonic ms. */
   readonly keptAtMs: number
+  /** How often all pages had been outdated when its rendering began. */
+  readonly edition: number
   /** The page is shown for this long, and never once more while it is made again; absent: as usual. */
   readonly briefMs?: number
   /** Wall ms of the next scheduled publication, which changes the page. */

@@ -74,6 +74,29 @@ test('pages that are a minute old together are made again one after another', as
   expect(made.slice(3)).toEqual(['/a', '/b', '/c'])
 })
 
+test('outdated pages are made again before they are shown, but not all at once', async () => {
+  const { cache, clock } = open({ hears: true })
+  const keys = Array.from({ length: 30 }, (_, n) => `/${n}`)
+  const countNew = async (body: string): Promise<number> => {
+    const shown = keys.map(async (key) => text(await cache.get(key, async () => page(body))))
+    return (await Promise.all(shown)).filter((each) => each === 'new').length
+  }
+  await countNew('old')
+  cache.outdate()
+  expect(await countNew('new')).toBe(20)
+  clock.advance(500)
+  expect(await countNew('new')).toBe(30)
+})
+
+test('a page is outdated also by what happens while it is made', async () => {
+  const { cache } = open({ hears: true })
+  await cache.get('/', async () => {
+    cache.outdate()
+    return page('old')
+  })
+  expect(await text(await cache.get('/', async () => page('new')))).toBe('new')
+})
+
 describe('a cached page', () => {
   test('is rendered once while it is fresh, however many ask at the same time', async () => {
     const { cache } = open()

@@ -44,6 +44,14 @@ async function pass(ms: number): Promise<void> {
   for (let turn = 0; turn < 30; turn++) await new Promise((resolve) => setImmediate(resolve))
 }
 
+/** For work that has pauses. */
+async function withTime<T>(work: Promise<T>): Promise<T> {
+  const state = { isOver: false }
+  const watched = work.finally(() => (state.isOver = true))
+  while (!state.isOver) await pass(5)
+  return watched
+}
+
 /** Time goes by while readers come. */
 async function readFor(ms: number, path: string): Promise<string> {
   let page = ''
@@ -98,6 +106,32 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await own()).toContain('1 comment')
   })
 
+  test('what other pages say of a post: its title below its neighbour, and the tags in the sidebar', async () => {
+    const id = await write('First', ['sea'])
+    await withTime(write('Second', ['sea']))
+    await readFor(12_000, '/posts/second')
+    await read('/about')
+    const change = { title: 'Changed', tags: ['land'] }
+    await withTime(there.posts.save(id, change, { ifMatch: '*', mode: 'change', by: 'ann' }))
+    await withTime(there.settle())
+    expect.soft(await readFor(1_500, '/posts/second')).toContain('Changed')
+    expect.soft(await read('/about')).toContain('/tags/land')
+  })
+
+  test('a menu without the page that was taken back', async () => {
+    const page = { title: 'Plans', kind: 'page', status: 'published' } as const
+    const { post } = await there.posts.create(page, { by: 'ann' })
+    await there.changeSettings({ menu: [{ name: 'Plans', url: '/pages/plans' }] }, 'ann')
+    expect(await readFor(12_000, '/about')).toContain('/pages/plans')
+    await there.posts.save(
+      post.id,
+      { status: 'draft' },
+      { ifMatch: '*', mode: 'change', by: 'ann' },
+    )
+    await there.settle()
+    expect(await readFor(1_500, '/about')).not.toContain('/pages/plans')
+  })
+
   test('a title and a comment that the sweeper here has met first', async () => {
     const [retitled, answered] = [await write('First'), await write('Second')]
     await readFor(12_000, '/posts/first')
@@ -110,10 +144,7 @@ describe('within a second and a half, a page that is asked for all the time show
       { verdict: 'approved' },
     )
     await there.settle()
-    const sweep = { isOver: false }
-    const swept = here.blog.sweeper.sweepOnce(0).finally(() => (sweep.isOver = true))
-    while (!sweep.isOver) await pass(5)
-    await swept
+    await withTime(here.blog.sweeper.sweepOnce(0))
     expect.soft(await readFor(1_500, '/posts/first')).toContain('Changed')
     expect.soft(await read('/posts/second')).toContain('Well said.')
   })
