@@ -254,7 +254,9 @@ export class SearchKeeper {
     const begunMs = clock.nowMs()
     if (!this.#isWhole)
       this.#archive = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
-    for await (const page of blog.walk.changedSince(this.#markMs - limits.sweepOverlapMs)) {
+    const restoredMs = await blog.walk.restoredAtMs()
+    const sinceMs = this.#markMs - limits.sweepOverlapMs
+    for await (const page of blog.walk.changedSince(restoredMs < sinceMs ? sinceMs : 0)) {
       await this.#readPage(thread, page)
       const reachedMs = page.reduce((max, { changedMs }) => Math.max(max, changedMs), 0)
       // A change with a date in the future must not hide later ones.
@@ -263,6 +265,7 @@ export class SearchKeeper {
       if (!this.#isWhole && isDue) await this.#save(thread)
       if (this.#mustStop()) return
     }
+    this.#markMs = Math.max(this.#markMs, Math.min(restoredMs + limits.sweepOverlapMs + 1, begunMs))
     if (this.#isWhole) return
     this.#isWhole = true
     this.#deps.log.write('info', 'the search has read the whole archive', { ...this.#index })

@@ -663,6 +663,7 @@ interface Copies {
   bringMedia(copy: Copy, bytes: Uint8Array): Promise<BroughtAs>
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
+  noteRestored(): Promise<void>
 }
 interface Copy {
   readonly type: CopyType
@@ -1456,6 +1457,7 @@ interface PostWalk {
       readonly changedMs: number
     }[]
   >
+  restoredAtMs(): Promise<number>
   look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostNews>>
   onSeen(listener: (news: PostNews) => void): () => void
 }

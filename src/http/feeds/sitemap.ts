@@ -36,6 +36,8 @@ interface SitemapState {
   readonly pages: Map<string, SitePage>
   /** Wall ms: all that changed before is known. */
   sinceMs: number
+  /** The last import of an export whose posts are known. */
+  restoredMs?: number
   /** Posts that changed lately, and when: the next run finds them again, because runs overlap, and skips them. */
   lately: ReadonlyMap<string, number>
   reading?: Promise<void>
@@ -70,6 +72,8 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
   const begunMs = clock.nowMs()
   const lately = new Map<string, number>()
   const { lateSinceMs = Infinity } = blog.ring.state()
+  const restoredMs = await blog.walk.restoredAtMs()
+  if (restoredMs > (known.restoredMs ?? 0)) known.sinceMs = 0
   const sinceMs = Math.min(known.sinceMs - limits.sweepOverlapMs, lateSinceMs)
   for await (const changes of blog.walk.changedSince(sinceMs)) {
     const changedMs = new Map(changes.map((each) => [each.id, each.changedMs]))
@@ -90,6 +94,7 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
     }
   }
   known.sinceMs = begunMs
+  known.restoredMs = Math.max(known.restoredMs ?? 0, restoredMs)
   known.lately = lately
 }
 

@@ -124,6 +124,12 @@ class OwnRun {
     if (this.#stoppedBy === undefined) this.#compare()
     for (const name of this.#archive.edited) await this.#edit(name)
     if (this.#stoppedBy === undefined) await this.#entry.end()
+    // Also where nothing was new: an earlier run may have been killed before this.
+    if (this.#stoppedBy === undefined && !this.#isDryRun) {
+      await retryWhileBusy(this.#clock, () => this.#blog.copies.noteRestored()).catch(
+        (error: unknown) => this.#fail('the end of the import', error, this.#edited),
+      )
+    }
     const report = {
       of: this.#counts,
       edited: this.#edited,

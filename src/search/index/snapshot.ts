@@ -11,7 +11,7 @@ import { crc32 } from 'node:zlib'
 import { type SearchIndex, type SavedIndex } from './search-index.ts'
 
 /** Raise it whenever a saved index would give other results, e.g. after a change of `tokens.ts`. */
-const format = 4
+const format = 5
 const magic = 'RPSEARCH'
 const preambleBytes = 16
 

@@ -281,6 +281,8 @@ export interface PostWalk {
   changedSince(
     sinceMs: number,
   ): AsyncIterable<readonly { readonly id: string; readonly changedMs: number }[]>
+  /** When an export was last imported, epoch ms; 0: never. Its posts have kept their times: look at all posts again. */
+  restoredAtMs(): Promise<number>
   /** Reads posts as a page does, several at once. @returns by id, without those that were not found or read. */
   look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostNews>>
   /** Called with every post that this server writes or derives again. @returns a function that unsubscribes. */

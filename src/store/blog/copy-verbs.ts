@@ -94,6 +94,8 @@ export interface Copies {
   /** When the last complete export was begun, on any machine, epoch ms; undefined: none is known. */
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
+  /** Call it after the last `bring`: then searches, sitemaps and pages of all servers find what was brought. */
+  noteRestored(): Promise<void>
 }
 
 /** An import that wrote something. */

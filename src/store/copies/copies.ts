@@ -41,6 +41,7 @@ import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { HighMark } from '../objects/high-mark.ts'
+import { restoredMark } from './import-runs.ts'
 import { isSame } from '../objects/merged-object.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { History } from '../posts/history.ts'
@@ -115,6 +116,8 @@ export function openCopies(options: CopiesOptions): Copies {
     },
 
     noteExport: (begunMs) => mark.raise(Math.min(begunMs, clock.nowMs())),
+
+    noteRestored: () => new HighMark(objects, restoredMark).raise(clock.nowMs()),
   }
 }
 

@@ -8,6 +8,7 @@
 import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Directory } from '../../../buckets/listing-schema.ts'
 import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
+import type { ReadUse } from './quorums.ts'
 import type { Objects } from './read-merge-write.ts'
 
 /** Several numbers in one object, each with a name. */
@@ -22,8 +23,8 @@ export class HighMarks {
   }
 
   /** @throws StoreError */
-  async read(): Promise<ReadonlyMap<string, number>> {
-    const found = await this.#objects.read(catalogs, this.#key, 'edit')
+  async read(use: ReadUse = 'edit'): Promise<ReadonlyMap<string, number>> {
+    const found = await this.#objects.read(catalogs, this.#key, use)
     return new Map((found?.value?.entries ?? []).map(({ id, clock }) => [id, clock]))
   }
 
@@ -49,8 +50,8 @@ export class HighMark {
   }
 
   /** @throws StoreError */
-  async read(): Promise<number> {
-    return (await this.#marks.read()).get('mark') ?? 0
+  async read(use?: ReadUse): Promise<number> {
+    return (await this.#marks.read(use)).get('mark') ?? 0
   }
 
   /** @throws StoreError */

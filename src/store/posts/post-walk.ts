@@ -11,14 +11,17 @@ import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
 import { eachBounded, type Listeners } from '../../kernel/async.ts'
 import type { PostSource, MergedPost } from './post-source.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
+import { restoredMark } from '../copies/import-runs.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { HighMark } from '../objects/high-mark.ts'
 
 export interface PostWalkOptions extends StoreCore {
   readonly source: PostSource
   readonly listeners: Listeners<[PostNews]>
 }
 
-export function openPostWalk({ riak, site, source, log, listeners }: PostWalkOptions): PostWalk {
+export function openPostWalk(options: PostWalkOptions): PostWalk {
+  const { riak, site, objects, source, log, listeners } = options
   const look = async (id: string, tuning?: ReadTuning): Promise<PostNews | undefined> => {
     try {
       const read = await source.read(id, 'page', tuning)
@@ -38,6 +41,8 @@ export function openPostWalk({ riak, site, source, log, listeners }: PostWalkOpt
         yield page.map(({ key, changedMs }) => ({ id: key, changedMs }))
       }
     },
+
+    restoredAtMs: () => new HighMark(objects, restoredMark).read(),
 
     async look(ids, tuning) {
       const found = await eachBounded(ids, limits.storeConcurrency, (id) => look(id, tuning))

@@ -14,7 +14,9 @@ import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { Blog, ChangeFeed, PostNews, StoreChange } from '../blog/blog.ts'
+import { restoredMark } from '../copies/import-runs.ts'
 import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
+import { HighMark } from '../objects/high-mark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -58,6 +60,8 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
   const told = latestEntries<ToldChange>(limits.sweepRemembered)
   // This server has kept no page that is older than this moment, so the first look begins now.
   let lookedMs = clock.nowMs() + 1 + overlapMs
+  const restored = new HighMark(options.objects, restoredMark)
+  let restoredMs = clock.nowMs() - overlapMs
   /** Monotonic ms: when the last look began that read everything. */
   let lookedAtMs = -Infinity
   let currentUntilMs = -Infinity
@@ -103,13 +107,16 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
   async function look(): Promise<void> {
     const begunMs = clock.nowMs()
     const begunAtMs = clock.monotonicMs()
-    const [posts, comments] = await Promise.all([
+    const [posts, comments, restoredAtMs] = await Promise.all([
       changedElsewhere('posts'),
       changedElsewhere('comments'),
+      restored.read('expectAbsent'),
       readSettings(),
     ])
-    if (posts.size > toldOneByOneMax) many.tell()
-    else await eachBounded([...posts.keys()], limits.storeConcurrency, tellPost)
+    if (posts.size > toldOneByOneMax || restoredAtMs > restoredMs) many.tell()
+    restoredMs = Math.max(restoredMs, restoredAtMs)
+    if (posts.size <= toldOneByOneMax)
+      await eachBounded([...posts.keys()], limits.storeConcurrency, tellPost)
     for (const postId of new Set([...comments.keys()].map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }

@@ -1,12 +1,13 @@
 /** Two servers on one store: what one writes is on the other's pages within about a second. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
 import { createApp, type BlogApp } from '../../../src/http/app.tsx'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
+import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
@@ -163,6 +164,25 @@ describe('within a second and a half, a page that is asked for all the time show
     await readFor(12_000, '/')
     await there.changeSettings({ tagline: 'seen from a boat' }, 'ann')
     expect(await readFor(1_500, '/')).toContain('seen from a boat')
+  })
+
+  test('what an old export has brought, also in the sitemap', async () => {
+    const folder = exportsFolder()
+    onTestFinished(() => folder.remove())
+    const old = await blogOn(memoryRiak(clock), { clock })
+    for (const kind of ['post', 'page'] as const) {
+      await withTime(
+        old.posts.create({ title: `Old ${kind}`, kind, status: 'published' }, { by: 'ann' }),
+      )
+    }
+    await exported(old, folder.at('old'))
+    await pass(86_400_000)
+    await write('First')
+    await readFor(12_000, '/')
+    await withTime(read('/sitemap-site.xml'))
+    await withTime(brought(there, folder.at('old')))
+    expect.soft(await readFor(1_500, '/')).toContain('Old post')
+    expect.soft(await withTime(read('/sitemap-site.xml'))).toContain('/pages/old-page')
   })
 
   test('posts of many that came at once', async () => {

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { searchNewsMax } from '../../../src/search/search-keeper.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -15,6 +15,7 @@ import {
 } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
 import { realClock } from '../../support/real-clock.ts'
+import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
 
 const stops: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -344,6 +345,39 @@ describe('after a restart', () => {
     await until('it is said', 10_000, () =>
       on.lines.some(({ event }) => event === 'the search index could not be saved'),
     )
+  })
+})
+
+describe('posts of an old export keep their times, and are found', () => {
+  /** A blog with a post of today, and the export of one that was written last year. */
+  async function withOldExport(): Promise<{ riak: MemoryRiakKv; bring: () => Promise<void> }> {
+    const folder = exportsFolder()
+    onTestFinished(() => folder.remove())
+    const clock = { ...realClock(), nowMs: () => Date.now() - 365 * 86_400_000 }
+    const old = await blogOn(memoryRiak(), { clock })
+    await write(old, 'Old', 'walrus')
+    await exported(old, folder.at('old'))
+    const riak = memoryRiak()
+    await writeSome(riak, 1)
+    return { riak, bring: async () => void (await brought(await blogOn(riak), folder.at('old'))) }
+  }
+
+  test('by a server that runs during the import', async () => {
+    const { riak, bring } = await withOldExport()
+    const on = await server(riak)
+    await whole(on)
+    await bring()
+    await finds(on, 'walrus', ['Old'])
+  })
+
+  test('by one that has saved its index before', async () => {
+    const { riak, bring } = await withOldExport()
+    const file = memoryFile()
+    const before = await server(riak, { file })
+    await whole(before)
+    await before.stop()
+    await bring()
+    await finds(await server(riak, { file }), 'walrus', ['Old'])
   })
 })
 
