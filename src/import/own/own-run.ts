@@ -124,12 +124,7 @@ class OwnRun {
     if (this.#stoppedBy === undefined) this.#compare()
     for (const name of this.#archive.edited) await this.#edit(name)
     if (this.#stoppedBy === undefined) await this.#entry.end()
-    // Also where nothing was new: an earlier run may have been killed before this.
-    if (this.#stoppedBy === undefined && !this.#isDryRun) {
-      await retryWhileBusy(this.#clock, () => this.#blog.copies.noteRestored()).catch(
-        (error: unknown) => this.#fail('the end of the import', error, this.#edited),
-      )
-    }
+    if (this.#stoppedBy === undefined && !this.#isDryRun) await this.#announce()
     const report = {
       of: this.#counts,
       edited: this.#edited,
@@ -215,6 +210,15 @@ class OwnRun {
     if (chunks === undefined) throw new ArchiveError(`${name} is missing`)
     const bytes = await bytesOf(chunks, limits.mediaBytesMax)
     return retryWhileBusy(this.#clock, () => this.#blog.copies.bringMedia(copy, bytes))
+  }
+
+  /** Asks the log, not the counts of this run: an earlier one may have been killed before this. */
+  async #announce(): Promise<void> {
+    const { importLog, walk, copies } = this.#blog
+    await retryWhileBusy(this.#clock, async () => {
+      const [last] = await importLog.list()
+      if ((last?.untilMs ?? 0) > (await walk.restoredAtMs())) await copies.noteRestored()
+    }).catch((error: unknown) => this.#fail('the end of the import', error, this.#edited))
   }
 
   async #edit(name: string): Promise<void> {

@@ -350,7 +350,7 @@ describe('after a restart', () => {
 
 describe('posts of an old export keep their times, and are found', () => {
   /** A blog with a post of today, and the export of one that was written last year. */
-  async function withOldExport(): Promise<{ riak: MemoryRiakKv; bring: () => Promise<void> }> {
+  async function withOldExport(): Promise<{ riak: MemoryRiakKv; bring: () => Promise<unknown> }> {
     const folder = exportsFolder()
     onTestFinished(() => folder.remove())
     const clock = { ...realClock(), nowMs: () => Date.now() - 365 * 86_400_000 }
@@ -359,7 +359,7 @@ describe('posts of an old export keep their times, and are found', () => {
     await exported(old, folder.at('old'))
     const riak = memoryRiak()
     await writeSome(riak, 1)
-    return { riak, bring: async () => void (await brought(await blogOn(riak), folder.at('old'))) }
+    return { riak, bring: async () => brought(await blogOn(riak), folder.at('old')) }
   }
 
   test('by a server that runs during the import', async () => {
