@@ -71,6 +71,8 @@ export interface Crossposts {
   entries(entries: readonly PostEntry[]): Promise<readonly PostEntry[]>
   /** Reports what changes on this site when a post of another site changes that was shown here lately. */
   onChange(listener: (change: StoreChange) => void): void
+  /** Whether a post of another site has been shown here. */
+  isInUse(): boolean
   /** No listener is called any more. */
   close(): void
 }
@@ -177,6 +179,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     },
 
     onChange: listeners.add,
+    isInUse: () => shown.size > 0,
     close: () => stopHearing?.(),
   }
 }

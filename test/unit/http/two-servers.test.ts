@@ -8,6 +8,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
+import { severalSites, takeAt } from '../../support/several-sites.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
@@ -219,6 +220,22 @@ test('a held comment that this server is still writing is not taken for a change
   goOn()
   await added
   expect(told).toEqual([])
+})
+
+test('a post that its home withdraws leaves the other sites, also where nobody reads its home', async () => {
+  const riak = memoryRiak(clock)
+  const sites = await severalSites(riak, ['garden'], { clock })
+  onTestFinished(() => sites.close())
+  there = await blogOn(riak, { clock })
+  const id = await write('Roses')
+  await withTime(takeAt(sites, 'garden', { site: 'blog', post: id }))
+  here = sites.site('garden')
+  await readFor(12_000, '/posts/roses')
+  expect((await here.app.request('/posts/roses')).status).toBe(200)
+  const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+  await withTime(there.posts.save(id, { status: 'draft' }, save))
+  await readFor(7_000, '/posts/roses')
+  expect((await here.app.request('/posts/roses')).status).toBe(404)
 })
 
 test('a blog that nobody reads asks the store for nothing', async () => {
