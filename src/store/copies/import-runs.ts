@@ -25,9 +25,6 @@ export const wholeMark = 'sweep/whole'
  */
 export const relatedMark = 'relate/authors'
 
-/** Key of the time when an export was last imported. Its posts keep their old times, so no query for changes finds them. */
-export const restoredMark = 'import/restored'
-
 export function openImportRuns({
   riak,
   site,

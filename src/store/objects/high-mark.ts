@@ -11,6 +11,9 @@ import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
 import type { ReadUse } from './quorums.ts'
 import type { Objects } from './read-merge-write.ts'
 
+/** Key of the time when an export was last imported. Its posts keep their old times, so no query for changes finds them. */
+export const restoredMark = 'import/restored'
+
 /** Several numbers in one object, each with a name. */
 export class HighMarks {
   readonly #objects: Objects

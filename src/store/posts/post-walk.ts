@@ -11,9 +11,8 @@ import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
 import { eachBounded, type Listeners } from '../../kernel/async.ts'
 import type { PostSource, MergedPost } from './post-source.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
-import { restoredMark } from '../copies/import-runs.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { HighMark } from '../objects/high-mark.ts'
+import { HighMark, restoredMark } from '../objects/high-mark.ts'
 
 export interface PostWalkOptions extends StoreCore {
   readonly source: PostSource
