@@ -161,6 +161,16 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
   })
 
+  test('a comment about which this server has sent mail first', async () => {
+    const id = await write('First')
+    await readFor(12_000, '/posts/first')
+    const input = { author: 'Ada', body: 'Well said.' }
+    const added = await there.comments.add(id, input, { verdict: 'approved' })
+    await there.settle()
+    await here.blog.answers.told(`${id}/${added?.comment.id}`)
+    expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
+  })
+
   test('the settings', async () => {
     await readFor(12_000, '/')
     await there.changeSettings({ tagline: 'seen from a boat' }, 'ann')
