@@ -217,7 +217,12 @@ const placeKey = (place: ListingMembership): string => `${String(place.atMs)} ${
 const byPlace = (a: ListingMembership, b: ListingMembership): number =>
   compareText(a.index, b.index) || a.atMs - b.atMs
 
-/** Indexes: `changed_int`, the newest head's clock, for the sweeper; `desk_bin` for the authors' desk. */
+/** The clock of the newest head. */
+export function postClock({ heads }: PostValue): number {
+  return Math.max(...heads.map((head) => head.clock))
+}
+
+/** Indexes: `changed_int` (`postClock`) for the sweeper; `desk_bin` for the authors' desk. */
 export const posts: Bucket<PostValue> = {
   ...postType,
   // Merging a value with itself restores its order, whoever wrote it.
@@ -229,7 +234,7 @@ export const posts: Bucket<PostValue> = {
   merge: mergePosts,
   tombstone: 'deletion',
   indexes: (value) => [
-    { field: 'changed_int', value: String(Math.max(...value.heads.map((head) => head.clock))) },
+    { field: 'changed_int', value: String(postClock(value)) },
     ...deskTerms(value).map((term) => ({ field: deskField, value: term })),
   ],
 }

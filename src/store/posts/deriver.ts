@@ -16,7 +16,7 @@ import type { LRUCache } from 'lru-cache'
 import type { PostRow as ShownPost } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
-import { addRevision, knows } from '../../../buckets/posts/bucket.ts'
+import { addRevision, knows, postClock } from '../../../buckets/posts/bucket.ts'
 import { makeRevision, type Revision } from '../../../buckets/posts/schema.ts'
 import { changedAt } from '../../../buckets/posts/view.ts'
 import { postRows } from '../../../mapreduce/rows.ts'
@@ -184,7 +184,7 @@ export class PostDeriver {
     onSlugClaimed?.(addressed.merged)
     const { value, view } = addressed.merged
     const { id } = value
-    const clock = Math.max(...value.heads.map((head) => head.clock))
+    const clock = postClock(value)
     this.#tellSearch(addressed.merged)
     const isPublished = view.fields.status === 'published'
     const isKnown = (version: string): boolean =>

@@ -5,6 +5,7 @@
  * A post that is not found may still exist: nothing here checks that (`post-source.ts`).
  */
 
+import { postClock } from '../../../buckets/posts/bucket.ts'
 import { isOfOneObject } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
@@ -60,6 +61,6 @@ export function erasedNews(merged: MergedPost): PostNews {
 export function postNews(merged: MergedPost): PostNews {
   return {
     post: merged.post,
-    changedMs: Math.max(...merged.value.heads.map((head) => head.clock)),
+    changedMs: postClock(merged.value),
   }
 }

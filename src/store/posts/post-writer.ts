@@ -16,6 +16,7 @@ import {
   mergePosts,
   newPost,
   posts as postBucket,
+  postClock,
 } from '../../../buckets/posts/bucket.ts'
 import { graphOf, reach } from '../../../buckets/posts/graph.ts'
 import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
@@ -224,7 +225,7 @@ export class PostWriter {
       await this.#erased.clean(id)
       throw new ErasedPostError(id)
     }
-    this.#tellOwnWrite(`posts/${id}`, Math.max(...merged.value.heads.map(({ clock }) => clock)))
+    this.#tellOwnWrite(`posts/${id}`, postClock(merged.value))
     const merge = hasMetRival ? afterRival(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }

@@ -112,10 +112,10 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
       restored.read('expectAbsent'),
       readSettings(),
     ])
-    if (posts.size > toldOneByOneMax || restoredAtMs > restoredMs) many.tell()
+    const areMany = posts.size > toldOneByOneMax
+    if (areMany || restoredAtMs > restoredMs) many.tell()
     restoredMs = Math.max(restoredMs, restoredAtMs)
-    if (posts.size <= toldOneByOneMax)
-      await eachBounded([...posts.keys()], limits.storeConcurrency, tellPost)
+    if (!areMany) await eachBounded([...posts.keys()], limits.storeConcurrency, tellPost)
     for (const postId of new Set([...comments.keys()].map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }
