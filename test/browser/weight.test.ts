@@ -129,6 +129,10 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       await page.waitForFunction(
         'Array.from(document.images).every((image) => image.complete || !image.src.startsWith(location.origin))',
       )
+      // A shift is reported after the frame that shows it.
+      await page.evaluate(
+        'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))',
+      )
       expect(await page.evaluate('window.shifted')).toBe(0)
       expect(foreign).toEqual([])
     })
@@ -140,6 +144,31 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       for (const width of isWhole ? [1280, 320] : [320]) await visit(sample.url, path, width)
     },
   )
+
+  test('the copy buttons move nothing, wherever code stands in a text', async () => {
+    const code = '```\ncode\n```'
+    const within = (mark: string): string => code.replace(/^/gm, mark)
+    const places = [
+      code,
+      within('> '),
+      `> [!TIP]\n${within('> ')}`,
+      `- item\n${within('  ')}`,
+      code,
+    ]
+    const body = places.join('\n\nWords.\n\n')
+    await sample.blog.posts.create(
+      { title: 'Code', slug: 'code', body, status: 'published', kind: 'page', author: 'Vilem' },
+      { by: 'vilem' },
+    )
+    const tops = (javaScriptEnabled: boolean): Promise<(number | undefined)[]> =>
+      asVisitor(browser, { width: 320, javaScriptEnabled }, async (page) => {
+        await page.goto(`${sample.url}/pages/code`, { waitUntil: 'load' })
+        expect(await page.locator('.code button').count()).toBe(javaScriptEnabled ? 5 : 0)
+        const blocks = await page.locator('pre, .prose p, .foot').all()
+        return Promise.all(blocks.map(async (block) => (await block.boundingBox())?.y))
+      })
+    expect(await tops(true)).toEqual(await tops(false))
+  })
 
   test.for(realPaths)('%s of the Node.js blog neither', async (path, { skip }) => {
     const real = await realBlog()
