@@ -1,7 +1,7 @@
 /**
  * The import run: stores what a format gives as posts, comments and files.
  *
- *     ImportSource ──plan──▶ posts, one after another ──▶ (64 at once) files, post, comments ──▶ counts
+ *     ImportSource ──plan──▶ posts, one after another ──▶ (32 at once) files, post, comments ──▶ counts
  *                                                                      └─ 500 together ─▶ listings
  *
  * A run may be repeated, and killed at any moment: ids are derived from the source, so a post that is there already is
@@ -95,8 +95,8 @@ export interface ImportOptions {
   readonly isDryRun?: boolean
 }
 
-/** Posts saved at the same time: the store writes them to its disk together. */
-const postsAtOnce = 64
+/** Posts saved at the same time: the store writes them to its disk together. 64 take 3 % more time. */
+const postsAtOnce = 32
 /** Each write of a listing costs its length, so it is written once for so many posts. */
 const postsListedTogether = 500
 /** Comments of one post stored together: its thread is written once for them. */
