@@ -547,6 +547,7 @@ interface Comments {
       readonly wantsAnswers?: boolean
       readonly idempotencyKey?: string
       readonly postIsKnown?: boolean
+      readonly listsHeldLater?: boolean
     },
   ): Promise<
     | {
@@ -692,6 +693,7 @@ interface Crossposts {
   post(post: PostView): Promise<PostView>
   entries(entries: readonly PostEntry[]): Promise<readonly PostEntry[]>
   onChange(listener: (change: StoreChange) => void): void
+  isInUse(): boolean
   close(): void
 }
 interface DecidedComment {

@@ -156,7 +156,7 @@ async function takeComment(sent: CommentSubmission, postId: string, senders: Sen
   const sender = { ...sent.sender, email: draft.email }
   try {
     const { wantsAnswers = false } = draft
-    const options = { ...judged, verdict, wantsAnswers, postIsKnown: true }
+    const options = { ...judged, verdict, wantsAnswers, postIsKnown: true, listsHeldLater: true }
     const added = existing(await web.blog.comments.add(postId, input, options))
     if (added.changed) senders.note(postId, draft, sender)
     // Whoever sent it may change it: it is theirs, not a copy of another's.

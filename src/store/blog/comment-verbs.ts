@@ -75,6 +75,11 @@ export interface Comments {
       readonly idempotencyKey?: string
       /** True: a signed form proves that the post exists, so it is not read. */
       readonly postIsKnown?: boolean
+      /**
+       * True: a comment that is not published enters its thread after the answer, which then comes a third sooner.
+       * `read`, `queue` and this server's `ofPost` find it at once.
+       */
+      readonly listsHeldLater?: boolean
     },
   ): Promise<{ readonly comment: CommentView; readonly changed: boolean } | undefined>
   /**

@@ -74,6 +74,8 @@ export function openComments(options: CommentsOptions): Comments {
     options
   /** Posts that are open for comments, with the time until which they are not read again; monotonic ms. */
   const open = latestEntries<number>(openPostsRemembered)
+  /** Threads of held comments that are written after the answer; each promise resolves within 300 ms. */
+  const trailing = new Set<Promise<void>>()
 
   /** Only public posts are open for comments. */
   const isOpen = async (postId: string): Promise<boolean> => {
@@ -139,7 +141,13 @@ export function openComments(options: CommentsOptions): Comments {
       const made = await addOnce(options, postId, checked, add, earlier)
       if (made.isWritten) announce(options, undefined, made.value)
       // A comment that waits for a moderator changes no page, so cached pages are kept.
-      await follow(made, effectiveStatus(made.value) === 'approved')
+      const isSeen = effectiveStatus(made.value) === 'approved'
+      const following = follow(made, isSeen)
+      if (isSeen || add.listsHeldLater !== true) await following
+      else {
+        trailing.add(following)
+        void following.then(() => trailing.delete(following))
+      }
       return { comment: showComment(made.value), changed: made.isWritten }
     },
 
@@ -187,7 +195,12 @@ export function openComments(options: CommentsOptions): Comments {
 
     withKey: (postId, key) => read(keyedId(options, postId, key), postId),
 
-    ...threads,
+    async ofPost(postId, request) {
+      if ((request.all ?? false) !== false) await Promise.all(trailing)
+      return threads.ofPost(postId, request)
+    },
+
+    counts: threads.counts,
     cursorAt: cursorOf,
   }
 }

@@ -65,6 +65,24 @@ describe('adding comments', () => {
     expect((await blog.comments.ofPost(post.id, { limit: 5 })).total).toBe(1)
   })
 
+  test('the sender of a held comment need not wait for its thread; whoever asks for the thread then does', async () => {
+    const { clock, riak, post } = await stage()
+    let letThrough = (): void => undefined
+    const stopped = new Promise<void>((resolve) => (letThrough = resolve))
+    const slow = interceptRiak(riak, {
+      beforePut: ({ type }) => (type === 'threads' ? stopped : undefined),
+    })
+    const blog = await blogOn(slow, { clock })
+    const added = await blog.comments.add(post.id, says('hello'), { ...held, listsHeldLater: true })
+    const queued = await blog.comments.queue({ status: 'pending', limit: 5 })
+    const thread = blog.comments.ofPost(post.id, { limit: 5, all: true })
+    expect(await blog.comments.read(added!.comment.id)).toMatchObject({ body: 'hello' })
+    expect(queued.comments).toMatchObject([{ body: 'hello' }])
+    await blog.comments.counts([post.id])
+    letThrough()
+    expect((await thread).comments).toMatchObject([{ body: 'hello', status: 'pending' }])
+  })
+
   test('only what readers can see takes comments; a signed form is taken without reading the post', async () => {
     const { riak, blog, post } = await stage()
     const draft = await blog.posts.create({ title: 'Draft' }, { by: 'ann' })
