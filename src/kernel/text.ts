@@ -99,7 +99,7 @@ const withoutScheme =
 /** Adds `https://` where it is missing. @returns undefined for anything else: `javascript:…`, a mail address, words. */
 export function webAddress(written: string): string | undefined {
   const typed = oneLine(written)
-  // Most commenters name none, and the error of `new URL` costs an import 1 % of its time.
+  // For commenters who name none, the error of `new URL` would cost an import 1 % of its time.
   if (typed === '') return undefined
   const whole = typed.replace(/^\/\//, 'https://')
   const text = withoutScheme.test(whole) ? `https://${whole}` : whole
