@@ -158,7 +158,6 @@ export class CommentSource {
     const { objects, tellOwnWrite } = this.#core
     const stored = await objects.putUnion(commentBucket, key, value, before, tuning)
     this.#keys.set(value.id, key)
-    // A later put may only note that mail was sent, under the clock of another server's change.
     if (before?.value === undefined) tellOwnWrite(`comments/${key}`, commentClock(value))
     return { value: stored.value, isWritten: true }
   }

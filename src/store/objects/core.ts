@@ -19,7 +19,8 @@ export interface StoreCore {
 }
 
 /**
- * Hears of a post or comment that this server has put: the feed of changes need not tell it.
+ * Hears of a new post or comment that this server has put: the feed of changes need not tell it. It does tell later puts,
+ * because another server's change may be merged under the same `changed_int`.
  *
  * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
  */

@@ -225,7 +225,7 @@ export class PostWriter {
       await this.#erased.clean(id)
       throw new ErasedPostError(id)
     }
-    this.#tellOwnWrite(`posts/${id}`, postClock(merged.value))
+    if (found?.value === undefined) this.#tellOwnWrite(`posts/${id}`, postClock(merged.value))
     const merge = hasMetRival ? afterRival(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }

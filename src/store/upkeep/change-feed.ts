@@ -2,7 +2,7 @@
  * Tells what other servers write, as if it had been written here.
  *
  *     a page or a search is asked for ─▶ for a minute, every 0.8 s: what changed since the last look?
- *       └─▶ not written here ─▶ `onChange`, `walk.onSeen`; once more after 5 s, when its listings are surely written
+ *       └─▶ not created here ─▶ `onChange`, `walk.onSeen`; once more after 5 s, when its listings are surely written
  *
  * Nobody asks: nothing is read. After a failed look, or while nodes are away and an index query may miss changes,
  * the feed is not current, and pages are kept for seconds only.

@@ -16,7 +16,8 @@ const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shar
 let clock: VirtualClock
 let isIndexAway: boolean
 let queries: number
-let threadsWritten: Promise<void> | undefined
+/** Puts of a bucket type wait for this. */
+let putsHeld: Record<string, Promise<void>>
 let here: { readonly blog: Blog; readonly app: BlogApp }
 let there: Blog
 
@@ -24,9 +25,9 @@ beforeEach(async () => {
   clock = createVirtualClock()
   isIndexAway = false
   queries = 0
-  threadsWritten = undefined
+  putsHeld = {}
   const riak = interceptRiak(memoryRiak(clock), {
-    beforePut: ({ type }) => (type === 'threads' ? threadsWritten : undefined),
+    beforePut: ({ type }) => putsHeld[type],
     beforeQuery: () => {
       queries += 1
       if (isIndexAway) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
@@ -224,12 +225,31 @@ test('a held comment that this server is still writing is not taken for a change
   const told: unknown[] = []
   here.blog.onChange((change) => told.push(change))
   let goOn = (): void => undefined
-  threadsWritten = new Promise((resolve) => (goOn = resolve))
+  putsHeld['threads'] = new Promise((resolve) => (goOn = resolve))
   const added = here.blog.comments.add(id, { author: 'Ada', body: 'Hm.' }, { verdict: 'pending' })
   await readFor(2_000, '/')
   goOn()
   await added
   expect(told).toEqual([])
+})
+
+test('a save that began before the one of this server, and was stored after it, reaches pages and search', async () => {
+  const id = await write('First')
+  await readFor(12_000, '/posts/first')
+  const toldToSearch: string[] = []
+  here.blog.walk.onSeen(({ post }) => toldToSearch.push(`${post.title}: ${post.body}`))
+  const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+  let goOn = (): void => undefined
+  putsHeld['posts'] = new Promise((resolve) => (goOn = resolve))
+  const slow = there.posts.save(id, { body: 'From there.' }, save)
+  await pass(10)
+  putsHeld = {}
+  await withTime(here.blog.posts.save(id, { title: 'From here' }, save))
+  await readFor(3_000, '/posts/first')
+  goOn()
+  await withTime(slow)
+  expect.soft(await readFor(4_000, '/posts/first')).toContain('From there.')
+  expect.soft(toldToSearch.at(-1)).toBe('From here: From there.')
 })
 
 test('a post that its home withdraws leaves the other sites, also where nobody reads its home', async () => {
