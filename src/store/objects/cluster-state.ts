@@ -58,6 +58,11 @@ export class ClusterState {
     return !this.#isTroubled() && (this.#isSingleNode || !this.isInDoubt())
   }
 
+  /** Whether all nodes are back, and may still hand over what was written while they were apart. */
+  isHealing(): boolean {
+    return !this.isSettled() && (this.troubleAgeMs() ?? 0) > 2 * limits.ringLookMs
+  }
+
   /** Whether the first vnode that answers may have an old value, so that pages should read a quorum. */
   mayReadOldValues(): boolean {
     return this.#hasIncompleteNodes || !this.isSettled()

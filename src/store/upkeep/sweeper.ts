@@ -25,7 +25,7 @@ import {
   type StoppablePace,
 } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
-import { logStoreError, ignoreStoreError } from '../../kernel/errors.ts'
+import { logStoreError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import type { IndexJobs, Sweeper } from '../blog/blog.ts'
 import type { CatalogCounts } from '../listings/catalog-counts.ts'
 import { batchesOf, eachBounded, jittered, recurring, sleep } from '../../kernel/async.ts'
@@ -155,7 +155,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
 
 /** Derives again what changed since a time. @param isDeep - also what this server has derived already. */
 async function sweep(
-  { riak, site, derived, rederiver }: SweeperOptions,
+  { riak, site, cluster, derived, rederiver }: SweeperOptions,
   { shouldStop, onHealed }: SweepRun,
   sinceMs: number,
   isDeep: boolean,
@@ -167,11 +167,13 @@ async function sweep(
   for (const type of sources) {
     for await (const page of pageChanges(riak, { type, bucket: site }, sinceMs)) {
       const due = new Map<string, number>()
+      // An older edit from the other side of a partition leaves `changed_int` as it is, and the search must hear of it.
+      const areAllDue = isDeep || (type === 'posts' && cluster.isHealing())
       for (const { key, changedMs } of page) {
         seen++
         newestMs = Math.max(newestMs, changedMs)
         const isKnown = derived.get(`${type}/${key}`) === changedMs
-        if (isDeep || !isKnown) due.set(key, Math.max(changedMs, due.get(key) ?? 0))
+        if (areAllDue || !isKnown) due.set(key, Math.max(changedMs, due.get(key) ?? 0))
       }
       for (const { key, isWritten } of await rederiver.run(type, [...due.keys()], shouldStop)) {
         if (isWritten === undefined) failed++
@@ -202,7 +204,9 @@ async function indexOlder(
       await rederiver.run(type, page, shouldStop)
     }
   }
-  for (const batch of batchesOf(await counts.countedByOldPrograms(), limits.sweepBatch)) {
+  // A blog without tags has no catalog of them, which cannot be proved while nodes are away.
+  const counted = await counts.countedByOldPrograms().catch(ignoreUnsettled)
+  for (const batch of batchesOf(counted ?? [], limits.sweepBatch)) {
     if (shouldStop()) return
     await eachBounded(batch, limits.storeConcurrency, (name) => counts.recount(name))
   }

@@ -222,6 +222,17 @@ describe('the sweeper', () => {
     expect(await isWhole(blog, id)).toBe(true)
   })
 
+  test('a server that starts while a node is away sweeps, also a blog that has no tag yet', async () => {
+    const on = await stage()
+    const id = await leaveBehind(on)
+    const blog = await blogOn(on.riak, { clock: on.clock, isSingleNode: false })
+    on.riak.setHealth(1, 2)
+    blog.sweeper.start()
+    await pass(on.clock, 60_000)
+    await blog.sweeper.stop()
+    expect(await isWhole(blog, id)).toBe(true)
+  })
+
   test('an idle store is written nothing, and read next to nothing', async () => {
     const on = await stage()
     const blog = await on.open()
@@ -315,6 +326,37 @@ describe('the sweeper', () => {
     expect(await blog.sweeper.sweepOnce(0)).toEqual({ seen: 1, healed: 0 })
     await other.stop()
     await blog.stop()
+  })
+
+  test('after nodes have returned it tells the search of an older edit that another server has merged in', async () => {
+    const clock = createVirtualClock()
+    const riak = memoryRiak(clock)
+    const here = await blogOn(riak, { clock, isSingleNode: false })
+    const input = { title: 'Old', status: 'published', tags: ['sea'] } as const
+    const { post } = await here.posts.create(input, { by: 'ann' })
+    await pass(clock, 5_000)
+    let handOver = (): void => undefined
+    const handoff = new Promise<void>((resolve) => (handOver = resolve))
+    const there = await blogOn(interceptRiak(riak, { beforePut: () => handoff }), { clock })
+    const save = { ifMatch: [post.revision], by: 'ann', mode: 'change' } as const
+    riak.setHealth(1, 2)
+    const older = there.posts.save(post.id, { body: 'From there.' }, save)
+    await pass(clock, 1_000)
+    await here.posts.save(post.id, { title: 'From here' }, save)
+    await pass(clock, 1_000)
+    const told: string[] = []
+    here.walk.onSeen((news) => told.push(`${news.post.title}: ${news.post.body}`))
+    here.sweeper.start()
+    await pass(clock, 120_000)
+    expect(told).toEqual([])
+
+    riak.setHealth(2, 2)
+    handOver()
+    await older
+    await there.sweeper.sweepOnce(0)
+    await pass(clock, 90_000)
+    await here.sweeper.stop()
+    expect(told.at(-1)).toBe('From here: From there.')
   })
 
   test('one source that cannot be read does not stop the sweep, and holds the mark back', async () => {
