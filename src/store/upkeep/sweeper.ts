@@ -4,6 +4,7 @@
  *
  *     every minute   what changed in the last hour, except what this server has derived already
  *     every hour     everything that changed in the last day
+ *     after a heal   for five minutes also the posts that this server has derived already
  *     after a cut    everything that changed since another data centre fell silent, for some hours
  *     at the start   everything that changed since the stored mark, and what older versions stored without index entries
  *
