@@ -10,7 +10,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { generateDtsBundle } from 'dts-bundle-generator'
-import { format } from 'oxfmt'
+import { format, type FormatConfig } from 'oxfmt'
 import ts from 'typescript'
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
@@ -47,7 +47,7 @@ function declarations(): string {
 }
 
 const record = at('package.d.ts')
-const style = JSON.parse(readFileSync(at('../../.oxfmtrc.json'), 'utf8')) as object
+const style = JSON.parse(readFileSync(at('../../.oxfmtrc.json'), 'utf8')) as FormatConfig
 const { code } = await format(record, declarations(), style)
 
 if (process.argv.includes('--check')) {
