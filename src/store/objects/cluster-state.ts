@@ -60,6 +60,7 @@ export class ClusterState {
 
   /** Whether all nodes are back, and may still hand over what was written while they were apart. */
   isHealing(): boolean {
+    // While a node is away, each look at the ring notes trouble anew.
     return !this.isSettled() && (this.troubleAgeMs() ?? 0) > 2 * limits.ringLookMs
   }
 
