@@ -34,7 +34,8 @@ export async function whenFolderIsFree<T>(
   attempt: () => Promise<T>,
   serverPatienceMs = 0,
 ): Promise<T> {
-  const since = machine.clock.monotonicMs()
+  /** Each holder has its own time to finish: several commands may wait in line. */
+  let awaited: { readonly pid: number | undefined; readonly sinceMs: number } | undefined
   let isTold = false
   for (;;) {
     let locked: unknown
@@ -53,7 +54,10 @@ export async function whenFolderIsFree<T>(
         : holder.lifetime === 'command'
           ? commandPatienceMs
           : serverPatienceMs
-    if (machine.clock.monotonicMs() - since >= patienceMs) throw taken(environment, holder, locked)
+    const nowMs = machine.clock.monotonicMs()
+    if (awaited === undefined || awaited.pid !== holder?.pid)
+      awaited = { pid: holder?.pid, sinceMs: nowMs }
+    if (nowMs - awaited.sinceMs >= patienceMs) throw taken(environment, holder, locked)
     if (!isTold && holder?.lifetime === 'command') {
       const who = `${holder.program} (process ${holder.pid})`
       terminal.tell(`Waiting for ${who}, which has the data folder.`)

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { CommandError } from '../../../terminal/command-error.ts'
 import { folderTrouble } from '../../../terminal/folder-trouble.ts'
 import { clusterCookie } from '../../laboratory/place.ts'
@@ -11,7 +11,7 @@ import { sessionSecret } from '../../../commands/machine/session-secret.ts'
 import { OperationError } from '../../../kernel/errors.ts'
 import { readEnvironment } from '../../../commands/machine/environment.ts'
 import { whenFolderIsFree } from '../../commands/data-folder.ts'
-import { writeNodeFile } from '../../commands/node-file.ts'
+import { firstNode, removeNodeFile, writeNodeFile } from '../../commands/node-file.ts'
 import { systemClock } from '../../../runtime/system-clock.ts'
 import { cryptoRandom } from '../../../runtime/crypto-random.ts'
 
@@ -89,6 +89,33 @@ test('a node waits for its own part of the folder, though another node runs ther
   tried = 0
   await expect(whenFolderIsFree(parts, open)).rejects.toThrow('in use by ringpost serve')
   rmSync(place, { recursive: true })
+})
+
+test('a command that has long waited for one command also waits for the next', async () => {
+  const dataFolder = mkdtempSync(join(tmpdir(), 'ringpost-folder-'))
+  onTestFinished(() => {
+    rmSync(dataFolder, { recursive: true })
+  })
+  const address = { host: '127.0.0.1', port: 1 }
+  await writeNodeFile(dataFolder, {
+    ...{ pid: process.pid, name: firstNode, lifetime: 'command', program: 'ringpost import' },
+    ...{ pb: address, control: { ...address, secret: 'a secret' } },
+  })
+  let nowMs = 0
+  const parts = {
+    environment: { dataFolder },
+    machine: { clock: { ...systemClock(), monotonicMs: () => nowMs } },
+    terminal: { tell: () => undefined },
+  }
+  /** Every attempt takes five seconds. From the fifth on, the folder is held by a process without a node file. */
+  const freeAt = (freeMs: number) => async (): Promise<string> => {
+    nowMs += 5_000
+    if (nowMs === 25_000) await removeNodeFile(dataFolder, process.pid)
+    if (nowMs < freeMs) throw new OperationError('BLOG_UNAVAILABLE', 'the disk is locked')
+    return 'open'
+  }
+  expect(await whenFolderIsFree(parts, freeAt(35_000))).toBe('open')
+  await expect(whenFolderIsFree(parts, freeAt(Infinity))).rejects.toThrow('by another process')
 })
 
 describe('a file stands where the data folder must be', () => {
