@@ -12,6 +12,7 @@ import { memoryRiak } from '../../support/open-blog.ts'
 import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
 import { sendAs, severalSites, signIn, takeAt } from '../../support/several-sites.ts'
 import type { SeveralSites, TestSite } from '../../support/several-sites.ts'
+import { createVirtualClock } from '../../support/virtual-clock.ts'
 
 let server: SeveralSites
 let home: TestSite
@@ -238,9 +239,11 @@ describe('a post that other sites show', () => {
   test('costs the same reads, however many sites there are and show it', async () => {
     const costs: number[][] = []
     for (const count of [2, 12]) {
-      const riak = memoryRiak()
+      // The clock stands still, so that no look of the change feed is counted with a page.
+      const clock = createVirtualClock()
+      const riak = memoryRiak(clock)
       const names = Array.from({ length: count }, (_, at) => `s${at}`)
-      server = await severalSites(riak, names)
+      server = await severalSites(riak, names, { clock })
       home = server.site('blog')
       const posts = [await publish('Roses'), await publish('Tulips')]
       for (const name of names) for (const post of posts) await take(name, post)
