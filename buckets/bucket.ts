@@ -92,6 +92,9 @@ export interface JsonCodec<T> {
   readonly encode: (value: T) => Uint8Array
 }
 
+/** In the reason of a value with a later schema; `doctor` picks its advice by it. */
+export const writtenByNewer = 'was written by a newer program'
+
 /** Signs of JSON that can be parsed but not written again: lone surrogates, numbers beyond doubles, deep nesting. */
 const suspicious =
   /\\u[dD][89a-fA-F]|\d[eE]\+?\d{3}|\d{300}|\[\s*\[\s*\[\s*\[|(?:\{\s*"[^"]{0,40}"\s*:\s*){12}/
@@ -124,7 +127,7 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
       const version = schemaOf(json)
       if (version !== undefined && version > schemaVersion) {
         return unreadable(
-          `${name}: schema ${version} was written by a newer program; this one reads up to ${schemaVersion}`,
+          `${name}: schema ${version} ${writtenByNewer}; this one reads up to ${schemaVersion}`,
         )
       }
       const parsed = schema.safeParse(json)

@@ -307,3 +307,10 @@ export type CallKind = keyof typeof callKinds
 export const noCalls = Object.fromEntries(
   Object.keys(callKinds).map((kind) => [kind, 0]),
 ) as Readonly<Record<CallKind, number>>
+
+/** Why a connection failed, where neither the system nor TLS has a code for it. `doctor` picks its advice by these. */
+export const connectFailures = {
+  otherProtocol: 'it speaks HTTP or something else, not Protocol Buffers',
+  securityOff: 'its security is off, and RIAK_USER is for nodes where it is on',
+  signInRefused: 'may not sign in',
+} as const

@@ -2,6 +2,7 @@
 
 import { inMs } from '../../kernel/counted.ts'
 import type { StoreError } from '../../kernel/errors.ts'
+import { connectFailures } from '../../riak/riak-kv.ts'
 import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'
 import type { Subject } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -69,10 +70,10 @@ function adviceFor(reason: string, address: string): string {
       'authority in the file RIAK_TLS_CA'
     )
   }
-  if (/may not sign in/.test(reason)) {
+  if (reason.includes(connectFailures.signInRefused)) {
     return 'compare RIAK_USER with riak admin security print-users, and this machine’s address with print-sources'
   }
-  if (/security is off/.test(reason)) {
+  if (reason.includes(connectFailures.securityOff)) {
     return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
   }
   if (/ECONNREFUSED/.test(reason)) {
@@ -81,7 +82,7 @@ function adviceFor(reason: string, address: string): string {
       `${address} out of RIAK_NODES; else compare it with listener.protobuf.internal of its riak.conf`
     )
   }
-  if (/not Protocol Buffers/.test(reason)) {
+  if (reason.includes(connectFailures.otherProtocol)) {
     return 'name the port of listener.protobuf.internal in its riak.conf: 8087, where HTTP has 8098'
   }
   if (/EHOSTUNREACH|ENETUNREACH/.test(reason)) {

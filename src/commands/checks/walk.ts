@@ -9,7 +9,7 @@
 
 import { authors } from '../../../buckets/authors/bucket.ts'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import type { Parsed } from '../../../buckets/bucket.ts'
+import { writtenByNewer, type Parsed } from '../../../buckets/bucket.ts'
 import { comments } from '../../../buckets/comments/bucket.ts'
 import { drafts } from '../../../buckets/drafts/bucket.ts'
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
@@ -295,7 +295,7 @@ function judgeObject(
 function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
   const all = facts.flatMap(({ type, unreadable }) => unreadable.map((each) => ({ type, ...each })))
   const findings = all.map(({ type, key, reason }) => {
-    const isNewer = reason.includes('newer program')
+    const isNewer = reason.includes(writtenByNewer)
     const advice = isNewer
       ? 'a newer Ringpost wrote it: run that version on every server (nothing is lost, and nothing is written over it)'
       : rebuilt.has(type) && type !== 'posts' && type !== 'comments'

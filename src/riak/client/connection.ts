@@ -5,7 +5,7 @@ import { utf8 } from '../../kernel/bytes.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import type { Message } from '../../wire/fields.ts'
 import { messageCodes, decodeMessage, nameOfCode } from '../../wire/messages.ts'
-import type { RiakLogin } from '../riak-kv.ts'
+import { connectFailures, type RiakLogin } from '../riak-kv.ts'
 import type { Clock, Timer } from '../../kernel/ports.ts'
 import { FrameDecoder } from '../../wire/frame.ts'
 
@@ -161,9 +161,7 @@ export class Answers {
     for (;;) {
       const event = this.#frames.next()
       if (event.kind === 'more') return answers
-      if (event.kind === 'too-long') {
-        throw new Error('it speaks HTTP or something else, not Protocol Buffers')
-      }
+      if (event.kind === 'too-long') throw new Error(connectFailures.otherProtocol)
       if (event.kind === 'empty') throw new Error('an answer without a code')
       answers.push({ code: event.code, message: decoded(event.code, event.body) })
     }

@@ -11,7 +11,7 @@
 import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
-import type { RiakLogin } from '../riak-kv.ts'
+import { connectFailures, type RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../../wire/messages.ts'
 import { Answers } from './connection.ts'
 import { utf8 } from '../../kernel/bytes.ts'
@@ -41,7 +41,7 @@ export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
   const isOff = await refusal(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
   if (isOff !== undefined) {
     if (login.mayBePlain && /STARTTLS not allowed/.test(isOff)) return plain
-    throw new Error('its security is off, and RIAK_USER is for nodes where it is on')
+    throw new Error(connectFailures.securityOff)
   }
 
   const { user, password, ca, certificate } = login
@@ -56,7 +56,7 @@ export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
     password: Buffer.from(password),
   })
   const why = await refusal(secured, asked, messageCodes.RpbAuthResp)
-  if (why !== undefined) throw new Error(`"${user}" may not sign in: ${why}`)
+  if (why !== undefined) throw new Error(`"${user}" ${connectFailures.signInRefused}: ${why}`)
   return secured
 }
 

@@ -41,6 +41,8 @@ describe('the addresses of RIAK_NODES', () => {
     ['getaddrinfo ENOTFOUND riak3', /correct RIAK_NODES, or the name service/],
     ['connect EHOSTUNREACH 10.0.0.3:8087', /is it up, and is there a route/],
     ['it speaks HTTP or something else, not Protocol Buffers', /listener.protobuf.internal/],
+    ['"blog" may not sign in: Authentication failed', /compare RIAK_USER with/],
+    ['its security is off, and RIAK_USER is for nodes where it is on', /RIAK_TLS=optional/],
     ['CERT_HAS_EXPIRED: certificate has expired', /a new certificate.*ssl.certfile/],
     ['CERT_NOT_YET_VALID: certificate is not yet valid', /the clock of this machine/],
     [
