@@ -2,9 +2,10 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '../../src/http/app.tsx'
+import { limits } from '../../src/kernel/limits.ts'
 import { fill, type Filled, requests } from '../support/filled-blog.ts'
 import { recordingLog } from '../support/open-blog.ts'
-import { realClock } from '../support/real-clock.ts'
+import { patientClock } from '../support/patient-clock.ts'
 import { rounds } from '../support/rounds.ts'
 
 const small = 10
@@ -12,17 +13,22 @@ const large = rounds(2_000, 10_000)
 
 describe(`requests a whole page costs (${small} and ${large} posts)`, () => {
   const opened: (Filled & { readonly app: ReturnType<typeof createApp> })[] = []
+  /** Once the blogs are filled nothing ages, so that a slow machine does not read more than a fast one. */
+  let stoppedMs: number | undefined
   beforeAll(async () => {
     for (const posts of [small, large]) {
-      const filled = await fill(posts)
+      const running = patientClock()
+      const clock = { ...running, monotonicMs: () => stoppedMs ?? running.monotonicMs() }
+      const filled = await fill(posts, { clock })
       const app = createApp({
         blog: filled.blog,
-        clock: realClock(),
+        clock,
         log: recordingLog(),
         config: { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' },
       })
       opened.push({ ...filled, app })
     }
+    stoppedMs = patientClock().monotonicMs() + limits.pageUnrestMs
   })
   afterAll(async () => {
     for (const { app, blog } of opened) {

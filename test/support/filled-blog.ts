@@ -1,6 +1,7 @@
 /** A blog of many posts on the memory backend, and a count of what reading it costs. */
 
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
+import type { Clock } from '../../src/kernel/ports.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 
@@ -10,9 +11,12 @@ export interface Filled {
 }
 
 /** `posts` posts, ten hours apart from 2001 on, tagged `all` and `t0` to `t9`. */
-export async function fill(posts: number): Promise<Filled> {
+export async function fill(
+  posts: number,
+  options: { readonly clock?: Clock } = {},
+): Promise<Filled> {
   const riak = memoryRiak()
-  const blog = await blogOn(riak)
+  const blog = await blogOn(riak, options)
   let next = 0
   const author = async (): Promise<void> => {
     for (let n = next++; n < posts; n = next++) {
