@@ -256,6 +256,6 @@ describe('a post that other sites show', () => {
     }
     expect(costs[1]).toEqual(costs[0])
     // One more for each post that is at home elsewhere.
-    expect(Math.max(...costs.flat())).toBeLessThan(20)
+    expect(Math.max(...costs.flat())).toBeLessThan(16)
   })
 })
