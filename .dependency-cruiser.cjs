@@ -290,7 +290,7 @@ module.exports = {
     {
       name: 'pure layers touch no built-in, except for hashes',
       severity: 'error',
-      from: { path: pure, pathNot: '^src/kernel/sha256.ts$' },
+      from: { path: pure, pathNot: '^src/kernel/ids.ts$' },
       to: { dependencyTypes: ['core'] },
     },
     {

@@ -13,7 +13,7 @@
  */
 
 import { z } from 'zod'
-import { hashPattern, isHash, isId } from '../src/kernel/ulid.ts'
+import { hashPattern, isHash, isId } from '../src/kernel/ids.ts'
 import { canonicalBytes, canonicalJson } from './canonical-json.ts'
 import { timeMsMax } from './lattice.ts'
 

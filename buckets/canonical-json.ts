@@ -4,7 +4,7 @@
  */
 
 import { assert } from '../src/kernel/errors.ts'
-import { sha256 } from '../src/kernel/sha256.ts'
+import { sha256 } from '../src/kernel/ids.ts'
 
 const utf8 = new TextEncoder()
 

@@ -8,8 +8,7 @@ import { compareText, oneLine } from '../src/kernel/text.ts'
 import { timeTextSchema } from './bucket.ts'
 import { textSet } from './lattice.ts'
 import { relationSet, type Relation } from './relations.ts'
-import { slugKey, slugify } from './slug-text.ts'
-import { namesOfTags, taggedWith } from './tags.ts'
+import { slugKey, slugify, namesOfTags, taggedWith } from './names.ts'
 
 /** What a post holds in a field of its kind, such as the ingredients of a recipe. */
 export type DataValue = string | number | boolean | readonly string[]
@@ -137,7 +136,7 @@ export interface PostFields extends TextFields, Flags {
   readonly title: string
   /** Markdown, LF line ends. */
   readonly body: string
-  /** Tag keys (`tags.ts`), sorted, unique. */
+  /** Tag keys (`names.ts`), sorted, unique. */
   readonly tags: readonly string[]
   /** Tags as their author wrote them, where that is not the key; sorted. Absent: none. */
   readonly tagNames?: readonly string[]

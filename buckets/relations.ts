@@ -12,8 +12,7 @@
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../src/kernel/text.ts'
 import { isSameJson } from './canonical-json.ts'
-import { isSlug, slugKey } from './slug-text.ts'
-import { tagKey } from './tags.ts'
+import { isSlug, slugKey, tagKey } from './names.ts'
 
 /** Posts that one text links to and that say so in "Mentioned in"; further links are links alone. */
 const linkedPostsMax = 200

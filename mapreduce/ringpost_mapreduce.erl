@@ -270,7 +270,7 @@ current(<<"published">>, <<"post">>, false, {Month, AtMs}, Others) ->
 current(_Status, _Kind, _Unlisted, _Time, _Others) ->
     [].
 
-%% Source: `buckets/bylines.ts'.
+%% Source: `buckets/names.ts'.
 author_keys(Byline) ->
     Nobody = [<<>>, <<"jr">>, <<"sr">>, <<"phd">>, <<"ph-d">>, <<"md">>, <<"inc">>, <<"ltd">>],
     Keys = [author_key(Name) || Name <- binary:split(Byline, <<", ">>, [global])],

@@ -9,7 +9,7 @@
  */
 
 import type { Location } from '../src/kernel/location.ts'
-import { authorKeys } from '../buckets/bylines.ts'
+import { authorKeys } from '../buckets/names.ts'
 import { commentClock, commentVersion, effectiveStatus } from '../buckets/comments/bucket.ts'
 import type { CommentValue } from '../buckets/comments/schema.ts'
 import { nextClock } from '../buckets/lattice.ts'

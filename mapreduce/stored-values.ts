@@ -17,7 +17,7 @@ import { postFieldNames, type PostFields } from '../buckets/post-fields.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
 import { isJsonObject } from '../src/kernel/json.ts'
-import { isHash as isSha256 } from '../src/kernel/ulid.ts'
+import { isHash as isSha256 } from '../src/kernel/ids.ts'
 
 export type JsonObject = Readonly<Record<string, unknown>>
 

@@ -30,7 +30,7 @@ import {
   postFieldsSchema,
   type PostFields,
 } from '../post-fields.ts'
-import { slugKey } from '../slug-text.ts'
+import { slugKey } from '../names.ts'
 
 /** Older drafts of a post that are kept for their author, and the bytes of all drafts together. */
 const draftAsideMax = 10

@@ -11,7 +11,7 @@
  */
 
 import { decodeUri } from '../../src/kernel/text.ts'
-import { slugify } from '../slug-text.ts'
+import { slugify } from '../names.ts'
 import { contentTypeOf, fileEndings } from './file-types.ts'
 
 const hash = '[0-9a-f]{64}'

@@ -12,7 +12,7 @@ import { z } from 'zod'
 import { mediaType } from '../bucket-types.ts'
 import { clockSchema, hashSchema, jsonCodec, newestFirst, type Bucket } from '../bucket.ts'
 import { largerJson, textSet, withUnknown } from '../lattice.ts'
-import { sha256 } from '../../src/kernel/sha256.ts'
+import { sha256 } from '../../src/kernel/ids.ts'
 import { digitsOf } from './addresses.ts'
 
 export interface MediaValue {

@@ -7,7 +7,7 @@ import {
   type PostFieldName,
   type PostFields,
 } from '../post-fields.ts'
-import { namesOfTags } from '../tags.ts'
+import { namesOfTags } from '../names.ts'
 
 /** @param parents - of the first revision there are none. @returns fields that differ from all parents. */
 export function changedFields(

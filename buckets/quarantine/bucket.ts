@@ -9,7 +9,7 @@ import { z } from 'zod'
 
 import { quarantineType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket, type JsonCodec } from '../bucket.ts'
-import { sha256 } from '../../src/kernel/sha256.ts'
+import { sha256 } from '../../src/kernel/ids.ts'
 import { largerBytes, withUnknown } from '../lattice.ts'
 
 /** Bytes, and where they were found. */

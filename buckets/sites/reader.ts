@@ -10,7 +10,7 @@
 
 import { z } from 'zod'
 
-import { sha256 } from '../../src/kernel/sha256.ts'
+import { sha256 } from '../../src/kernel/ids.ts'
 import { mailKey } from '../../src/kernel/text.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'

@@ -12,7 +12,7 @@ import { compareText } from '../../src/kernel/text.ts'
 import { slugType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { largerJson, unionBy, withUnknown } from '../lattice.ts'
-import { firstCharacters } from '../slug-text.ts'
+import { firstCharacters } from '../names.ts'
 
 export interface Claim {
   readonly postId: string

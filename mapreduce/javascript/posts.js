@@ -158,7 +158,7 @@ function placeRows(post, wanted) {
   return rows.list
 }
 
-/** Source: `buckets/bylines.ts`. */
+/** Source: `buckets/names.ts`. */
 function authorKey(name) {
   var key = name
     .replace(/[A-Z]/g, function (letter) {

@@ -1,6 +1,6 @@
 /** `ringpost doctor`: checks the configuration, the cluster and what is stored, and says what to do. */
 
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { StoreError } from '../kernel/errors.ts'
 import type { KeyAnswer } from '../spam/spam-check.ts'
 import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'

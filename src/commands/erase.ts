@@ -1,7 +1,7 @@
 /** `ringpost erase …`: shows what would be erased, asks, and erases it. Works while a server runs. */
 
 import { createInterface } from 'node:readline/promises'
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { ownNames } from '../kernel/own-names.ts'
 import type {
   Blog,

@@ -1,6 +1,6 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { exportTo } from '../export/export-to.ts'
 import type { Layout, Manifest } from '../export/format.ts'
 import { PlaceTakenError } from '../export/workspace.ts'

@@ -15,7 +15,7 @@ import {
   type GraphTable,
 } from '../export/graph/graph-export.ts'
 import { blocksOf } from '../export/lines.ts'
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { publicUrl } from './machine/environment.ts'
 import { withBlog, type StoreRequest } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'

@@ -1,6 +1,6 @@
 /** `ringpost index rebuild` and `ringpost index verify`. */
 
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
 import { showProgress, type Progress } from '../terminal/progress.ts'

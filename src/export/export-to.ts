@@ -15,7 +15,7 @@
 import { appendFileSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 
-import { sha256, Sha256 } from '../kernel/sha256.ts'
+import { sha256, Sha256 } from '../kernel/ids.ts'
 import { digitsOf, filesIn } from '../../buckets/media/addresses.ts'
 import { media as mediaBucket, type MediaValue } from '../../buckets/media/bucket.ts'
 import { StoreError, assert } from '../kernel/errors.ts'

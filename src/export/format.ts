@@ -13,7 +13,7 @@
 import { z } from 'zod'
 import { limits } from '../kernel/limits.ts'
 import type { Copy, CopyType } from '../store/blog/blog.ts'
-import { hashPattern } from '../kernel/ulid.ts'
+import { hashPattern } from '../kernel/ids.ts'
 import { parsedJson } from '../kernel/json.ts'
 import type { MediaValue } from '../../buckets/media/bucket.ts'
 import { endingOf } from '../../buckets/media/file-types.ts'

@@ -2,7 +2,7 @@
 
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError } from './archive.ts'
-import type { Sha256 } from '../kernel/sha256.ts'
+import type { Sha256 } from '../kernel/ids.ts'
 
 /** The longest record: an object of the largest size in base64. */
 const exportLineCharsMax = 4_194_304

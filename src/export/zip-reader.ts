@@ -14,7 +14,7 @@ import { isUtf8 } from 'node:buffer'
 import { crc32 } from 'node:zlib'
 import { Entry, getFileNameLowLevel, openPromise, validateFileName, type ZipFile } from 'yauzl'
 
-import { counted } from '../kernel/counted.ts'
+import { counted } from '../kernel/text.ts'
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError, chunksOf, inWords, type ArchiveReader } from './archive.ts'
 

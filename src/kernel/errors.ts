@@ -7,7 +7,7 @@
  * Source: Level/abstract-level README "Errors"; jepsen-io/maelstrom doc/protocol.md "Errors".
  */
 
-import { counted } from './counted.ts'
+import { counted } from './text.ts'
 import type { Fault, Reason } from './faults.ts'
 import type { Log, LogLevel } from './ports.ts'
 

@@ -1,8 +1,7 @@
 /** What moderators read about new comments. Plain text: what readers wrote stays text. */
 
-import { counted } from '../kernel/counted.ts'
-import { sha256 } from '../kernel/sha256.ts'
-import { compareText, quoted } from '../kernel/text.ts'
+import { sha256 } from '../kernel/ids.ts'
+import { counted, compareText, quoted } from '../kernel/text.ts'
 import type { QueuedComment } from '../store/blog/blog.ts'
 import type { Letter } from './letters.ts'
 

@@ -34,7 +34,7 @@ import { openMedia } from './media/media.ts'
 import { openRelations } from './listings/relations.ts'
 import { PostSource, PostAbsence } from './posts/post-source.ts'
 import { PostWriter } from './posts/post-writer.ts'
-import { openPostWalk, postNews } from './posts/post-walk.ts'
+import { openPostWalk } from './posts/post-walk.ts'
 import { openPosts } from './posts/posts.ts'
 import { Objects } from './objects/read-merge-write.ts'
 import { ClusterState } from './objects/cluster-state.ts'
@@ -134,9 +134,9 @@ export function assembleBlog(options: BlogOptions): Blog {
     emit,
     log,
     derived,
-    tellSearch: (merged) => searchListeners.tell(postNews(merged)),
+    tellSearch: searchListeners.tell,
   })
-  const desk = openDesk({ ...core, source })
+  const desk = openDesk({ ...core, source, onChange })
 
   const commentSource = new CommentSource({ ...core, tellOwnWrite })
   const commentDeriver = new CommentDeriver({
@@ -146,13 +146,9 @@ export function assembleBlog(options: BlogOptions): Blog {
     derived,
     erasedPosts: erased,
   })
-  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
+  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source, onChange })
   const counter = new SpamCounter(core)
   const reports = openSpamReports(core, commentSource)
-  onChange((change) => {
-    if (change.kind === 'comment') commentQueue.changed()
-    if (change.kind === 'post') desk.changed()
-  })
 
   const accounts = new AccountSource(core)
   const media = openMedia(core)

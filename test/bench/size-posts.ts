@@ -6,7 +6,7 @@
  */
 
 import type { SourceItem, SourcePost } from '../../src/import/source/import-source.ts'
-import { derivedId } from '../../src/kernel/ulid.ts'
+import { derivedId } from '../../src/kernel/ids.ts'
 import { type Below, seeded } from './blog-data.ts'
 
 const firstMs = Date.UTC(2004, 0, 1)

@@ -1,6 +1,6 @@
 /** A form of a page as a browser sends it: what is hidden, typed and ticked, and the button pressed. */
 
-import { unescapeHtml } from '../../src/http/markdown/html-cuts.ts'
+import { unescapeHtml } from '../../src/kernel/text.ts'
 
 function attributesOf(tag: string): ReadonlyMap<string, string> {
   const found = [...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].slice(1)

@@ -2,7 +2,7 @@
 
 import { createApp } from '../../src/http/app.tsx'
 import type { Blog, Role } from '../../src/store/blog/blog.ts'
-import { unescapeHtml } from '../../src/http/markdown/html-cuts.ts'
+import { unescapeHtml } from '../../src/kernel/text.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { sentForm } from './sent-form.ts'

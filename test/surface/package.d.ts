@@ -1347,6 +1347,7 @@ interface PageServer {
     make: (c: Context<Env>, isOwn: boolean) => Promise<Page>,
   ): (c: Context<Env>) => Promise<Response>
   once(c: Context<Env>, page: Page): Promise<Response>
+  privately(c: Context<Env>, page: Page): Promise<Response>
   fromMemory(
     request: Request,
     bindings: NodeBindings | undefined,

@@ -1,6 +1,6 @@
 /** Checks of the blog itself: its accounts, waiting comments, last export, and further sites. */
 
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 import { reservedNames } from '../../kernel/own-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../store/blog/blog.ts'
 import type { Subject } from './check.ts'

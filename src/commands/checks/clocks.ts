@@ -9,7 +9,7 @@
  * which of two concurrent edits is the later one.
  */
 
-import { inMs } from '../../kernel/counted.ts'
+import { inMs } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import type { AnsweringNode } from './ask-nodes.ts'

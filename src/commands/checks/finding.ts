@@ -1,6 +1,6 @@
 /** The result of a check, for people and for programs. */
 
-import { listed } from '../../kernel/counted.ts'
+import { listed } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 
 /** For `--json`: these names must not change. */

@@ -1,6 +1,6 @@
 /** Whether each node of RIAK_NODES answers and runs a known version of Riak, and what to do about one that does not. */
 
-import { inMs } from '../../kernel/counted.ts'
+import { inMs } from '../../kernel/text.ts'
 import type { StoreError } from '../../kernel/errors.ts'
 import { connectFailures } from '../../riak/riak-kv.ts'
 import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'

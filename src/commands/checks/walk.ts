@@ -29,7 +29,7 @@ import type { RiakKv, Sibling } from '../../riak/riak-kv.ts'
 import type { Subject } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { Location } from '../../kernel/location.ts'
-import { counted, listed } from '../../kernel/counted.ts'
+import { counted, listed } from '../../kernel/text.ts'
 import {
   inOneLine,
   list,

@@ -19,7 +19,7 @@ import type { Blog } from '../../store/blog/blog.ts'
 import type { Environment } from './environment.ts'
 import type { Machine } from './machine.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 
 /** The link holds this long. */
 export const setupLinkMs = 3_600_000

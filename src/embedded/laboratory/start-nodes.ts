@@ -10,7 +10,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 import { openLab } from './lab-app.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { listenForEnding, type Ending } from '../../terminal/ending.ts'

@@ -15,7 +15,7 @@ import { askReport, type SeenNode, type NodeReport } from '../commands/node-repo
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './place.ts'
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 
 /** @throws CommandError (1) if no node runs. */
 export async function showNodes(dataFolder: string, terminal: Terminal): Promise<void> {

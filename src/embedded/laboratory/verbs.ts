@@ -9,7 +9,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { wipeDisk } from '../node/wipe-disk.ts'
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import type { Laboratory } from '../commands/host.ts'
 import {

@@ -9,7 +9,7 @@ import {
   targetKey,
 } from '../../../buckets/relations.ts'
 import type { Relation, TargetKind } from '../../../buckets/relations.ts'
-import { tagName } from '../../../buckets/tags.ts'
+import { tagName } from '../../../buckets/names.ts'
 import { batchesOf } from '../../kernel/async.ts'
 import type { Blog, PostView } from '../../store/blog/blog.ts'
 

@@ -15,7 +15,7 @@ import {
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
 import { inItsWords } from '../common/frame.ts'
-import { hashTag } from '../request/headers.ts'
+import { hashTag } from '../../kernel/ids.ts'
 import { fillWith } from '../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'
 import {

@@ -1,12 +1,12 @@
 /** The bar above public pages for somebody who is signed in: change this post, write, moderate; their name leads to the rest. */
 
-import { escapeHtml } from '../markdown/html-cuts.ts'
-import type { Blog, PostView } from '../../store/blog/blog.ts'
+import { escapeHtml } from '../../kernel/text.ts'
+import type { PostView } from '../../store/blog/blog.ts'
 import { documentLanguage } from '../pages/layout.tsx'
 import { likedLanguages } from '../request/headers.ts'
 import { speechTo } from '../words/speech.ts'
 import { editorPath, newPostPath } from './common/addresses.ts'
-import { mayWrite, readSession, reaches } from './common/signed-in.ts'
+import { mayWrite, reaches, type SignedIn } from './common/signed-in.ts'
 
 interface PageSubject {
   /** The post that the page shows. */
@@ -17,15 +17,13 @@ interface PageSubject {
  * It speaks the language of whoever is signed in, as the pages that it leads to.
  *
  * @param around - language of the page around it.
- * @returns HTML for each page; '' for everybody else, and where the session cannot be read.
+ * @returns HTML for each page.
  */
 export async function visitorBar(
-  blog: Blog,
+  signedIn: SignedIn,
   headers: Headers,
   around: string,
 ): Promise<(page: PageSubject) => string> {
-  const signedIn = await readSession({ blog }, headers).catch(() => undefined)
-  if (signedIn === undefined) return () => ''
   const speech = await speechTo(likedLanguages(headers.get('accept-language')), 'UTC')
   const words = speech.admin.visitorBar
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)

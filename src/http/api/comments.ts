@@ -4,18 +4,19 @@ import { z } from 'zod'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
-import { derivedId } from '../../kernel/ulid.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView } from '../../store/blog/blog.ts'
 import { previewOf } from '../comments/comment-draft.ts'
-import { demandOpen } from '../comments/closed.ts'
+import { demandOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../common/links.ts'
 import type { Web } from '../common/web.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import { WebError, describeError, existing, isStoreAway } from '../request/problem.ts'
 import { senderOf, type RateLimit } from '../request/sender.ts'
-import { endpoint, reaches, type ApiRequest, type Endpoint, type Reply } from './endpoint.ts'
 import {
+  endpoint,
+  reaches,
   idempotencyKey,
   paging,
   readTuning,
@@ -23,7 +24,8 @@ import {
   writeTuning,
   writing,
   findWords,
-} from './parameters.ts'
+} from './endpoint.ts'
+import type { ApiRequest, Endpoint, Reply } from './endpoint.ts'
 import { readVisible } from './posts.ts'
 import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
 

@@ -6,9 +6,8 @@ import { typeKey } from '../../../buckets/relations.ts'
 import { limits } from '../../kernel/limits.ts'
 import { walkGraph } from '../common/graph-walk.ts'
 import { existing } from '../request/problem.ts'
-import { endpoint, type Endpoint } from './endpoint.ts'
+import { endpoint, wholeNumber, type Endpoint } from './endpoint.ts'
 import { answers } from './schema-names.ts'
-import { wholeNumber } from './parameters.ts'
 
 /** One walk along relations: how far, and how many nodes. */
 const graphDepthMax = 5

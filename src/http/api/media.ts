@@ -6,8 +6,7 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { mediaPath } from '../../../buckets/media/addresses.ts'
 import { fileShape, takeFile } from '../files/uploads.ts'
-import { endpoint, type Endpoint } from './endpoint.ts'
-import { paging, findWords } from './parameters.ts'
+import { endpoint, paging, findWords, type Endpoint } from './endpoint.ts'
 import { answers, nextSchema, timeSchema } from './schema-names.ts'
 
 const fileSchema = answers('File', 'An uploaded file. Its bytes never change.', {

@@ -6,8 +6,8 @@
 import { z } from 'zod'
 
 import { problems } from '../request/problem.ts'
+import { idempotencyKeyCharsMax } from './endpoint.ts'
 import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
-import { idempotencyKeyCharsMax } from './parameters.ts'
 import { answered, answers, taken } from './schema-names.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 

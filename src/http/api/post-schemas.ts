@@ -17,7 +17,7 @@ import {
 import type { TypedFields } from '../../../buckets/post-fields.ts'
 import type { OpenConflict, PostFields } from '../../../buckets/posts/schema.ts'
 import type { Relation } from '../../../buckets/relations.ts'
-import { namesOfTags, type Tagged } from '../../../buckets/tags.ts'
+import { namesOfTags, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
 import type { Web } from '../common/web.ts'

@@ -15,20 +15,14 @@ import {
   answerHeaders,
   demand,
   endpoint,
-  type ApiRequest,
-  type Caller,
-  type Endpoint,
-  type Reply,
-} from './endpoint.ts'
-import {
   idempotencyKey,
   paging,
   readTuning,
   reading,
   writeTuning,
   writing,
-  type Paging,
-} from './parameters.ts'
+} from './endpoint.ts'
+import type { ApiRequest, Caller, Endpoint, Reply, Paging } from './endpoint.ts'
 import {
   entryShape,
   newPostSchema,

@@ -9,8 +9,7 @@ import {
 } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { existing } from '../request/problem.ts'
-import { endpoint, type Endpoint } from './endpoint.ts'
-import { paging } from './parameters.ts'
+import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { conflictPart, conflictSchema, savedFields } from './post-schemas.ts'
 import { answers, idSchema, nextSchema, timeSchema } from './schema-names.ts'
 

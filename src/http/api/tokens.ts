@@ -8,8 +8,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Scope, TokenInput } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
 import type { Web } from '../common/web.ts'
-import { endpoint, type Endpoint } from './endpoint.ts'
-import { idempotencyKey } from './parameters.ts'
+import { endpoint, idempotencyKey, type Endpoint } from './endpoint.ts'
 import { answers, takes, timeSchema } from './schema-names.ts'
 
 const scope: z.ZodType<Scope> = z

@@ -1,11 +1,10 @@
 /** The links by which a post, as readers see it, leads to other sites: those get a webmention. */
 
 import { limits } from '../../kernel/limits.ts'
-import { parseUrl, unique } from '../../kernel/text.ts'
+import { parseUrl, unique, unescapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 import { bareHost } from '../comments/mention.ts'
 import { createLinks, postPath } from '../common/links.ts'
-import { unescapeHtml } from '../markdown/html-cuts.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 
 /** @param url - the public address of the blog. */

@@ -16,7 +16,7 @@ export interface CommentDraft {
   readonly body: string
   /** Id of the comment it answers, or nothing. */
   readonly parent: string
-  /** When the form was opened (`ticket.ts`); empty on a page that everybody sees. */
+  /** When the form was opened (`admission.ts`); empty on a page that everybody sees. */
   readonly stamp: string
   /** The box for mail about answers is ticked. */
   readonly wantsAnswers?: boolean

@@ -11,7 +11,7 @@
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
 
 import { isReader } from '../../../buckets/sites/reader.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { isId } from '../../kernel/ids.ts'
 
 const method = 'aes-256-gcm'
 const startBytes = 12

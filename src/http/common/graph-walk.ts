@@ -20,15 +20,15 @@ import {
   type Relation,
   type TargetKind,
 } from '../../../buckets/relations.ts'
-import { tagName } from '../../../buckets/tags.ts'
+import { tagName } from '../../../buckets/names.ts'
 import { eachBounded, waitAtMost } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { isId } from '../../kernel/ids.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import { postPath, tagPath } from './links.ts'
-import { answerAt } from './related-posts.ts'
+import { answerAt } from './related.ts'
 import type { Web } from './web.ts'
 
 /** One walk along relations: how many calls of the store, and for how long. */

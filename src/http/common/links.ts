@@ -3,7 +3,7 @@
  * `canonical` and `Location`. Built from the configured public address, never from `Host`.
  */
 
-import { tagKey } from '../../../buckets/tags.ts'
+import { tagKey } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isBlank } from '../../kernel/text.ts'
 
@@ -104,3 +104,5 @@ export function appLinks(links: Links): readonly Readonly<Record<string, string>
     { rel: 'EditURI', type: 'application/rsd+xml', href: links.absolute(appPaths.rsd) },
   ]
 }
+
+export const authorPath = (key: string): string => `/authors/${encodeURIComponent(key)}`

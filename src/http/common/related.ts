@@ -1,22 +1,23 @@
-/**
- * "Related posts" below a post: those that share its tags, where a rare tag counts more than a frequent one; of
- * equals the one with the more similar title, then the one published nearest in time.
- *
- *     tags of the post ─▶ its rarest three ─▶ a page of each listing ─┐
- *     posts of its month (read for its neighbours anyway) ────────────┴─▶ scored, the best four
- *
- * It takes a constant number of reads, and the result is kept for a minute. A post that changes on this server leaves
- * all kept results at once, so that a withdrawn one is not named any longer.
- */
+/** The other posts that a post's page names: related ones, its neighbours in time, and those of its relations. */
 
+import { partOf, slugOfTarget, translationOf, type Relation } from '../../../buckets/relations.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
+import { languageTag } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import { compareText } from '../../kernel/text.ts'
-import type { Blog, PostEntry, PostView } from '../../store/blog/blog.ts'
+import { compareText, upperFirst } from '../../kernel/text.ts'
+import type { Blog, PostEntry, PostView, RelatedEntry, SlugAnswer } from '../../store/blog/blog.ts'
 import type { Crossposts } from './crossposts.ts'
 import type { Frame, Frames } from './frame.ts'
-import { relatedToPost, type RelatedToPost } from './related-posts.ts'
+
+// "Related posts" below a post: those that share its tags, where a rare tag counts more than a frequent one; of
+// equals the one with the more similar title, then the one published nearest in time.
+//
+//     tags of the post ─▶ its rarest three ─▶ a page of each listing ─┐
+//     posts of its month (read for its neighbours anyway) ────────────┴─▶ scored, the best four
+//
+// It takes a constant number of reads, and the result is kept for a minute. A post that changes on this server leaves
+// all kept results at once, so that a withdrawn one is not named any longer.
 
 /** Related posts below a post. */
 const relatedPosts = 4
@@ -62,7 +63,7 @@ function likeness(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
  *
  * @param neighbours - ids of the posts before and after, which the page links anyway: they come last.
  */
-export function rankRelated(
+function rankRelated(
   post: PostView,
   candidates: readonly PostEntry[],
   tags: Frame['tags'],
@@ -222,4 +223,154 @@ export async function findNeighbours(
   } catch {
     return none
   }
+}
+
+// What a post's page shows of its relations: who mentions it, the series it is a part of or begins, its translations.
+//
+//     its own relations ─▶ the series, the original      two reads each, three series at most
+//     its names         ─▶ who is related to it          one read a name; more for a few hundred
+//
+// The number of reads does not depend on the number of related posts.
+
+/** Posts in "Mentioned in", and series that a post says it is a part of. */
+const mentionsShown = 6
+const seriesShown = 3
+
+type Named = Pick<PostEntry, 'slug' | 'kind' | 'title'>
+
+export interface Series {
+  readonly title: string
+  /** The post that introduces it; undefined: nobody wrote one. */
+  readonly about: Named | undefined
+  /** The number of this part, if it has one. */
+  readonly place: number | undefined
+  readonly before: Named | undefined
+  readonly after: Named | undefined
+}
+
+export interface Translation extends Named {
+  /** BCP 47. */
+  readonly language: string
+}
+
+export interface RelatedToPost {
+  readonly mentions: readonly RelatedEntry[]
+  readonly mentionsTotal: number
+  readonly parts: readonly RelatedEntry[]
+  readonly series: readonly Series[]
+  /** The post itself among them; empty: it has none. */
+  readonly translations: readonly Translation[]
+  /** Addresses under which others name it: a change there changes the page. */
+  readonly slugs: readonly string[]
+}
+
+export const unrelated: RelatedToPost = {
+  mentions: [],
+  mentionsTotal: 0,
+  parts: [],
+  series: [],
+  translations: [],
+  slugs: [],
+}
+
+interface Deps {
+  readonly blog: Pick<Blog, 'posts' | 'relations'>
+  readonly log: Log
+  /** The blog's language, for texts that are no translations. */
+  readonly language: string
+}
+
+/** @returns undefined where it cannot be read now: the page is shown without it. */
+async function relatedToPost(deps: Deps, post: PostView): Promise<RelatedToPost | undefined> {
+  try {
+    return await read(deps, post)
+  } catch (error) {
+    deps.log.write('debug', 'relations could not be read', { id: post.id, error: String(error) })
+    return undefined
+  }
+}
+
+async function read(deps: Deps, post: PostView): Promise<RelatedToPost> {
+  const { relations } = deps.blog
+  const names = await relations.namesOf(post)
+  const own = post.relations ?? []
+  const original = own.find(({ type, to }) => type === translationOf && slugOfTarget(to))
+  const [toIt, series, siblings] = await Promise.all([
+    relations.to(names, mentionsShown),
+    Promise.all(
+      own
+        .filter(({ type }) => type === partOf)
+        .slice(0, seriesShown)
+        .map((relation) => seriesOf(deps, post, relation)),
+    ),
+    original && translationsOf(deps, original.to),
+  ])
+  const translations =
+    siblings ?? (toIt.translations.length === 0 ? [] : withOriginal(deps, post, toIt.translations))
+  return {
+    // A text may link to a former address of its own.
+    mentions: toIt.others.filter(({ id }) => id !== post.id),
+    mentionsTotal: toIt.total,
+    parts: toIt.parts,
+    series,
+    translations,
+    slugs: names.flatMap((name) => slugOfTarget(name) ?? []),
+  }
+}
+
+/** The post that a target names, and all its names. */
+async function postAt({ blog }: Deps, target: string) {
+  const slug = slugOfTarget(target)
+  if (slug === undefined) return { names: [target] }
+  const answer = await answerAt(blog, slug)
+  if (answer.kind !== 'post' || answer.post.unlisted === true) return { names: [target] }
+  const names = new Set([target, ...(await blog.relations.namesOf(answer.post))])
+  return { post: answer.post, names: [...names] }
+}
+
+async function seriesOf(deps: Deps, post: PostView, part: Relation): Promise<Series> {
+  const { post: about, names } = await postAt(deps, part.to)
+  const { before, after } = await deps.blog.relations.beside(names, { ...post, relations: [part] })
+  const title = about?.title ?? titleOf(part.to)
+  const place = part.properties?.['place']
+  return { title, about, place: typeof place === 'number' ? place : undefined, before, after }
+}
+
+/** `post:riak-from-scratch` → `Riak from scratch`. */
+function titleOf(target: string): string {
+  return upperFirst(target.replace(/^[a-z]+:/, '').replaceAll('-', ' '))
+}
+
+async function translationsOf(deps: Deps, target: string): Promise<readonly Translation[]> {
+  const { post, names } = await postAt(deps, target)
+  const { translations } = await deps.blog.relations.to(names, 0)
+  return post === undefined ? inLanguages(translations) : withOriginal(deps, post, translations)
+}
+
+function withOriginal(
+  { language }: Deps,
+  post: PostView,
+  translations: readonly RelatedEntry[],
+): readonly Translation[] {
+  const { slug, kind, title } = post
+  return [{ slug, kind, title, language }, ...inLanguages(translations)]
+}
+
+function inLanguages(translations: readonly RelatedEntry[]): readonly Translation[] {
+  return translations.flatMap(({ slug, kind, title, relations }) => {
+    const language = languageOf(relations)
+    return language === undefined ? [] : [{ slug, kind, title, language }]
+  })
+}
+
+/** The language of a translation, where its author says a real one. */
+export function languageOf(relations: readonly Relation[] = []): string | undefined {
+  const said = relations.find(({ type }) => type === translationOf)?.properties?.['language']
+  return typeof said === 'string' ? languageTag(said) : undefined
+}
+
+/** What is at an address; a former one leads on to the present one. */
+export async function answerAt({ posts }: Pick<Blog, 'posts'>, slug: string): Promise<SlugAnswer> {
+  const answer = await posts.bySlug(slug)
+  return answer.kind === 'moved' ? posts.bySlug(answer.slug) : answer
 }

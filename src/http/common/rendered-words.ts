@@ -3,7 +3,7 @@
  * footnote. Texts are rendered once, with English ones; a page of another language replaces them.
  */
 
-import { escapeHtml } from '../markdown/html-cuts.ts'
+import { escapeHtml } from '../../kernel/text.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
 import type { Speech } from '../words/speech.ts'
 import { fill, type Words } from '../words/words.ts'

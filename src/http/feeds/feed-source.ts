@@ -2,19 +2,18 @@
 
 import { markOf } from '../../../buckets/media/addresses.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
-import { tagName } from '../../../buckets/tags.ts'
+import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { sha256 } from '../../kernel/sha256.ts'
-import { ownAddress, parseUrl } from '../../kernel/text.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { ownAddress, parseUrl, unescapeHtml } from '../../kernel/text.ts'
+import { rebase } from '../markdown/html-cuts.ts'
+import { sha256, isId } from '../../kernel/ids.ts'
 import type { AnyListing, PostView } from '../../store/blog/blog.ts'
 import type { Frame } from '../common/frame.ts'
 import { postPath } from '../common/links.ts'
 import { readEntries } from '../common/read-entries.ts'
 import { descriptionIn } from '../common/rendered-words.ts'
 import type { Web } from '../common/web.ts'
-import { rebase, unescapeHtml } from '../markdown/html-cuts.ts'
 import { withKindFields } from '../pages/kind-fields.tsx'
 
 /** Posts in a feed. */

@@ -3,7 +3,7 @@
 import type { Page } from '../cache/cached-page.ts'
 import { rssDate } from '../words/speech.ts'
 import { xmlText as x, type Feed, type FeedEntry } from './feed-source.ts'
-import { escapeHtml } from '../markdown/html-cuts.ts'
+import { escapeHtml } from '../../kernel/text.ts'
 import { feedPage } from './atom.ts'
 
 function item(entry: FeedEntry): string {

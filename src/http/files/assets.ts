@@ -10,7 +10,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib'
 
 import { presetNames, type PresetName } from '../../../buckets/sites/look.ts'
 import { assert } from '../../kernel/errors.ts'
-import { hashTag } from '../request/headers.ts'
+import { hashTag } from '../../kernel/ids.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'
 import { modulesPrefix, sharedTextModules } from './shared-text-scripts.ts'
 

@@ -13,7 +13,7 @@ import type { Context, Hono } from 'hono'
 
 import { markOf, shortNamePattern } from '../../../buckets/media/addresses.ts'
 import type { Log } from '../../kernel/ports.ts'
-import { isHash } from '../../kernel/ulid.ts'
+import { isHash } from '../../kernel/ids.ts'
 import type { Media, OpenMedia } from '../../store/blog/blog.ts'
 import { matchesNone } from '../request/headers.ts'
 import { patched } from '../metadata/patch.ts'

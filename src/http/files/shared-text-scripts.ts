@@ -8,7 +8,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { hashTag } from '../request/headers.ts'
+import { hashTag } from '../../kernel/ids.ts'
 
 export interface Modules {
   /** Path of the one that imports the others. */

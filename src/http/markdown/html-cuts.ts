@@ -3,7 +3,7 @@
  * double quotes. On such HTML small patterns are enough; on any other they would be wrong.
  */
 
-import { parseUrl } from '../../kernel/text.ts'
+import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 
@@ -122,35 +122,4 @@ export function excerpt(text: string, charsMax: number): string {
   const cut = text.slice(0, charsMax)
   const space = cut.lastIndexOf(' ')
   return `${(space > charsMax / 2 ? cut.slice(0, space) : cut).replace(/[\s.,;:!?-]+$/, '')}…`
-}
-
-const entities: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-}
-
-/** Safe in element content and in quoted attributes. */
-export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (char) => entities[char] ?? char)
-}
-
-const named: Readonly<Record<string, string>> = {
-  amp: '&',
-  lt: '<',
-  gt: '>',
-  quot: '"',
-  apos: "'",
-  nbsp: '\u00a0',
-}
-
-/** The entities that our own renderers write; others stay as they are. */
-export function unescapeHtml(text: string): string {
-  return text.replace(/&(?:#(\d{1,7})|#x([0-9a-f]{1,6})|(\w+));/gi, (whole, decimal, hex, name) => {
-    if (name !== undefined) return named[String(name)] ?? whole
-    const code = decimal !== undefined ? Number(decimal) : Number.parseInt(String(hex), 16)
-    return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : whole
-  })
 }

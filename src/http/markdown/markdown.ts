@@ -10,10 +10,8 @@ import { Marked } from 'marked'
 import { DomHandler, Parser } from 'htmlparser2'
 
 import { withTypedFormulas } from '../../import/html/formulas.ts'
-import { abbreviations, termLists } from './definitions.ts'
 import { eastAsian } from './east-asian.ts'
-import { createFootnotes } from './footnotes.ts'
-import { escapeHtml, unescapeHtml } from './html-cuts.ts'
+import { abbreviations, termLists, createFootnotes } from './markdown-extra.ts'
 import {
   attributeLists,
   commentRules,
@@ -23,7 +21,7 @@ import {
 } from './marked-rules.ts'
 import { playerLines } from './players.ts'
 import { sanitize } from './sanitize.ts'
-import { decodeUri } from '../../kernel/text.ts'
+import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
 
 /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
 const renderInlineCharsMax = 16_384

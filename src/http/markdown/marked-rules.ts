@@ -4,8 +4,7 @@ import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked
 import { createRequire } from 'node:module'
 import type { HLJSApi, LanguageFn } from 'highlight.js'
 
-import { upperFirst } from '../../kernel/text.ts'
-import { escapeHtml } from './html-cuts.ts'
+import { upperFirst, escapeHtml } from '../../kernel/text.ts'
 
 /* Syntax highlighting on the server. */
 

@@ -8,8 +8,7 @@
 
 import type { MarkedExtension } from 'marked'
 
-import { parseUrl } from '../../kernel/text.ts'
-import { escapeHtml, unescapeHtml } from './html-cuts.ts'
+import { parseUrl, escapeHtml } from '../../kernel/text.ts'
 import { lineStart } from './marked-rules.ts'
 
 export interface Player {
@@ -214,22 +213,4 @@ export const playerLines: MarkedExtension = {
       },
     },
   ],
-}
-
-/** Other sites whose films and sounds this text plays: those of posts that are at home there. */
-export function playedFrom(html: string): readonly string[] {
-  const origins = html.matchAll(/<(?:audio|video) src="(https?:\/\/[^/"]+)/g)
-  return [...new Set(Array.from(origins, ([, origin = '']) => origin))]
-}
-
-/** What a page with this text must allow in frames, as sources of a content security policy. */
-export function framesIn(html: string): readonly string[] {
-  if (!html.includes(' data-frame="')) return []
-  const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(
-    ([, address = '']) => {
-      const url = parseUrl(unescapeHtml(address))
-      return url === undefined ? [] : [url.origin + url.pathname]
-    },
-  )
-  return [...new Set(sources)]
 }

@@ -11,7 +11,7 @@ import { fill } from '../words/words.ts'
 import { EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
-import { listingPage } from './listing-page.tsx'
+import { listingPage } from './listings.tsx'
 import { groupBy } from '../../kernel/group-by.ts'
 import { upperFirst } from '../../kernel/text.ts'
 

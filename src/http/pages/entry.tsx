@@ -1,16 +1,17 @@
-/** Posts among others: one with its text, or its beginning, a list of many, and the links to further pages. */
+/** Posts among others: one with its byline and its text or beginning, a list of many, and the links to further pages. */
 
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { tagName, type Tagged } from '../../../buckets/tags.ts'
+import { tagName, authorKey, namesInByline, type Tagged } from '../../../buckets/names.ts'
 import { upperFirst } from '../../kernel/text.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
-import { isoSeconds, useDates, counted, useSpeech } from '../words/speech.ts'
-import { postPath, tagPath } from '../common/links.ts'
+import { postPath, tagPath, authorPath } from '../common/links.ts'
 import { inWordsOf } from '../common/rendered-words.ts'
-import { fill } from '../words/words.ts'
+import type { Web } from '../common/web.ts'
 import { excerpt } from '../markdown/html-cuts.ts'
+import { isoSeconds, useDates, counted, useSpeech } from '../words/speech.ts'
+import { fill } from '../words/words.ts'
 
 /** At the beginning of a line. */
 export function DateLine({ at, property }: { at: string; property?: string }): Child {
@@ -180,4 +181,41 @@ export function Pager(props: {
       )}
     </nav>
   )
+}
+
+type Signed = Pick<PostView, 'author' | 'kind' | 'unlisted'>
+
+/** The names of a byline. Without a path: the post is not on their page, which may not exist then. */
+function signers({ author, kind, unlisted = false }: Signed) {
+  return namesInByline(author).map((name) => {
+    const key = kind === 'post' && !unlisted ? authorKey(name) : ''
+    return { name, path: key === '' ? undefined : authorPath(key) }
+  })
+}
+
+export function AuthorLinks({ post }: { post: Signed }): Child {
+  return (
+    <>
+      {signers(post).map(({ name, path }, at) => (
+        <>
+          {at === 0 ? null : ', '}
+          {path === undefined ? (
+            name
+          ) : (
+            <a class="p-author h-card" href={path} rel="author">
+              {name}
+            </a>
+          )}
+        </>
+      ))}
+    </>
+  )
+}
+
+/** `author` of schema.org: a person, or several. */
+export function authorData({ links }: Web, post: Signed): object {
+  const people = signers(post).flatMap(({ name, path }) =>
+    path === undefined ? [] : [{ '@type': 'Person', name, url: links.absolute(path) }],
+  )
+  return people.length > 1 ? people : { '@type': 'Person', ...people[0], name: post.author }
 }

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { escapeHtml } from '../markdown/html-cuts.ts'
+import { escapeHtml } from '../../kernel/text.ts'
 import { describeError } from '../request/problem.ts'
 import type { Web } from '../common/web.ts'
 import { useWords, type Speech } from '../words/speech.ts'

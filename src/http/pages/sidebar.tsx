@@ -5,14 +5,14 @@ import type { Child } from 'hono/jsx'
 
 import { markOf } from '../../../buckets/media/addresses.ts'
 import { blockNames, ordered, type BlockName, type LookBlock } from '../../../buckets/sites/look.ts'
-import type { SiteSettings, TagCount } from '../../store/blog/blog.ts'
 import { webOrOwnAddress } from '../../kernel/text.ts'
+import type { SiteSettings, TagCount } from '../../store/blog/blog.ts'
+import type { Frame } from '../common/frame.ts'
 import { tagPath } from '../common/links.ts'
+import { inWordsOf } from '../common/rendered-words.ts'
 import { deepenHeadings, rebase } from '../markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
 import { smallerPath } from '../markdown/picture-set.ts'
-import type { Frame } from '../common/frame.ts'
-import { inWordsOf } from '../common/rendered-words.ts'
 import { counted, useSpeech, useWords, type Speech } from '../words/speech.ts'
 import { fillWith } from '../words/words.ts'
 
@@ -154,13 +154,6 @@ export function blocksInOrder(
       (id === 'spam' && !isAsked ? { isHidden: true } : {})),
     id,
   }))
-}
-
-/** The picture of “About me”, where that block is shown and this author has written all the newest posts. */
-export function portraitOf({ settings, newest }: Frame, author: string): string | undefined {
-  const isOnlyAuthor = author !== '' && newest.every((entry) => entry.author === author)
-  const isHidden = settings.look.blocks?.find(({ id }) => id === 'about')?.isHidden === true
-  return isOnlyAuthor && !isHidden ? webOrOwnAddress(settings.aboutPicture) : undefined
 }
 
 export function Sidebar({ frame }: { frame: Frame }): Child {

@@ -5,18 +5,11 @@
  * Hono's `etag` would hash every answer anew, also pages from the cache, whose tag is known; and it has no `If-Match`.
  */
 
-import { createHash } from 'node:crypto'
-
 import { parseAccept } from 'hono/utils/accept'
 
 import { OperationError } from '../../kernel/errors.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import { WebError } from './problem.ts'
-
-/** A strong tag of a text or of bytes, without its quotes. */
-export function hashTag(of: string | Uint8Array): string {
-  return createHash('sha256').update(of).digest('base64url').slice(0, 22)
-}
 
 const quoted = /^(?:W\/)?"([\x21\x23-\x7e\x80-\xff]*)"$/
 

@@ -8,7 +8,7 @@
 
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
 
-import { parseUrl } from '../../kernel/text.ts'
+import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { WebError } from './problem.ts'
 
 /** CSP source of an inline script or style. A hash instead of a nonce, because pages are cached. */
@@ -81,6 +81,24 @@ export function contentSecurityPolicy(options: {
     // defence: frames
     "frame-ancestors 'none'",
   ].join('; ')
+}
+
+/** Other sites whose films and sounds this text plays: those of posts that are at home there. */
+export function playedFrom(html: string): readonly string[] {
+  const origins = html.matchAll(/<(?:audio|video) src="(https?:\/\/[^/"]+)/g)
+  return [...new Set(Array.from(origins, ([, origin = '']) => origin))]
+}
+
+/** What a page with this text must allow in frames, as sources of a content security policy. */
+export function framesIn(html: string): readonly string[] {
+  if (!html.includes(' data-frame="')) return []
+  const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(
+    ([, address = '']) => {
+      const url = parseUrl(unescapeHtml(address))
+      return url === undefined ? [] : [url.origin + url.pathname]
+    },
+  )
+  return [...new Set(sources)]
 }
 
 /** For uploaded files: no script runs, not even in SVG or HTML. */

@@ -20,8 +20,8 @@ import {
   previewOf,
   type Form,
 } from '../comments/comment-draft.ts'
-import { judgeStamp, keepStamp } from '../comments/ticket.ts'
-import { readOwnComments } from '../comments/own-comments.ts'
+import { judgeStamp, keepStamp, commentedPost } from '../comments/admission.ts'
+import { backToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
 import { postPath } from '../common/links.ts'
 import type { Web } from '../common/web.ts'
 import { counted } from '../words/speech.ts'
@@ -38,7 +38,6 @@ import type { Env } from '../request/env.ts'
 import { describeError, logFailure } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
-import { answerPrivately, backToPost, commentedPost, redirectAfterComment } from './comment-sent.ts'
 
 /** A comment that this visitor may change. */
 type Edit = Exclude<Awaited<ReturnType<typeof openEdit>>, Response>
@@ -48,7 +47,7 @@ function notSaved(web: Web, c: Context<Env>, error: unknown, props: EditProps): 
   logFailure(web, c, error)
   const { notSaved: words } = web.frames.known().speech.words.faults
   const form = <EditForm {...props} errors={new Map([['form', words]])} />
-  return answerPrivately(web, c, errorPage(web, error, form))
+  return web.pages.privately(c, errorPage(web, error, form))
 }
 
 function formOf(
@@ -70,7 +69,7 @@ async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Re
   const changed = { ...comment, body: typed.body }
   const again = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
     const page = editPage(web, formOf(edit, typed, rest), status)
-    return answerPrivately(web, c, withHeaders(page, headers))
+    return web.pages.privately(c, withHeaders(page, headers))
   }
   const fault = faultsOf(changed, speech).get('body')
   if (fault !== undefined) return again(422, { errors: new Map([['body', fault]]) })
@@ -100,7 +99,7 @@ async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Re
     const judged = { ...said, verdict: verdict === 'discard' ? ('spam' as const) : verdict }
     const edited = await web.blog.comments.edit(comment.id, { body: typed.body }, judged)
     if (edited === undefined) {
-      return await answerPrivately(web, c, editGonePage(web, path, typed.body))
+      return await web.pages.privately(c, editGonePage(web, path, typed.body))
     }
     return backToPost(web, path, redirectAfterComment(edited), undefined)
   } catch (error) {
@@ -125,7 +124,7 @@ async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
   const named = own.find((each) => each.id === id)
   const typed = form === undefined ? '' : bodyOf(form)
   if (named === undefined) {
-    return answerPrivately(web, c, editClosedPage(web, { path, id, typed }))
+    return web.pages.privately(c, editClosedPage(web, { path, id, typed }))
   }
   const { untilMs } = named
   try {
@@ -136,7 +135,7 @@ async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
     const isSeen =
       typed === '' || (isThere && typeof (await commentedPost(web, comment.postId)) !== 'string')
     if (!isThere || !isSeen) {
-      return await answerPrivately(web, c, editGonePage(web, path, typed))
+      return await web.pages.privately(c, editGonePage(web, path, typed))
     }
     return { web, c, path, own, comment, untilMs }
   } catch (error) {
@@ -152,7 +151,7 @@ export async function showCommentEdit(web: Web, c: Context<Env>): Promise<Respon
   const edit = await openEdit(web, c, undefined)
   if (edit instanceof Response) return edit
   const form = formOf(edit, { body: edit.comment.body, stamp: '' })
-  return answerPrivately(web, c, editPage(web, form))
+  return web.pages.privately(c, editPage(web, form))
 }
 
 export async function receiveCommentEdit(

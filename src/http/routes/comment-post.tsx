@@ -3,12 +3,11 @@
 import type { Context } from 'hono'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
-import { isSlug } from '../../../buckets/slug-text.ts'
+import { isSlug } from '../../../buckets/names.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { demandOpen } from '../comments/closed.ts'
 import {
   draftOf,
   faultWords,
@@ -19,8 +18,16 @@ import {
 } from '../comments/comment-draft.ts'
 import { CommentForm, type CommentDraft } from '../comments/comment-form.tsx'
 import type { Visit } from '../comments/comment-section.tsx'
-import type { Senders } from '../comments/own-comments.ts'
-import { judgeStamp, keepStamp, makeStamp, openTicket, signPostId } from '../comments/ticket.ts'
+import { thanks, visitOf, type Senders } from '../comments/own-comments.ts'
+import {
+  demandOpen,
+  judgeStamp,
+  keepStamp,
+  makeStamp,
+  openTicket,
+  signPostId,
+  commentedPost,
+} from '../comments/admission.ts'
 import { postPath } from '../common/links.ts'
 import type { Web, Writer } from '../common/web.ts'
 import { counted } from '../words/speech.ts'
@@ -32,7 +39,6 @@ import { describeError, existing, WebError, logFailure } from '../request/proble
 import { readForm } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
 import { senderOf, type CommentBudgets, type RateLimit } from '../request/sender.ts'
-import { answerPrivately, commentedPost, thanks, visitOf } from './comment-sent.ts'
 
 type CommentSubmission = Awaited<ReturnType<typeof readSent>>
 
@@ -81,7 +87,7 @@ async function showAgain(sent: CommentSubmission, again: Again): Promise<Respons
     const usual = await visitOf(web, c, post.id)
     const visit = { ...usual, ...rest, preview: previewIn(sent, again), draft }
     const page = await postPage(web, post, visit)
-    return await answerPrivately(web, c, withHeaders(page, headers))
+    return await web.pages.privately(c, withHeaders(page, headers))
   } catch (reading) {
     return formAlone(sent, again, reading)
   }
@@ -91,7 +97,7 @@ async function formAlone(sent: CommentSubmission, again: Again, error: unknown):
   const { web, c, path, draft, knownId } = sent
   logFailure(web, c, error)
   if (error instanceof WebError && isFinal(error)) {
-    return answerPrivately(web, c, errorPage(web, error, <NotSaved typed={draft.body} />))
+    return web.pages.privately(c, errorPage(web, error, <NotSaved typed={draft.body} />))
   }
   const { secret } = web.config
   const stamp = knownId && keepStamp(draft.stamp, knownId, web.clock.nowMs(), secret)
@@ -106,7 +112,7 @@ async function formAlone(sent: CommentSubmission, again: Again, error: unknown):
       cancel={path}
     />
   )
-  return answerPrivately(web, c, errorPage(web, error, form))
+  return web.pages.privately(c, errorPage(web, error, form))
 }
 
 /** Whether sending it again cannot help. */

@@ -16,7 +16,6 @@ import { mailChoicesPage, type MailChoicesProps } from '../pages/mail-choices.ts
 import type { Env } from '../request/env.ts'
 import { existing } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
-import { answerPrivately } from './comment-sent.ts'
 
 async function readComment(web: Web, id: string): Promise<MailChoicesProps['comment']> {
   const comment = await web.blog.comments.read(id)
@@ -37,7 +36,7 @@ async function answer(
   const link = existing(openMailKey(key, web.config.secret))
   const comment = await readComment(web, link.commentId)
   const choices = await choose(link, comment)
-  return answerPrivately(web, c, mailChoicesPage(web, { key, choices, comment }))
+  return web.pages.privately(c, mailChoicesPage(web, { key, choices, comment }))
 }
 
 const choiceOf = (sent: string | undefined): ReaderChoice =>

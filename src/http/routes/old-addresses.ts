@@ -5,7 +5,7 @@
  * slug. Old addresses that an import has stored (`aliases`) are tried before these.
  */
 
-import { isSlug } from '../../../buckets/slug-text.ts'
+import { isSlug } from '../../../buckets/names.ts'
 import { tagAsked, tagPath } from '../common/links.ts'
 
 const usualNames: Readonly<Record<string, readonly string[]>> = {

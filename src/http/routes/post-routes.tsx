@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 
 import { isPublic, type PostKind } from '../../../buckets/post-fields.ts'
-import { isSlug } from '../../../buckets/slug-text.ts'
+import { isSlug } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugAnswer } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
@@ -18,7 +18,7 @@ import { openPreviewLink } from '../pages/preview-link.ts'
 import { previewPage } from '../pages/preview.tsx'
 import type { Env } from '../request/env.ts'
 import { WebError } from '../request/problem.ts'
-import { visitOf } from './comment-sent.ts'
+import { visitOf } from '../comments/own-comments.ts'
 
 /** Newest comments in a post's feed. */
 export const feedComments = 100

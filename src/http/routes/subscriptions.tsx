@@ -23,7 +23,6 @@ import { existing } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
 import { createRateLimit, senderOf, type RateLimit } from '../request/sender.ts'
-import { answerPrivately } from './comment-sent.ts'
 
 /** `ana+1@` and `a.na@` reach the mailbox of `ana@` at many providers. */
 function mailboxOf(email: string): string {
@@ -53,13 +52,13 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
     const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
     const again = (error: string): Child => <SubscribeForm {...{ email, frequency, error }} />
     if (!isPlainMailAddress(email)) {
-      return answerPrivately(web, c, newsletterPage(web, again(words.faults.email), 422))
+      return web.pages.privately(c, newsletterPage(web, again(words.faults.email), 422))
     }
     const waitSeconds =
       senders.take(senderOf(c, config.trustProxy).addressGroup) || everybody.take('')
     if (waitSeconds > 0) {
       const page = newsletterPage(web, again(words.errors[429].text), 429)
-      return answerPrivately(web, c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
+      return web.pages.privately(c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
     }
     if (!isHoneypotFilled(form) && mailboxes.take(mailboxOf(email)) === 0) {
       await blog.subscribers.ask(email, frequency).catch((error: unknown) => {
@@ -67,11 +66,7 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
         throw error
       })
     }
-    return answerPrivately(
-      web,
-      c,
-      newsletterPage(web, <p role="status">{words.newsletter.sent}</p>),
-    )
+    return web.pages.privately(c, newsletterPage(web, <p role="status">{words.newsletter.sent}</p>))
   }
 }
 
@@ -89,7 +84,7 @@ async function show(
       action={subscriptionLink(reader, secret)}
     />
   )
-  return answerPrivately(web, c, newsletterPage(web, choices))
+  return web.pages.privately(c, newsletterPage(web, choices))
 }
 
 export function showSubscription(web: Web, c: Context<Env>): Promise<Response> {

@@ -1,12 +1,13 @@
 /** What subscribers are written, as HTML and as plain text. Nothing in a letter tells whether it is read. */
 
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 import type { SubscriberLetters } from '../../mail/letters.ts'
 import type { Blog, PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../common/links.ts'
 import { descriptionIn } from '../common/rendered-words.ts'
-import { escapeHtml, rebase } from '../markdown/html-cuts.ts'
+import { escapeHtml } from '../../kernel/text.ts'
+import { rebase } from '../markdown/html-cuts.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withKindFields } from '../pages/kind-fields.tsx'
 import { counted, speechFor, type Speech } from '../words/speech.ts'

@@ -9,20 +9,12 @@
 
 import { createContext, useContext, type Child } from 'hono/jsx'
 
-import { grouped, listed } from '../../kernel/counted.ts'
+import { grouped, listed } from '../../kernel/text.ts'
 import type { FaultCode, Reason } from '../../kernel/faults.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import { datesOf, englishDates, type SiteDates } from './dates.ts'
-import { isRightToLeft, nearest, spokenIn, translated, type Spoken } from './languages.ts'
-import {
-  english,
-  fill,
-  fillWith,
-  type AdminWords,
-  type Forms,
-  type Gaps,
-  type Words,
-} from './words.ts'
+import { isRightToLeft, nearest, spokenIn, translated, english, fill, fillWith } from './words.ts'
+import type { Spoken, AdminWords, Forms, Gaps, Words } from './words.ts'
 
 export interface Speech {
   readonly words: Words

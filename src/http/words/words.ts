@@ -1,12 +1,15 @@
 /**
- * The phrases of a language, and how the gaps in them are filled. They are data: `../locales/README.md`.
+ * The languages that a blog can speak, their phrases, and how the gaps in these are filled. Phrases are data:
+ * `../locales/README.md`.
  *
  *     { "list": { "posts_one": "{count} post", "posts_other": "{count} posts" } }  ─▶  words.list.posts.one
  */
 
 import { readFile } from 'node:fs/promises'
+
 import type { Child } from 'hono/jsx'
 
+import { languageTag } from '../../kernel/languages.ts'
 import en from '../locales/en.json' with { type: 'json' }
 
 /** One phrase for each form that the language has for a count (`Intl.PluralRules`). */
@@ -100,4 +103,52 @@ export function fillWith(
   }
   children.push(phrase.slice(end))
   return children
+}
+
+/** Tags of all languages but English: each has its file in `../locales`. */
+export const translated: readonly string[] = [
+  ...['ar', 'cs', 'da', 'de', 'el', 'es', 'fa', 'fi', 'fr', 'he', 'hi', 'hu', 'id', 'it', 'ja'],
+  ...['ko', 'nb', 'nl', 'pl', 'pt-BR', 'ro', 'ru', 'sv', 'tr', 'uk', 'vi', 'zh-Hans', 'zh-Hant'],
+]
+
+export interface Spoken {
+  /** For dates and numbers: `de-AT` has its own, also where the words are those of `de`. */
+  readonly tag: string
+  readonly words: Words
+}
+
+/** @param language - of a blog. @returns undefined where the words around its texts are English. */
+export async function spokenIn(language: string): Promise<Spoken | undefined> {
+  if (/^en\b/i.test(language)) return undefined
+  const tag = languageTag(language)
+  const file = tag && nearest(tag, translated)
+  return file ? { tag, words: await wordsOf(file) } : undefined
+}
+
+/** Norwegian is written in two ways, and read in both. */
+const norwegian = /^(?:no|nn)\b/
+
+/**
+ * `de-AT` → `de`, `zh-TW` → `zh-Hant`, `pt` → `pt-BR` rather than `pt-PT`.
+ *
+ * @returns undefined where none is the same language in the same script.
+ */
+export function nearest(tag: string, among: readonly string[]): string | undefined {
+  const own = tag.replace(norwegian, 'nb')
+  const languageOf = (of: string): string | undefined => of.split('-', 1)[0]
+  const same = among.filter((each) => languageOf(each) === languageOf(own))
+  // The rest takes long, and most languages are there once, or not at all.
+  if (same.length === 0) return undefined
+  const asked = new Intl.Locale(own).maximize()
+  const near = same
+    .map((each) => ({ each, is: new Intl.Locale(each).maximize() }))
+    .filter(({ is }) => is.script === asked.script)
+  return (near.find(({ is }) => is.region === asked.region) ?? near[0])?.each
+}
+
+const rightToLeft = new Set(['ar', 'ckb', 'dv', 'fa', 'he', 'ps', 'sd', 'ug', 'ur', 'yi'])
+
+/** Whether it is written from right to left. */
+export function isRightToLeft(language: string): boolean {
+  return rightToLeft.has(language.split('-', 1)[0] ?? '')
 }

@@ -15,7 +15,7 @@ import { SourceError, type SourceListener, type SourceComment } from '../source/
 import { treesOf, type XmlFile } from '../source/xml-files.ts'
 import { elementsIn, fileFaults, type XmlPart, type XmlElement } from '../source/xml-records.ts'
 import { decodeUri } from '../../kernel/text.ts'
-import { derivedId } from '../../kernel/ulid.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { printable, cut } from '../text/plain-text.ts'

@@ -7,7 +7,7 @@
 
 import type { Posts, PostView, PostAddress } from '../../store/blog/blog.ts'
 import { queryOf, pathOf } from '../text/slugs.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import { unique } from '../../kernel/text.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 

@@ -5,7 +5,6 @@
  */
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
-import { counted } from '../../kernel/counted.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { decoderOf, wholeText } from '../source/decode-text.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
@@ -20,7 +19,7 @@ import { DomUtils } from 'htmlparser2'
 import { parsedJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
 import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
-import { parseUrl } from '../../kernel/text.ts'
+import { counted, parseUrl } from '../../kernel/text.ts'
 import { isPicture } from '../text/links.ts'
 
 export async function openFeed(path: string, options: FormatOptions): Promise<ImportSource> {

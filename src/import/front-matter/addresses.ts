@@ -7,7 +7,7 @@
  */
 
 import { queryOf, pathOf } from '../text/slugs.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import { upperFirst } from '../../kernel/text.ts'

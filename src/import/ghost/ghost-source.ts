@@ -2,7 +2,7 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { compareText, parseUrl, oneLine } from '../../kernel/text.ts'
-import { derivedId } from '../../kernel/ulid.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import type {
   ImportSource,
   SourceItem,
@@ -20,7 +20,7 @@ import {
   postPath,
 } from '../text/slugs.ts'
 import type { MovedAddresses } from '../text/slugs.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName, type Tagged } from '../../../buckets/names.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { parse } from 'yaml'
@@ -29,7 +29,6 @@ import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { zoneNamed, readDate } from '../text/dates.ts'
 import { TagAddresses } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import type { Tagged } from '../../../buckets/tags.ts'
 import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
 import { plainLine } from '../html/html-tree.ts'
 import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'

@@ -1,9 +1,8 @@
 /** The import source for a folder of Markdown files: each file is a post, with pictures beside it. */
 
 import { createHash } from 'node:crypto'
-import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
-import { compareText } from '../../kernel/text.ts'
+import { counted, compareText } from '../../kernel/text.ts'
 import type {
   ImportSource,
   SourceItem,

@@ -16,7 +16,7 @@ import type { Note } from '../text/notes.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { listOf, numberOf, objectOf, stringOf } from '../text/json-values.ts'
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
 const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/

@@ -2,10 +2,10 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { derivedId } from '../../kernel/ulid.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import { cut } from '../text/plain-text.ts'
 import { plainHost, queryOf, pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
-import { slugify, slugOfName } from '../../../buckets/slug-text.ts'
+import { slugify, slugOfName } from '../../../buckets/names.ts'
 import { plainLine } from '../html/html-tree.ts'
 import type { Picture, OldFile, OldPost, OldRecord } from './old-post.ts'
 import { tableKey, tablesIn } from './shortcodes.ts'

@@ -1,6 +1,6 @@
 /** Turns a post of another program, and its comments with their threads, into those of the blog. */
 
-import type { Tagged } from '../../../buckets/tags.ts'
+import type { Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine, unique } from '../../kernel/text.ts'
 import { knownToFeeds } from '../source/import-source.ts'
@@ -12,7 +12,7 @@ import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-t
 import { withNewLinks, pathOf } from '../text/slugs.ts'
 import type { OldDate, OldPost, OldStatus, OldTerm, OldComment } from './old-post.ts'
 import { aliasesOf, idAndSlugOf, type IdAndSlug, type PostPlan } from './post-plan.ts'
-import { derivedId } from '../../kernel/ulid.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
 import { hasPartForMembers } from './shortcodes.ts'

@@ -10,9 +10,9 @@ import { openArchive, manifestIn, manifestAt } from '../../export/archive-reader
 import { readSumLine, sumsName, type Manifest } from '../../export/format.ts'
 import { linesOf, hashed } from '../../export/lines.ts'
 import { openZip } from '../../export/zip-reader.ts'
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
-import { Sha256 } from '../../kernel/sha256.ts'
+import { Sha256 } from '../../kernel/ids.ts'
 
 export interface OwnArchive extends ArchiveReader {
   readonly manifest: Manifest

@@ -8,11 +8,11 @@
  * Source: 11ty.dev/docs (data-cascade, data-template-dir, permalinks, dates, ignores).
  */
 
-import { counted } from '../../kernel/counted.ts'
+import { counted } from '../../kernel/text.ts'
 import { slugOfFile } from '../front-matter/addresses.ts'
 import { isTable, readHead, type HeadTable } from '../front-matter/head-values.ts'
 import { namesOf, textAt, listAt } from '../front-matter/names.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import { firstOf, plainFolder, isTemplate, kindOf, leftOut } from './site.ts'
 import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
 import { replaceWhole, strftime } from './patterns.ts'

@@ -17,7 +17,7 @@ import {
 } from '../front-matter/names.ts'
 import { withReason } from '../front-matter/publication.ts'
 import { withoutEnding } from '../source/text-names.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import {
   foldersAbove,
   sectionHeads,

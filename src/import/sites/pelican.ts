@@ -4,7 +4,7 @@
  */
 
 import { slugOfFile } from '../front-matter/addresses.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import { dateOfPath } from '../text/dates.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { HeadTable } from '../front-matter/head-values.ts'

@@ -12,7 +12,7 @@ import type { AddressFacts, ClassifiedText, SeenSite, Site, SiteFolder, SiteText
 import { slugOfFile } from '../front-matter/addresses.ts'
 import { withDefaults, namesOf, isYes, listAt, tableAt, textAt } from '../front-matter/names.ts'
 import { withReason } from '../front-matter/publication.ts'
-import { slugOfName } from '../../../buckets/slug-text.ts'
+import { slugOfName } from '../../../buckets/names.ts'
 import { feedIdsBelow, fits } from './patterns.ts'
 
 export interface TextRoot {

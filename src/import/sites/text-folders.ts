@@ -5,7 +5,7 @@
  * quarto.org/docs/websites, quartz.jzhao.xyz/configuration.
  */
 
-import { slugify } from '../../../buckets/slug-text.ts'
+import { slugify } from '../../../buckets/names.ts'
 import { withoutEnding } from '../source/text-names.ts'
 import {
   firstOf,

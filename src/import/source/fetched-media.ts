@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { atATime } from '../../kernel/async.ts'
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 import { markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
 import { fileNameOf, realTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'

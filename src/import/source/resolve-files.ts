@@ -7,7 +7,7 @@
  * Not here: where a format's files lie (`markdown/pictures.ts`, `old-blog/old-blog-source.ts`).
  */
 
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 import {
   missingFiles,
   SourceError,

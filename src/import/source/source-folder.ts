@@ -20,7 +20,7 @@ import { decodeText, notUtf8 } from './decode-text.ts'
 import { isMarkdownName, isTextName, isLeftOut, listed } from './text-names.ts'
 import type { Listed, SourceFile } from './text-names.ts'
 import { systemCode } from '../../kernel/errors.ts'
-import { Sha256, sha256 } from '../../kernel/sha256.ts'
+import { Sha256, sha256 } from '../../kernel/ids.ts'
 import { spawn } from 'node:child_process'
 
 export interface SourceFolder extends Listed {

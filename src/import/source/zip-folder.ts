@@ -6,7 +6,7 @@
  */
 
 import { basename, join } from 'node:path'
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 import { inWords, ArchiveError } from '../../export/archive.ts'
 import { insideName, openZip, type ZipReader, type ZipEntry } from '../../export/zip-reader.ts'
 import { decodeText } from './decode-text.ts'

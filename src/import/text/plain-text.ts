@@ -1,11 +1,9 @@
 /** Brings texts, titles, authors and tags of other programs into the form that the store accepts. */
 
-import { counted } from '../../kernel/counted.ts'
 import { limits } from '../../kernel/limits.ts'
-import { isBlank, oneLine, withPlainLineEnds, decodedUri } from '../../kernel/text.ts'
+import { counted, isBlank, oneLine, withPlainLineEnds, decodedUri } from '../../kernel/text.ts'
 import type { Note } from './notes.ts'
-import { taggedWith, tagKey, type Tagged } from '../../../buckets/tags.ts'
-import { firstCharacters } from '../../../buckets/slug-text.ts'
+import { taggedWith, tagKey, firstCharacters, type Tagged } from '../../../buckets/names.ts'
 
 /** Control characters, which the store refuses; tab and line feed are allowed. */
 const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu

@@ -1,7 +1,7 @@
 /** Slugs of imported posts, their old addresses, and links between them that lead to the new ones. */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { slugify, slugOfName } from '../../../buckets/slug-text.ts'
+import { slugify, slugOfName } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from './notes.ts'
 import { replaceOutside, codeRanges } from './fences.ts'

@@ -7,7 +7,7 @@
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isLive, mergeTokens, tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { Apps, AuthorView } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'

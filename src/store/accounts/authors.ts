@@ -16,7 +16,7 @@ import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { JudgePassword, Passwords } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { AuthorProfile, AuthorView, Authors, Role } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import {

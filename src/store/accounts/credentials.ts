@@ -9,7 +9,7 @@ import { tokens as tokenBucket, type TokenValue } from '../../../buckets/tokens/
 import { StoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
-import { sha256 } from '../../kernel/sha256.ts'
+import { sha256 } from '../../kernel/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 

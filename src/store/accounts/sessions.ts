@@ -22,7 +22,7 @@ import {
 } from '../../../buckets/tokens/bucket.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import { freshId, isHash } from '../../kernel/ulid.ts'
+import { freshId, isHash } from '../../kernel/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'

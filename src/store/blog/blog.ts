@@ -140,7 +140,7 @@ export type ListingName =
   /** In UTC, unless there is a time zone. */
   | { readonly kind: 'month'; readonly month: string; readonly timeZone?: string }
 
-/** Also those that are parts of `all`, and change with it. `author`: a key of `buckets/bylines.ts`. */
+/** Also those that are parts of `all`, and change with it. `author`: a key of `buckets/names.ts`. */
 export type AnyListing =
   | ListingName
   | { readonly kind: 'author'; readonly author: string }

@@ -4,7 +4,7 @@ import { limits } from '../../kernel/limits.ts'
 import { isMailAddress } from '../../kernel/text.ts'
 import type { CommentInput } from './blog.ts'
 import { Issues } from '../../kernel/input-issues.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { isId } from '../../kernel/ids.ts'
 
 export type CheckedComment = Required<CommentInput>
 

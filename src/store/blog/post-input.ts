@@ -12,7 +12,7 @@ import {
   type TypedFields,
   type UntypedFields,
 } from '../../../buckets/post-fields.ts'
-import { slugKey } from '../../../buckets/slug-text.ts'
+import { slugKey } from '../../../buckets/names.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues, charCount } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'

@@ -13,7 +13,7 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
 import { containsAll, wordsOf } from '../../kernel/text.ts'
-import type { Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
+import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import { KeptAnswers } from '../../kernel/kept-answers.ts'
@@ -29,12 +29,10 @@ const queuePostMs = 10_000
 export interface QueueOptions extends StoreCore {
   readonly source: CommentSource
   readonly posts: PostSource
+  readonly onChange: Blog['onChange']
 }
 
-export interface CommentQueue extends Pick<Comments, 'queue' | 'queueCount'> {
-  /** Call it after a write: drops the cached counts. */
-  changed(): void
-}
+export type CommentQueue = Pick<Comments, 'queue' | 'queueCount'>
 
 export function openCommentQueue(options: QueueOptions): CommentQueue {
   const { riak, site, clock, cluster, source, posts } = options
@@ -43,6 +41,9 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
   const keptTitles = { max: queuePostsRemembered, ms: queuePostMs }
   const titles = new KeptAnswers<QueuedPost | undefined>(clock, keptTitles)
   const counts = keptCounts(clock)
+  options.onChange(({ kind }) => {
+    if (kind === 'comment') counts.clear()
+  })
 
   return {
     async queue({ status, limit, cursor, find = '', sinceMs }) {
@@ -71,7 +72,6 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
       return { ...page, comments: found, unread: unread.map(idOfKey) }
     },
     queueCount: (status) => counts.of(status, () => countPlaces(riak, index, status)),
-    changed: () => counts.clear(),
   }
 }
 

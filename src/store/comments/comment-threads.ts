@@ -8,11 +8,10 @@ import { eachBounded } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { isId } from '../../kernel/ids.ts'
 import type { CommentView, Comments } from '../blog/blog.ts'
 import { countOf } from '../listings/catalog-counts.ts'
-import type { ListingReader } from '../listings/listing-reader.ts'
-import { assertCursor } from '../objects/keys.ts'
+import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
 import { updatedAt } from './comment-source.ts'
 
 type Request = Parameters<Comments['ofPost']>[1]

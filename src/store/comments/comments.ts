@@ -26,7 +26,7 @@ import { Issues } from '../../kernel/input-issues.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import { derivedId, isId } from '../../kernel/ulid.ts'
+import { derivedId, isId } from '../../kernel/ids.ts'
 import type {
   CommentPick,
   CommentStatus,

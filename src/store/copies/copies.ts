@@ -9,7 +9,6 @@
 
 import type { Erasures } from '../blog/erasure-verbs.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { sha256 } from '../../kernel/sha256.ts'
 import { comments as commentBucket, effectiveStatus } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
@@ -31,7 +30,7 @@ import {
 } from '../../../buckets/sites/subscriber.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import { isId } from '../../kernel/ulid.ts'
+import { sha256, isId } from '../../kernel/ids.ts'
 import type { BroughtAs, Copies, Copy, CopyType, NoteSteps } from '../blog/copy-verbs.ts'
 import type { PostView } from '../blog/post-view.ts'
 import { commentSteps, withImported } from '../comments/bring-comments.ts'

@@ -17,7 +17,7 @@ import type { Pace } from '../../kernel/background-pace.ts'
 import { eachBounded, waitAtMost, type Listeners } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine } from '../../kernel/text.ts'
-import { freshId, isId } from '../../kernel/ulid.ts'
+import { freshId, isId } from '../../kernel/ids.ts'
 import type {
   ErasureCounts,
   ErasurePreview,

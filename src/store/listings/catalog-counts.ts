@@ -13,7 +13,7 @@ import type { CatalogRow, Moment, PostRow, Reckoning } from '../../../buckets/in
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { Directory, Entry, Listing, SegmentRef } from '../../../buckets/listing-schema.ts'
 import { countPresent, covers, sortTime } from '../../../buckets/listing.ts'
-import { tagName } from '../../../buckets/tags.ts'
+import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { ListingReader } from './listing-reader.ts'

@@ -13,7 +13,7 @@ import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/sit
 import { batchesOf, eachBounded } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { ImportLog, ImportStep, LoggedImport, NoteSteps } from '../blog/copy-verbs.ts'
 import type { ListingAccess } from './listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -5,6 +5,7 @@
  * and if it is unreadable, there is an error, so that pages are served from the cache instead of empty.
  */
 
+import type { Bucket } from '../../../buckets/bucket.ts'
 import {
   countWithin,
   cutByBounds,
@@ -15,14 +16,15 @@ import {
 import type { Page, PageRequest } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
 import { emptyDirectory, segmentKey, sortTime } from '../../../buckets/listing.ts'
-import type { Bucket } from '../../../buckets/bucket.ts'
+import { eachBounded } from '../../kernel/async.ts'
+import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
-import { eachBounded } from '../../kernel/async.ts'
-import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
-import type { ReadUse } from '../objects/quorums.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
+import { unknownCursor } from '../objects/keys.ts'
+import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
+import type { ReadUse } from '../objects/quorums.ts'
+import type { Objects } from '../objects/read-merge-write.ts'
 
 export interface ListingHealth {
   /** False where the directory or a segment is missing or damaged. */
@@ -174,4 +176,14 @@ function nextShowingMs(
     undefined,
   )
   return first === undefined ? undefined : sortTime(first)
+}
+
+/** A sort key (`sortKey`); followed by NUL where the next page begins right after it. */
+const cursorShape = /^\d{17}:([0-9A-Z]{26})\u0000?$/
+
+/** @throws OperationError `BLOG_BAD_REQUEST` for text that is no cursor: it would sort somewhere, and give a wrong page. */
+export function assertCursor(cursor: string | undefined): void {
+  if (cursor === undefined) return
+  const id = cursorShape.exec(cursor)?.[1]
+  if (id === undefined || !isId(id)) throw unknownCursor(cursor)
 }

@@ -24,7 +24,6 @@ import { Issues } from '../../kernel/input-issues.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import { Sha256 } from '../../kernel/sha256.ts'
 import type { Media, MediaFile, MediaInput } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -34,7 +33,7 @@ import { isSiblingLimit } from '../objects/merged-object.ts'
 import { readLibrary } from './media-library.ts'
 import { originalOf } from '../../../buckets/media/file-types.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
-import { isHash } from '../../kernel/ulid.ts'
+import { Sha256, isHash } from '../../kernel/ids.ts'
 
 /** Files whose hash was checked since the server started; they are not hashed again. */
 const mediaProvenRemembered = 10_000

@@ -25,13 +25,13 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { ListingName, StoreChange } from '../blog/blog.ts'
+import type { ListingName, StoreChange, PostNews } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
 import { allPlacesOf, relationsByListing, slugOfListing } from '../listings/relations.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
-import type { PostSource, MergedPost } from './post-source.ts'
+import { postNews, type PostSource, type MergedPost } from './post-source.ts'
 import type { PostWriter, Written } from './post-writer.ts'
 import { ownSlug, type Slugs } from './slugs.ts'
 
@@ -61,7 +61,7 @@ export class PostDeriver {
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
   /** Called with every post that is derived. */
-  readonly #tellSearch: (merged: MergedPost) => void
+  readonly #tellSearch: (news: PostNews) => void
   /** Posts for which something could not be written. The next `flush` or the sweeper tries again. */
   readonly #left = new Set<string>()
   /** Derivations that have not ended. */
@@ -77,7 +77,7 @@ export class PostDeriver {
     emit: (change: StoreChange) => void
     log: Log
     derived: LRUCache<string, number>
-    tellSearch: (merged: MergedPost) => void
+    tellSearch: (news: PostNews) => void
   }) {
     this.#slugs = options.slugs
     this.#writer = options.writer
@@ -185,7 +185,7 @@ export class PostDeriver {
     const { value, view } = addressed.merged
     const { id } = value
     const clock = postClock(value)
-    this.#tellSearch(addressed.merged)
+    this.#tellSearch(postNews(addressed.merged))
     const isPublished = view.fields.status === 'published'
     const isKnown = (version: string): boolean =>
       version.split('.').every((head) => knows(value, head) !== undefined)

@@ -9,8 +9,8 @@ import {
 } from '../../../buckets/posts/bucket.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
-import { namesOfTags } from '../../../buckets/tags.ts'
-import type { BoundedCount, Desk, DeskEntry, DeskRequest, PostView } from '../blog/blog.ts'
+import { namesOfTags } from '../../../buckets/names.ts'
+import type { Blog, BoundedCount, Desk, DeskEntry, DeskRequest, PostView } from '../blog/blog.ts'
 import { limits } from '../../kernel/limits.ts'
 import { containsAll, wordsOf } from '../../kernel/text.ts'
 import {
@@ -25,14 +25,10 @@ import type { StoreCore } from '../objects/core.ts'
 
 export interface DeskOptions extends StoreCore {
   readonly source: PostSource
+  readonly onChange: Blog['onChange']
 }
 
-export interface KeptDesk extends Desk {
-  /** Call it after a write: drops the cached counts. */
-  changed(): void
-}
-
-export function openDesk(options: DeskOptions): KeptDesk {
+export function openDesk(options: DeskOptions): Desk {
   const { riak, site, clock } = options
   const index = { type: postBucket.type, bucket: site, field: deskField }
 
@@ -69,11 +65,13 @@ export function openDesk(options: DeskOptions): KeptDesk {
     return { count: Math.max(0, all.count - (await ahead()).count), isMore: false }
   }
   const counts = keptCounts(clock)
+  options.onChange(({ kind }) => {
+    if (kind === 'post') counts.clear()
+  })
 
   return {
     page,
     count: (shelf, by) => counts.of(`${shelf} ${by ?? ''}`, () => countOf(shelf, by)),
-    changed: () => counts.clear(),
   }
 }
 

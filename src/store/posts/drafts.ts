@@ -27,7 +27,7 @@ import { defaultFields, type TypedFields } from '../../../buckets/post-fields.ts
 import { eachBounded } from '../../kernel/async.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import { isHash, isId } from '../../kernel/ulid.ts'
+import { isHash, isId } from '../../kernel/ids.ts'
 import type { DraftSave, DraftVersion, DraftView, Drafts } from '../blog/blog.ts'
 import { checkUnsaved } from '../blog/post-input.ts'
 import type { StoreCore } from '../objects/core.ts'

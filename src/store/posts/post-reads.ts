@@ -7,7 +7,7 @@ import { formerOwner, owner, type Claim } from '../../../buckets/slugs/bucket.ts
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { isHash, isId } from '../../kernel/ulid.ts'
+import { isHash, isId } from '../../kernel/ids.ts'
 import type { OwnTuning, Posts, ReadTuning, SlugAnswer } from '../blog/blog.ts'
 import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'

@@ -23,7 +23,7 @@ import {
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
 import { OperationError, ignoreStoreError } from '../../kernel/errors.ts'
-import { isHash } from '../../kernel/ulid.ts'
+import { isHash } from '../../kernel/ids.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import type { CheckedPost } from '../blog/post-input.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'

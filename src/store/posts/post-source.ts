@@ -18,26 +18,23 @@ import {
   fitHeads,
   holdSlug,
   posts as postBucket,
+  postClock,
 } from '../../../buckets/posts/bucket.ts'
-import {
-  isReference,
-  type Revision,
-  type PostValue,
-  revisions,
-} from '../../../buckets/posts/schema.ts'
+import { isReference, revisions } from '../../../buckets/posts/schema.ts'
+import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import { provenHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
+import { OperationError } from '../../kernel/errors.ts'
+import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { ReadTuning, WriteTuning, PostView } from '../blog/blog.ts'
+import type { ReadTuning, WriteTuning, PostView, PostNews } from '../blog/blog.ts'
 import { allPlacesOf, relationsByListing } from '../listings/relations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import type { ReadUse } from '../objects/quorums.ts'
+import type { StoreCore } from '../objects/core.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
+import type { ReadUse } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
-import { OperationError } from '../../kernel/errors.ts'
-import { isId } from '../../kernel/ulid.ts'
-import type { StoreCore } from '../objects/core.ts'
 
 export interface ReadPost {
   readonly found: MergedObject<PostValue>
@@ -323,5 +320,12 @@ export class PostAbsence {
     } finally {
       this.#asking--
     }
+  }
+}
+
+export function postNews(merged: MergedPost): PostNews {
+  return {
+    post: merged.post,
+    changedMs: postClock(merged.value),
   }
 }

@@ -5,15 +5,14 @@
  * A post that is not found may still exist: nothing here checks that (`post-source.ts`).
  */
 
-import { postClock } from '../../../buckets/posts/bucket.ts'
+import { eachBounded, type Listeners } from '../../kernel/async.ts'
 import { isOfOneObject } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
-import { eachBounded, type Listeners } from '../../kernel/async.ts'
-import type { PostSource, MergedPost } from './post-source.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
+import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import { postNews, type PostSource, type MergedPost } from './post-source.ts'
 
 export interface PostWalkOptions extends StoreCore {
   readonly source: PostSource
@@ -56,11 +55,4 @@ export function openPostWalk(options: PostWalkOptions): PostWalk {
 /** An erased post has no text any more; the search must also forget its words. */
 export function erasedNews(merged: MergedPost): PostNews {
   return { ...postNews(merged), isErased: true }
-}
-
-export function postNews(merged: MergedPost): PostNews {
-  return {
-    post: merged.post,
-    changedMs: postClock(merged.value),
-  }
 }

@@ -24,7 +24,7 @@ import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts
 import type { View } from '../../../buckets/posts/view.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import { isHash } from '../../kernel/ulid.ts'
+import { isHash } from '../../kernel/ids.ts'
 import type { MergeOutcome, NoteSteps, WriteTuning } from '../blog/blog.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'

@@ -12,7 +12,7 @@ import {
 import { waitAtMost } from '../../kernel/async.ts'
 import { InvalidInputError, OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { derivedId, freshId, isHash, isId } from '../../kernel/ulid.ts'
+import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
 import type { CreateOptions, Posts, SaveOptions, Saved, StoreChange } from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { cameIn } from './conflict-views.ts'

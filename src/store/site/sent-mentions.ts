@@ -7,7 +7,7 @@ import {
   mentionsPrefix,
   sentMentions,
 } from '../../../buckets/sites/sent-mentions.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { SentMentions } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -13,7 +13,7 @@ import { newsletterKey, newsletters } from '../../../buckets/sites/newsletter.ts
 import type { Announcement, NewsletterValue } from '../../../buckets/sites/newsletter.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
 import type { Newsletter } from '../blog/subscriber-verbs.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -18,7 +18,7 @@ import {
 import { recurring, type Recurring } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
-import { isHash, isId } from '../../kernel/ulid.ts'
+import { isHash, isId } from '../../kernel/ids.ts'
 import type { Blog, Together, WindowReport } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -18,8 +18,7 @@ import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
-import type { PostSource } from '../posts/post-source.ts'
-import { postNews } from '../posts/post-walk.ts'
+import { postNews, type PostSource } from '../posts/post-source.ts'
 
 /** At this pace, nine of ten changes are told within a second of their writing. */
 const lookEveryMs = 800

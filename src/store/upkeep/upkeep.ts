@@ -14,7 +14,7 @@
 import type { LRUCache } from 'lru-cache'
 
 import type { Pace } from '../../kernel/background-pace.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { IndexJobs, Keeper, SharedWork, Sweeper } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'

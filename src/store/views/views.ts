@@ -21,7 +21,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Journal, Journals, Timer } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import { wallMs, dayMs } from '../../kernel/time-zone.ts'
-import { freshId } from '../../kernel/ulid.ts'
+import { freshId } from '../../kernel/ids.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { defaultFields, normaliseFields } from '../../../buckets/post-fields.ts'
-import { slugify, slugKey } from '../../../buckets/slug-text.ts'
-import { namesOfTags, taggedWith, tagKey } from '../../../buckets/tags.ts'
+import { slugify, slugKey, namesOfTags, taggedWith, tagKey } from '../../../buckets/names.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 
 describe('tag keys', () => {

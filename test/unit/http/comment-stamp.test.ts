@@ -6,7 +6,7 @@ import {
   makeStamp,
   commentStampMsMin,
   commentStampMsMax,
-} from '../../../src/http/comments/ticket.ts'
+} from '../../../src/http/comments/admission.ts'
 
 const nowMs = 1_800_000_000_000
 const secret = 'a secret of tests'

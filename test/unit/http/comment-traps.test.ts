@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { commentStampMsMin, commentStampMsMax } from '../../../src/http/comments/ticket.ts'
+import { commentStampMsMin, commentStampMsMax } from '../../../src/http/comments/admission.ts'
 import { unsetCheck, type Submission, type Verdict } from '../../../src/spam/spam-check.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'

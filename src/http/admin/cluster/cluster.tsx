@@ -2,9 +2,8 @@
 
 import type { Child } from 'hono/jsx'
 
-import { inMs } from '../../../kernel/counted.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { compareText } from '../../../kernel/text.ts'
+import { inMs, compareText } from '../../../kernel/text.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import type { AnswerTimes, ClusterReport, ReportedNode } from '../../common/web.ts'
 import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'

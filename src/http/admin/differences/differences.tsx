@@ -21,7 +21,7 @@ import {
 } from '../../../../buckets/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
 import { relationLine } from '../../../../buckets/relations.ts'
-import { namesOfTags } from '../../../../buckets/tags.ts'
+import { namesOfTags } from '../../../../buckets/names.ts'
 import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
 import { type AdminWords, fill } from '../../words/words.ts'

@@ -20,7 +20,7 @@ import {
   StoreError,
 } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
-import { isId } from '../../../kernel/ulid.ts'
+import { isId } from '../../../kernel/ids.ts'
 import type { DraftVersion, PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
 import { checkKind } from '../../common/check-kind.ts'
 import { existing, WebError, logFailure } from '../../request/problem.ts'

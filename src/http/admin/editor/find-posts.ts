@@ -17,7 +17,7 @@ import type { AdminVisit } from '../common/admin-page.tsx'
 import { mayWrite, reaches } from '../common/signed-in.ts'
 import { shelfOf } from './post-form.ts'
 import type { PostKind } from '../../../../buckets/posts/schema.ts'
-import { tagKey } from '../../../../buckets/tags.ts'
+import { tagKey } from '../../../../buckets/names.ts'
 import { postsPath, withQuery } from '../common/addresses.ts'
 
 const limit = limits.deskPagePosts

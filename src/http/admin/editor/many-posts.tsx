@@ -6,11 +6,11 @@
 
 import type { Child } from 'hono/jsx'
 
-import { namesOfTags, tagKey, tagName } from '../../../../buckets/tags.ts'
+import { namesOfTags, tagKey, tagName } from '../../../../buckets/names.ts'
 import { eachBounded } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { isId } from '../../../kernel/ulid.ts'
+import { isId } from '../../../kernel/ids.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'

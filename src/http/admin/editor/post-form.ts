@@ -22,7 +22,7 @@ import {
   type Publication,
 } from '../../../../buckets/post-fields.ts'
 import { readRelation, relationLine } from '../../../../buckets/relations.ts'
-import { namesOfTags } from '../../../../buckets/tags.ts'
+import { namesOfTags } from '../../../../buckets/names.ts'
 import type { Kind } from '../../../../buckets/sites/kinds.ts'
 import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'

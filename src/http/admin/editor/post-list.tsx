@@ -2,11 +2,11 @@
 
 import type { Child } from 'hono/jsx'
 
-import { tagName } from '../../../../buckets/tags.ts'
+import { tagName } from '../../../../buckets/names.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { ownNames } from '../../../kernel/own-names.ts'
-import { isId } from '../../../kernel/ulid.ts'
+import { isId } from '../../../kernel/ids.ts'
 import type { BoundedCount, DeskEntry, DeskPage, DraftView } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../common/links.ts'

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { slugify, slugKey } from '../../../../buckets/slug-text.ts'
+import { slugify, slugKey } from '../../../../buckets/names.ts'
 import type { CameIn, MergeOutcome, PostView, Saved } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../common/links.ts'

@@ -15,7 +15,7 @@ import {
   typedOf,
   type Typed,
 } from './post-form.ts'
-import { isHash } from '../../../kernel/ulid.ts'
+import { isHash } from '../../../kernel/ids.ts'
 
 /**
  * Form fields with ids of unsaved versions. `held`: those that this text replaces; `keeps`: those of them that stay in the

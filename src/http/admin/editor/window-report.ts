@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { linefeeds } from '../../../../buckets/post-fields.ts'
 import { windowPattern } from '../../../../buckets/sites/presence.ts'
-import { hashPattern } from '../../../kernel/ulid.ts'
+import { hashPattern } from '../../../kernel/ids.ts'
 import type { WindowReport } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
 import { readBasis, readMark } from './post-form.ts'

@@ -8,7 +8,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isSlug } from '../../../../buckets/slug-text.ts'
+import { isSlug } from '../../../../buckets/names.ts'
 import { decodeUri } from '../../../kernel/text.ts'
 import type {
   Blog,

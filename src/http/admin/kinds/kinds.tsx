@@ -9,7 +9,7 @@ import {
   type KindField,
   type KindSchema,
 } from '../../../../buckets/sites/kinds.ts'
-import { slugify } from '../../../../buckets/slug-text.ts'
+import { slugify } from '../../../../buckets/names.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { namesOfTags } from '../../../../buckets/tags.ts'
+import { namesOfTags } from '../../../../buckets/names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
 import { existing } from '../../request/problem.ts'

@@ -12,7 +12,7 @@ import {
   useWords,
 } from '../../words/speech.ts'
 import { commentAnchor, commentPath, postPath, replyPath } from '../../common/links.ts'
-import { escapeHtml } from '../../markdown/html-cuts.ts'
+import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
 import { erasePath } from '../common/addresses.ts'

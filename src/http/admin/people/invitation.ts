@@ -9,7 +9,7 @@
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { Web } from '../../common/web.ts'
-import { hashTag } from '../../request/headers.ts'
+import { hashTag } from '../../../kernel/ids.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
 /** A link by which somebody chooses a password. */

@@ -8,7 +8,7 @@
 import { z } from 'zod'
 
 import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
-import { namesOfTags } from '../../../../buckets/tags.ts'
+import { namesOfTags } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'

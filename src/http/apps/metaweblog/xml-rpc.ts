@@ -8,7 +8,7 @@
 
 import { Parser } from 'htmlparser2'
 
-import { escapeHtml } from '../../markdown/html-cuts.ts'
+import { escapeHtml } from '../../../kernel/text.ts'
 import { AppError } from '../common/app-error.ts'
 
 export type XmlValue = string | number | boolean | Date | readonly XmlValue[] | XmlStruct

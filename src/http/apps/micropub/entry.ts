@@ -1,7 +1,7 @@
 /** A post as an `h-entry`, and back. Properties that a post has no place for are left out, as Micropub asks (§3.3). */
 
 import type { PostFields } from '../../../../buckets/post-fields.ts'
-import { namesOfTags, tagKey } from '../../../../buckets/tags.ts'
+import { namesOfTags, tagKey } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import type { Web } from '../../common/web.ts'

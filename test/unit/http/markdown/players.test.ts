@@ -6,7 +6,8 @@ import {
   renderCommentMarkdown,
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
-import { framesIn, playerOf } from '../../../../src/http/markdown/players.ts'
+import { playerOf } from '../../../../src/http/markdown/players.ts'
+import { framesIn } from '../../../../src/http/request/security.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const video = 'https://www.youtube.com/watch?v=jNQXAC9IVRw'

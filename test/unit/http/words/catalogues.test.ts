@@ -7,8 +7,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { translated } from '../../../../src/http/words/languages.ts'
-import { completed } from '../../../../src/http/words/words.ts'
+import { translated, completed } from '../../../../src/http/words/words.ts'
 import { groupBy } from '../../../../src/kernel/group-by.ts'
 
 const folder = new URL('../../../../src/http/locales/', import.meta.url)

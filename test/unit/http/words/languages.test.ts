@@ -3,9 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { nearest, spokenIn } from '../../../../src/http/words/languages.ts'
 import { counted, speechFor } from '../../../../src/http/words/speech.ts'
-import { english, fill } from '../../../../src/http/words/words.ts'
+import { nearest, spokenIn, english, fill } from '../../../../src/http/words/words.ts'
 
 describe('the language of a blog', () => {
   const some = ['de', 'nb', 'pt-BR', 'pt-PT', 'sr', 'zh-CN', 'zh-TW']

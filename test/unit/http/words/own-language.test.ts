@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { spokenIn } from '../../../../src/http/words/languages.ts'
+import { spokenIn } from '../../../../src/http/words/words.ts'
 import { latinIn, latinWords } from '../../../support/latin-texts.ts'
 import { readerStates } from '../../../support/reader-states.ts'
 import { openTestApp } from '../../../support/test-app.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { taggedWith } from '../../../../buckets/tags.ts'
+import { taggedWith } from '../../../../buckets/names.ts'
 import { readFrontMatter } from '../../../../src/import/front-matter/front-matter.ts'
 import { authorOf, tagsOf } from '../../../../src/import/front-matter/names.ts'
 

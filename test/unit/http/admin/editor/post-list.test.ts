@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 
-import { unescapeHtml } from '../../../../../src/http/markdown/html-cuts.ts'
+import { unescapeHtml } from '../../../../../src/kernel/text.ts'
 import { limits } from '../../../../../src/kernel/limits.ts'
 import type { Search } from '../../../../../src/search/search.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'

@@ -1,18 +1,19 @@
-/**
- * Footnotes: `[^name]` in the text, `[^name]: the note` on a line of its own.
- *
- *     [^a]: One paragraph,            [^b]:
- *     that may go on.                     Begins on the next line.
- *
- *         Another, further in.
- *
- * Notes are numbered in the order in which the text first refers to them. A reference without a note stays as text;
- * a note without a reference is not shown.
- */
+/** What PHP Markdown Extra has added to Markdown, and many programs since: footnotes, lists of terms, abbreviations. */
 
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
+import { escapeHtml } from '../../kernel/text.ts'
 import { lineStart } from './marked-rules.ts'
+
+// Footnotes: `[^name]` in the text, `[^name]: the note` on a line of its own.
+//
+//     [^a]: One paragraph,            [^b]:
+//     that may go on.                     Begins on the next line.
+//
+//         Another, further in.
+//
+// Notes are numbered in the order in which the text first refers to them. A reference without a note stays as text;
+// a note without a reference is not shown.
 
 export interface Footnotes {
   readonly extension: MarkedExtension
@@ -28,7 +29,7 @@ const beginsOther =
 const isFurtherIn = /^(?: {2}|\t)/
 
 /** What belongs to a mark such as `[^a]:`: its first paragraph, and then indented lines. */
-export function indentedText(
+function indentedText(
   source: string,
   mark: RegExp,
 ): { readonly raw: string; readonly text: string } {
@@ -131,3 +132,102 @@ export function contentsOf(tokens: Token[], parser: Parser): string {
 
 const isParagraph = (tokens: readonly Token[]): boolean =>
   tokens[0]?.type === 'paragraph' && tokens.slice(1).every(({ type }) => type === 'space')
+
+// Lists of terms, and abbreviations, as kramdown, goldmark and pandoc write them, too:
+//
+//     Rye                                 *[HTML]: Hyper Text Markup Language
+//     : A grain,
+//       or a town.
+
+/** Lines that begin no other block, and behind them, at most one blank line below, a colon. */
+const terms =
+  /^((?:(?! {4}|\t| {0,3}(?:[:#>|]|[-*+]\s|\d+[.)]\s|`{3}|~{3}))[^\n]+\n){1,20})\n?(?= {0,3}:[ \t]+\S)/
+const termDefinition = /^ {0,3}:[ \t]+/
+
+interface Item {
+  readonly name: 'dt' | 'dd'
+  readonly tokens: Token[]
+}
+
+export const termLists: MarkedExtension = {
+  extensions: [
+    {
+      name: 'termList',
+      level: 'block',
+      tokenizer(source) {
+        const items: Item[] = []
+        let rest = source
+        for (let found = terms.exec(rest); found !== null; found = terms.exec(rest)) {
+          const [raw, lines = ''] = found
+          for (const line of lines.trimEnd().split('\n')) {
+            items.push({ name: 'dt', tokens: this.lexer.inline(line.trim()) })
+          }
+          rest = rest.slice(raw.length)
+          while (termDefinition.test(rest)) {
+            const { raw, text } = indentedText(rest, termDefinition)
+            items.push({ name: 'dd', tokens: this.lexer.blockTokens(text, []) })
+            rest = rest.slice(raw.length)
+          }
+        }
+        const raw = source.slice(0, source.length - rest.length)
+        return raw === '' ? undefined : { type: 'termList', raw, items }
+      },
+      renderer(token) {
+        const items = (token['items'] as readonly Item[]).map(({ name, tokens }) => {
+          const html =
+            name === 'dt' ? this.parser.parseInline(tokens) : contentsOf(tokens, this.parser)
+          return `<${name}>${html}</${name}>\n`
+        })
+        return `<dl>\n${items.join('')}</dl>\n`
+      },
+    },
+  ],
+}
+
+const abbreviation = /^ {0,3}\*\[([^\]\n]{1,100})\]:[ \t]*([^\n]*)(?:\n+|$)/
+const abbreviationsMax = 200
+
+/** For one text. */
+export function abbreviations(): MarkedExtension {
+  const meanings = new Map<string, string>()
+  let words: RegExp | undefined
+  return {
+    extensions: [
+      {
+        name: 'abbreviation',
+        level: 'block',
+        start: (source) => lineStart(source, /\n {0,3}\*\[/),
+        tokenizer(source) {
+          const [raw, name = '', meaning = ''] = abbreviation.exec(source) ?? []
+          if (raw === undefined || meanings.size >= abbreviationsMax) return undefined
+          meanings.set(name, meaning.trim())
+          return { type: 'abbreviation', raw }
+        },
+        renderer: () => '',
+      },
+    ],
+    renderer: {
+      text(token: Tokens.Text | Tokens.Escape) {
+        if (meanings.size === 0 || 'tokens' in token) return false
+        words ??= wordsOf(meanings.keys())
+        return token.text
+          .split(words)
+          .map((part, at) => {
+            const html = escapeHtml(part)
+            const meaning = at % 2 === 0 ? undefined : meanings.get(part)
+            return meaning === undefined
+              ? html
+              : `<abbr title="${escapeHtml(meaning)}">${html}</abbr>`
+          })
+          .join('')
+      },
+    },
+  }
+}
+
+function wordsOf(names: Iterable<string>): RegExp {
+  const quoted = [...names]
+    .sort((a, b) => b.length - a.length)
+    .map((name) => name.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'))
+  return new RegExp(`(?<![\\p{L}\\p{N}])(${quoted.join('|')})(?![\\p{L}\\p{N}])`, 'u')
+}

@@ -1,11 +1,17 @@
 /**
- * What the comment form carries, signed: a ticket and a stamp.
+ * Whether a comment is taken: its post is public and open, and its form carries a signed ticket and stamp.
  *
  * The ticket is the post's id. It proves that this site showed the post, so that a comment is taken even while
  * the post cannot be read. It is the same for every visitor, so that the page can be cached.
  */
 
 import type { CommentStamp } from '../../../buckets/comments/schema.ts'
+import { isPublic } from '../../../buckets/post-fields.ts'
+import { StoreError } from '../../kernel/errors.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
+import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
+import type { Web } from '../common/web.ts'
+import { WebError } from '../request/problem.ts'
 import { isSignedBy, signatureOf } from '../request/security.ts'
 
 /** A comment that is sent sooner after the form was first used comes from a program. */
@@ -64,4 +70,37 @@ export function judgeStamp(
 export function keepStamp(stamp: string, postId: string, nowMs: number, secret: string): string {
   const state = judgeStamp(stamp, postId, nowMs, secret)
   return state === 'good' || state === 'young' ? stamp : makeStamp(postId, nowMs, secret)
+}
+
+/** undefined: the post cannot be read just now, so only the settings can close its comments. */
+type Commented = Pick<PostView, 'commentsClosed' | 'publishedAt'> | undefined
+
+export function areClosed(settings: SiteSettings, post: Commented, nowMs: number): boolean {
+  if (settings.comments === 'closed' || post?.commentsClosed === true) return true
+  if (settings.commentDays === null || post?.publishedAt == null) return false
+  return nowMs >= Date.parse(post.publishedAt) + settings.commentDays * dayMs
+}
+
+/** @throws WebError BLOG_COMMENTS_CLOSED */
+export async function demandOpen(web: Web, post: Commented): Promise<void> {
+  const { settings } = await web.frames.load()
+  if (areClosed(settings, post, web.clock.nowMs())) throw new WebError('BLOG_COMMENTS_CLOSED')
+}
+
+/**
+ * @returns `gone` if it is deleted, `hidden` if it is not published; undefined while it cannot be read: comments are taken all
+ *   the same.
+ */
+export async function commentedPost(
+  web: Web,
+  postId: string,
+): Promise<PostView | 'gone' | 'hidden' | undefined> {
+  try {
+    const post = await web.blog.posts.read(postId)
+    if (post === undefined || post.status === 'deleted') return 'gone'
+    return isPublic(post, web.clock.nowMs()) ? post : 'hidden'
+  } catch (error) {
+    if (error instanceof StoreError) return undefined
+    throw error
+  }
 }

@@ -1,11 +1,11 @@
 /**
- * Ids of posts, comments and more: ULIDs (26 characters of Crockford's base 32), random or derived from a text.
- *
- * A request that is repeated derives the same id again, and so does not make a second object.
+ * Ids and hashes. Posts, comments and more have ULIDs (26 characters of Crockford's base 32), random or derived from a text:
+ * a request that is repeated derives the same id again, and so does not make a second object.
  */
 
+import { createHash, hash } from 'node:crypto'
+
 import type { Clock, Random } from './ports.ts'
-import { sha256 } from './sha256.ts'
 
 const crockford = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
@@ -37,4 +37,28 @@ export const hashPattern: RegExp = /^[0-9a-f]{64}$/
 
 export function isHash(text: string): boolean {
   return hashPattern.test(text)
+}
+
+/** In hex, by Node.js: in JavaScript it takes ten times as long, and would hold up pages. A text is hashed as UTF-8. */
+export function sha256(data: string | Uint8Array): string {
+  return hash('sha256', data, 'hex')
+}
+
+/** For bytes that come in pieces. */
+export class Sha256 {
+  readonly #hash = createHash('sha256')
+
+  update(bytes: Uint8Array): void {
+    this.#hash.update(bytes)
+  }
+
+  /** Call it once, at the end. */
+  digest(): string {
+    return this.#hash.digest('hex')
+  }
+}
+
+/** A strong tag of a text or of bytes, without its quotes. */
+export function hashTag(of: string | Uint8Array): string {
+  return createHash('sha256').update(of).digest('base64url').slice(0, 22)
 }

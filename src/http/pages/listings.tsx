@@ -1,0 +1,193 @@
+/** Pages that list the posts of a tag, a month or an author, and the page of all tags. */
+
+import type { Child } from 'hono/jsx'
+
+import { slugify, authorKey, namesInByline } from '../../../buckets/names.ts'
+import { limits } from '../../kernel/limits.ts'
+import { upperFirst } from '../../kernel/text.ts'
+import type { AnyListing } from '../../store/blog/blog.ts'
+import type { Page } from '../cache/cached-page.ts'
+import { pagePath, tagPath, authorPath } from '../common/links.ts'
+import type { Web } from '../common/web.ts'
+import { counted } from '../words/speech.ts'
+import { fill, type Forms, type Gaps } from '../words/words.ts'
+import { EntryList, Pager } from './entry.tsx'
+import { missingPage } from './error-pages.tsx'
+import { htmlPage, type FeedLink } from './layout.tsx'
+import { TagCloud } from './sidebar.tsx'
+
+/** How many posts there are, their lines, and the way on. @returns 404 for a page without posts. */
+export async function listingPage(
+  web: Web,
+  asked: { readonly name: AnyListing; readonly page: number },
+  shown: {
+    readonly title: string
+    /** Address of the first page. */
+    readonly path: string
+    readonly dependsOn: readonly string[]
+    /** How many posts there are, and about what: `2 posts about Riak.` */
+    readonly about: readonly [Forms, Gaps]
+    readonly feeds?: readonly FeedLink[]
+    /** Shown beside the count. */
+    readonly links: Child
+  },
+): Promise<Page> {
+  const { name, page } = asked
+  const { title, path, about, feeds } = shown
+  const [frame, listing] = await Promise.all([
+    web.frames.load(),
+    web.blog.listings.page(name, { limit: limits.listingPosts, page }),
+  ])
+  const dependsOn = [...shown.dependsOn, 'settings']
+  if (listing.entries.length === 0) return missingPage(web, dependsOn)
+  const newer = page > 1 ? pagePath(path, page - 1) : undefined
+  const older = listing.next === null ? undefined : pagePath(path, page + 1)
+  const { speech } = frame
+  const { words, number } = speech
+  return htmlPage(
+    web,
+    frame,
+    {
+      title: page > 1 ? fill(words.frame.pageTitle, { title, page: number(page) }) : title,
+      description: upperFirst(counted(speech, about[0], listing.total, about[1])),
+      canonical: pagePath(path, page),
+      prev: newer,
+      next: older,
+      feeds,
+    },
+    <>
+      <h1 class="listing-title" dir="auto">
+        {title}
+      </h1>
+      <p class="meta">
+        {counted(speech, words.list.posts, listing.total)} · {shown.links}
+      </p>
+      <EntryList entries={listing.entries} />
+      <Pager
+        newer={newer}
+        older={older}
+        page={page}
+        pages={Math.max(page, Math.ceil(listing.total / limits.listingPosts))}
+      />
+    </>,
+    { dependsOn, expiresAtMs: listing.nextPublicationMs },
+  )
+}
+
+// `/tags` and `/tags/TAG`.
+
+const cloudMax = 60
+
+export async function tagsPage(web: Web): Promise<Page> {
+  const [frame, tags] = await Promise.all([web.frames.load(), web.blog.listings.tags()])
+  const { words, compare, number } = frame.speech
+  const sorted = [...tags].sort((a, b) => compare(a.name, b.name))
+  return htmlPage(
+    web,
+    { ...frame, tags: [] },
+    { title: words.frame.tags, description: words.tags.description, canonical: '/tags' },
+    <>
+      <h1 class="listing-title">{words.frame.tags}</h1>
+      {sorted.length === 0 ? <p>{words.tags.empty}</p> : null}
+      {/* Of many tags, the most used ones. */}
+      {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
+      {sorted.length === 0 ? null : (
+        <ul class="all-tags">
+          {sorted.map(({ tag, name, count }) => (
+            <li>
+              <a href={tagPath(tag)} dir="auto">
+                {name}
+              </a>{' '}
+              <span class="meta">{number(count)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>,
+    { dependsOn: ['tags', 'settings'], isMissing: sorted.length === 0 },
+  )
+}
+
+/** The tag as its authors write it. */
+export async function nameOfTag(web: Web, tag: string): Promise<string> {
+  const { tags } = await web.frames.load()
+  return tags.find((each) => each.tag === tag)?.name ?? tag
+}
+
+/**
+ * The tag behind a simplified spelling from an old address: `ci-cd` for `ci/cd`, `naive-cafe` for `naïve-café`; or
+ * the one that it was renamed to.
+ *
+ * @returns undefined where there is none, or more than one.
+ */
+export async function tagAlike(web: Web, asked: string): Promise<string | undefined> {
+  const plain = slugify(asked)
+  const { tags } = await web.frames.load()
+  const alike =
+    plain === '' ? [] : tags.filter(({ tag }) => tag !== asked && slugify(tag) === plain)
+  if (alike.length === 1) return alike[0]?.tag
+  const renamed = (await web.blog.tagAddresses()).get(asked)
+  return tags.find(({ tag }) => tag === renamed && tag !== asked)?.tag
+}
+
+export async function tagPage(web: Web, tag: string, page: number): Promise<Page> {
+  const path = tagPath(tag)
+  const name = await nameOfTag(web, tag)
+  const { words } = (await web.frames.load()).speech
+  return listingPage(
+    web,
+    { name: { kind: 'tag', tag }, page },
+    {
+      title: name,
+      path,
+      dependsOn: [`listing:tag/${tag}`],
+      about: [words.tags.about, { tag: name }],
+      feeds: (['atom+xml', 'rss+xml', 'feed+json'] as const).map((type) => ({
+        title: fill(words.tags.feed, { tag: name }),
+        path: `${path}/feed.${type.replace(/^feed\+|\+xml$/, '')}`,
+        type,
+      })),
+      links: (
+        <>
+          <a href={`${path}/subscribe`}>{words.frame.subscribe}</a> ·{' '}
+          <a href="/tags">{words.tags.all}</a>
+        </>
+      ),
+    },
+  )
+}
+
+// `/authors/NAME`.
+
+/** Listings of authors are parts of that of all posts. */
+const dependsOn = ['listing:all']
+
+/** As the newest post writes it. @returns undefined where readers see no post of this author. */
+export async function authorName({ blog }: Web, author: string): Promise<string | undefined> {
+  if (author === '' || author.length > 2 * limits.authorCharsMax) return undefined
+  // Several, because posts of other sites may be gone there.
+  const at = { limit: limits.homePosts }
+  const [newest] = (await blog.listings.page({ kind: 'author', author }, at)).entries
+  return (
+    newest && (namesInByline(newest.author).find((name) => authorKey(name) === author) ?? author)
+  )
+}
+
+export async function authorPage(web: Web, author: string, page: number): Promise<Page> {
+  const [name, { speech }] = await Promise.all([authorName(web, author), web.frames.load()])
+  if (name === undefined) return missingPage(web, dependsOn)
+  const path = authorPath(author)
+  const feed = `${path}/feed.atom`
+  return listingPage(
+    web,
+    { name: { kind: 'author', author }, page },
+    {
+      title: name,
+      path,
+      dependsOn,
+      about: [speech.words.list.byAuthor, { author: name }],
+      feeds: [{ title: name, path: feed }],
+      links: <a href={feed}>{speech.words.frame.subscribe}</a>,
+    },
+  )
+}
