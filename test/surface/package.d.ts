@@ -889,6 +889,7 @@ interface Frame {
 interface Frames {
   load(): Promise<Frame>
   demand(): Promise<Frame>
+  settings(): Promise<SiteSettings>
   known(): Frame
   months(): Promise<readonly string[]>
   drop(postId?: string): void

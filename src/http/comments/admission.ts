@@ -83,7 +83,7 @@ export function areClosed(settings: SiteSettings, post: Commented, nowMs: number
 
 /** @throws WebError BLOG_COMMENTS_CLOSED */
 export async function demandOpen(web: Web, post: Commented): Promise<void> {
-  const { settings } = await web.frames.load()
+  const settings = await web.frames.settings()
   if (areClosed(settings, post, web.clock.nowMs())) throw new WebError('BLOG_COMMENTS_CLOSED')
 }
 

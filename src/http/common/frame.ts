@@ -40,6 +40,8 @@ export interface Frames {
   load(): Promise<Frame>
   /** As `load`, for pages that show nothing else. @throws what the store throws, where it was never read. */
   demand(): Promise<Frame>
+  /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
+  settings(): Promise<SiteSettings>
   /** What was read last, without asking the store. */
   known(): Frame
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
@@ -172,6 +174,10 @@ export function createFrames(deps: {
       const frame = await load()
       if (!frame.isWhole) await blog.settings()
       return frame
+    },
+    async settings() {
+      if (clock.monotonicMs() < freshUntilMs) return last.settings
+      return readOr(blog.settings(), () => last.settings)
     },
     async months() {
       await load()

@@ -1,6 +1,6 @@
 /** Comments can be closed: for a post, for all, and by themselves after so many days. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
@@ -90,6 +90,13 @@ test('while its post cannot be read a comment is taken, unless all are closed', 
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
   await app.blog.changeSettings({ comments: 'closed' }, 'ed')
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(403)
+})
+
+test('whether they are closed is found out without reading the lists of the sidebar', async () => {
+  await change('PATCH', { title: 'Ships' })
+  const tags = vi.spyOn(app.blog.listings, 'tags')
+  expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
+  expect(tags).not.toHaveBeenCalled()
 })
 
 test('a program that knows nothing of it opens no comments by sending the whole post', async () => {
