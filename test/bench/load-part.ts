@@ -12,7 +12,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { makePosts, writePosts } from './blog-data.ts'
-import { cpuMs } from './machine.ts'
+import { cpuMs, stolenMs } from './machine.ts'
 import { memorySlope, watchMemory, type MemorySample } from './memory.ts'
 import type { MixFloor } from './mix-floor.ts'
 import { kinds } from './kinds.ts'
@@ -174,6 +174,7 @@ async function measureRound(
   await turn()
   const before = cpuMs(server.pid)
   const loadBefore = cpuMs(load.pid)
+  const stolenBefore = stolenMs()
   const made = await load.call('round', of)
   assertServed(made)
   const after = cpuMs(server.pid)
@@ -182,7 +183,8 @@ async function measureRound(
   const coreMs = made.all.seconds * 1_000
   const cores = `cores ${((after - before) / coreMs).toFixed(2)}`
   const ofLoad = `of the load ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
-  tell(`${name}: ${describeRound(made, memory)}; ${cores}, ${ofLoad}`)
+  const stolen = `taken by the host ${((stolenMs() - stolenBefore) / coreMs).toFixed(2)}`
+  tell(`${name}: ${describeRound(made, memory)}; ${cores}, ${ofLoad}, ${stolen}`)
   return { made, cpuMicros: [((after - before) * 1_000) / made.all.operations] }
 }
 

@@ -1,7 +1,7 @@
 /** What the figures were measured on. */
 
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 
 /** Two lines: processor, cores, memory and Node; the commit, and whether files differ from it. */
@@ -42,4 +42,11 @@ export function cpuMs(pid: number): number | undefined {
   } catch {
     return undefined
   }
+}
+
+/** Time in which the host has run others instead of this virtual machine, over all cores, ms; 0 where /proc does not tell. */
+export function stolenMs(): number {
+  if (!existsSync('/proc/stat')) return 0
+  const ticks = Number(readFileSync('/proc/stat', 'utf8').split(/ +/, 9)[8])
+  return (ticks * 1_000) / ticksPerSecond
 }
