@@ -559,8 +559,8 @@ export const defences: Readonly<Record<string, Defence>> = {
     test: 'test/unit/http/page-cache.test.ts',
   },
   'unknown-addresses': {
-    against: 'A flood of wrong addresses or searches that evicts pages',
-    by: 'both are kept apart',
+    against: 'A flood of wrong addresses that evicts pages',
+    by: 'they are kept apart',
     without: 'const isApart = false',
     test: 'test/unit/http/page-cache.test.ts',
   },

@@ -7,9 +7,9 @@
  *                      └ store away ───▶ the older bytes with a notice, or the error
  *
  * A write drops at once the pages that depend on it. So a page is fresh for a minute, and never beyond the next scheduled
- * publication; while what other servers write cannot be heard, it is fresh for seconds. Memory is bounded by bytes, and pages that people come back to stay longest
- * (`page-shelf.ts`). "Not found" and searches have memory of their own, so that a scan of wrong addresses evicts no
- * page. What outlives the server is in `page-copies.ts`.
+ * publication; while what other servers write cannot be heard, it is fresh for seconds. Memory is bounded by bytes, and
+ * pages that people come back to stay longest (`page-shelf.ts`). "Not found" has memory of its own, so that a scan of
+ * wrong addresses evicts no page. What outlives the server is in `page-copies.ts`.
  *
  * Invariant: a page whose rendering began before a write to something it depends on is never kept,
  * and no request that came after the write is answered with it.
@@ -108,11 +108,6 @@ const refreshesAtOnce = 20
 /** Whether a kept page is made again: before this visitor is answered, or after. */
 type Due = 'first' | 'afterwards' | false
 
-/** Visitors can ask for any number of such pages. */
-function isUnbounded({ isMissing, isUnbounded }: Page): boolean {
-  return isMissing === true || isUnbounded === true
-}
-
 const renderTurns = (atOnce: number) =>
   atATime(atOnce, rendersWaitingMax, 'too many pages are being made at once')
 
@@ -163,7 +158,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       expiresAtMs: made.expiresAtMs ?? Infinity,
     }
     // defence: unknown-addresses
-    const isApart = isUnbounded(made)
+    const isApart = made.isMissing === true
     entries.put(key, entry, isApart)
   }
 
@@ -211,8 +206,9 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
         const isUnchanged = begin()
         const madeIn = edition
         const made = await make()
-        const page = new CachedPage(made, isUnbounded(made))
-        const isKept = made.isKept !== false
+        const { isMissing = false, isUnbounded = false } = made
+        const page = new CachedPage(made, isMissing || isUnbounded)
+        const isKept = made.isKept !== false && !isUnbounded
         if (isKept) await page.compressed()
         const isCurrent = isUnchanged(made.dependsOn)
         if (isCurrent && isKept) keep(key, page, made, madeIn)

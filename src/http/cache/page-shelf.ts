@@ -17,8 +17,8 @@ import type { CachedPage } from './cached-page.ts'
 export const pageCacheBytesMax = 67_108_864
 /** A page that is requested again after this long is kept in the cache longer than one that was requested once. */
 export const pageRegularMs = 5_000
-/** A separate cache for searches and missing pages, so that many of them do not replace other pages. */
-export const passingPageCacheBytesMax = 8_388_608
+/** A separate cache for "not found", so that wrong addresses do not replace other pages. */
+export const missingPagesBytesMax = 8_388_608
 
 export interface Shelved {
   readonly bytes: number
@@ -118,44 +118,43 @@ export interface KeptEntry extends Shelved {
 /** All pages that are kept, and which of them depend on what. */
 export class KeptPages {
   readonly #pages: PageShelf<KeptEntry>
-  /** Pages of which a visitor can ask for any number have memory of their own. */
-  readonly #unbounded: LRUCache<string, KeptEntry>
+  readonly #missing: LRUCache<string, KeptEntry>
   readonly #dependents = new Map<string, Set<string>>()
 
   /** @param share - the part of the usual memory that it may take. */
   constructor(share = 1) {
     const forget = (key: string, entry: KeptEntry): void => this.#forget(key, entry)
     this.#pages = new PageShelf(pageCacheBytesMax * share, forget)
-    this.#unbounded = new LRUCache({
-      maxSize: passingPageCacheBytesMax * share,
+    this.#missing = new LRUCache({
+      maxSize: missingPagesBytesMax * share,
       sizeCalculation: (entry) => entry.bytes,
       dispose: (entry, key) => forget(key, entry),
     })
   }
 
-  /** Without counting as asked for, and without unbounded ones. */
+  /** Without counting as asked for, and without missing ones. */
   peek(key: string): KeptEntry | undefined {
     return this.#pages.peek(key)
   }
 
   get(key: string, nowMs: number): KeptEntry | undefined {
-    return this.#pages.get(key, nowMs) ?? this.#unbounded.get(key)
+    return this.#pages.get(key, nowMs) ?? this.#missing.get(key)
   }
 
   regulars(): IterableIterator<string> {
     return this.#pages.regulars()
   }
 
-  put(key: string, entry: KeptEntry, isUnbounded: boolean): void {
-    if (isUnbounded) {
+  put(key: string, entry: KeptEntry, isMissing: boolean): void {
+    if (isMissing) {
       this.#pages.delete(key)
-      this.#unbounded.set(key, entry)
+      this.#missing.set(key, entry)
     } else {
-      this.#unbounded.delete(key)
+      this.#missing.delete(key)
       this.#pages.set(key, entry)
     }
     // A page larger than the whole cache was not taken.
-    if ((isUnbounded ? this.#unbounded : this.#pages).peek(key) !== entry) return
+    if ((isMissing ? this.#missing : this.#pages).peek(key) !== entry) return
     for (const dependency of entry.dependsOn) {
       const keys = this.#dependents.get(dependency) ?? new Set()
       this.#dependents.set(dependency, keys.add(key))
@@ -175,7 +174,7 @@ export class KeptPages {
   supersede(dependency: string, mayStandIn: boolean): void {
     for (const key of [...(this.#dependents.get(dependency) ?? [])]) {
       const entry = this.#pages.peek(key)
-      this.#unbounded.delete(key)
+      this.#missing.delete(key)
       if (!entry) continue
       if (mayStandIn) entry.isSuperseded = true
       else this.#pages.delete(key)

@@ -217,7 +217,7 @@ function renderDocument(
   return `<!DOCTYPE html>${renderToText(document, frame.speech)}`
 }
 
-/** @param isBrief - a part is missing: no cache keeps the page. @param staleSeconds - how long caches may show it. */
+/** @param isBrief - a search, or a part is missing: other caches keep it for a second. @param staleSeconds - how long caches may show it. */
 function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number): string {
   if (!isShared) return 'private, no-store'
   // Caches keep it no longer, because what is missing now may only be unreadable.
@@ -253,7 +253,8 @@ export function htmlPage(
   const body = withPunctuation(renderDocument(web, frame, head, children, around), frame.settings)
   // Other caches must not show the old page after a scheduled publication.
   const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
-  const isBrief = options.isMissing === true || freshMs !== undefined
+  const isBrief =
+    options.isMissing === true || options.isUnbounded === true || freshMs !== undefined
   const headers = {
     'content-type': 'text/html; charset=utf-8',
     'cache-control': cacheControl(options.isKept !== false, isBrief, staleSeconds),

@@ -19,8 +19,6 @@ import { SearchBox } from './search-box.tsx'
 
 /** Results on a page. */
 const searchPagePosts = 10
-/** Results are cached for this long. */
-export const searchFreshMs = 500
 
 export const pagesMax: number = Math.ceil(limits.searchResultsMax / searchPagePosts)
 
@@ -48,8 +46,6 @@ export async function searchPage(
     return await loadResults(web, asked, found, {
       dependsOn: ['listing:all', ...dependsOn],
       isUnbounded: true,
-      // Posts written on other servers must appear soon.
-      freshMs: searchFreshMs,
     })
   } catch (error) {
     if (!(error instanceof SearchAwayError)) throw error

@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import {
-  passingPageCacheBytesMax,
-  pageCacheBytesMax,
-  pageRegularMs,
-} from '../../../src/http/cache/page-shelf.ts'
+import { missingPagesBytesMax, pageRegularMs } from '../../../src/http/cache/page-shelf.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { seededRandom } from '../../support/prng.ts'
@@ -370,33 +366,27 @@ function noise(bytes: number, seed: number): string {
 }
 
 describe('memory', () => {
-  test('wrong addresses and searches push no page out', async () => {
+  test('wrong addresses push no page out', async () => {
     const { cache } = open()
     await cache.get('/kept', async () => page('kept'))
     const one = noise(400_000, 1)
-    const count = Math.ceil(passingPageCacheBytesMax / 250_000)
+    const count = Math.ceil(missingPagesBytesMax / 250_000)
     for (let n = 0; n < count; n++) {
       await cache.get(`/no/${n}`, async () => page(`${n}${one}`, { isMissing: true }))
-      await cache.get(`/search/${n}`, async () => page(`${n}${one}`, { isUnbounded: true }))
     }
     expect(cache.peek('/no/0')).toBeUndefined()
-    expect(cache.peek('/search/0')).toBeUndefined()
-    expect(await text(cache.peek(`/search/${count - 1}`))).toBe(`${count - 1}${one}`)
+    expect(await text(cache.peek(`/no/${count - 1}`))).toBe(`${count - 1}${one}`)
     expect(await text(cache.peek('/kept'))).toBe('kept')
   })
 
-  test('the compressed form of a page outlives the searches of a busy day', async () => {
+  test('a search is made once for all who wait for it, and then let go', async () => {
     const { cache } = open()
-    const front = 'The front page. '.repeat(100)
-    const gzip = { acceptEncoding: 'gzip', ifNoneMatch: undefined }
-    await cache.get('/', async () => page(front))
-    const one = noise(1_000_000, 2)
-    // Each counts with its compressed bytes, and as many for brotli.
-    const count = Math.ceil(pageCacheBytesMax / 2 / 1_000_000)
-    for (let n = 0; n < count; n++) {
-      await cache.get(`/search/${n}`, async () => page(`${n}${one}`, { isUnbounded: true }))
-    }
-    expect(cache.peek('/')?.page.respond(gzip)).toBeInstanceOf(Response)
+    let made = 0
+    const search = () =>
+      cache.get('/search?q=tea', async () => page(`${++made}`, { isUnbounded: true }))
+    const together = await Promise.all([search(), search(), search()])
+    expect(await Promise.all(together.map(text))).toEqual(['1', '1', '1'])
+    expect(await text(await search())).toBe('2')
   })
 
   test('a crawler pushes out what was asked for once, never the page that people come back to', async () => {

@@ -1,6 +1,5 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 
-import { searchFreshMs } from '../../../../src/http/pages/search.tsx'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { SearchAwayError } from '../../../../src/search/search-thread.ts'
@@ -149,16 +148,15 @@ describe('/search', () => {
     expect((await on.page('?q=otter&page=x')).status).toBe(404)
   })
 
-  test('one page serves all who ask the same, with whatever marks at its address', async () => {
+  test('one page serves all who ask the same at once, with whatever marks at its address', async () => {
     const on = stage()
     await on.publish('Otter', 'river')
     await started(on)
-    await on.page('?q=otter')
-    const before = on.blog.calls.get('walk.look')
-    await on.page('?utm_source=x&q=++otter+&page=1')
-    expect(on.blog.calls.get('walk.look')).toBe(before)
-    await on.page('?q=otters')
-    expect(on.blog.calls.get('walk.look')).toBe((before ?? 0) + 1)
+    const find = vi.spyOn(on.search, 'find')
+    await Promise.all(
+      ['?q=otter', '?utm_source=x&q=++otter+&page=1', '?q=otters'].map((query) => on.page(query)),
+    )
+    expect(find.mock.calls.map(([words]) => words)).toEqual(['otter', 'otters'])
   })
 
   test('a post that was changed here is shown as it is now, at once', async () => {
@@ -196,7 +194,6 @@ describe('/search', () => {
     on.search.find = find
     await on.publish('Heron', 'marsh')
     await until('it is in the index', 10_000, () => on.search.state().posts === 1)
-    on.clock.advance(searchFreshMs)
     const { html } = await on.page('?q=heron')
     expect(html).toContain('1 post for “heron”')
     expect(html).not.toContain('just came in')
