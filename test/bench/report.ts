@@ -64,8 +64,8 @@ export function showComparison(
   other: Measured,
   revision: string,
 ): { readonly text: string; readonly isWhole: boolean } {
-  const pairs = own.results.flatMap((result) => {
-    const its = other.results.find(({ name }) => name === result.name)
+  const pairs = own.results.map(comparable).flatMap((result) => {
+    const its = other.results.map(comparable).find(({ name }) => name === result.name)
     return its === undefined ? [] : [{ own: result, its, ...gainOf(result, its) }]
   })
   const rows = pairs.map(({ own: { name, value, unit, cpuMicros }, its, speed, cpu }) => [
@@ -77,10 +77,11 @@ export function showComparison(
     speed.toFixed(2),
     cpu === undefined ? '' : cpu.toFixed(2),
   ])
-  const slower = pairs.flatMap(({ own: { name }, speed, cpu }) => {
+  const slower = pairs.flatMap(({ own: { name, unit }, speed, cpu }) => {
     const gain = cpu ?? speed
     if (gain >= 1 - noise) return []
-    const what = cpu === undefined ? 'the time' : 'the processor time'
+    const time = cpu === undefined ? 'the time' : 'the processor time'
+    const what = unit === 'MiB' ? 'the memory' : time
     return [`${name} takes ${(1 / gain).toFixed(2)} × ${what} that it takes at ${revision}.`]
   })
   const all = new Set([...own.results, ...other.results].map(({ name }) => name))
@@ -99,6 +100,11 @@ export function showComparison(
   const words = [...slower, ...missing, ...(verdict === undefined ? [] : [verdict])]
   const table = pairs.length === 0 ? [] : [showRows(comparedHeading, rows, new Set([0, 3])), '']
   return { text: [...table, ...words].join('\n'), isWhole }
+}
+
+/** Growth of memory may be zero or below, and has no ratio: the median of the memory stands for it. */
+function comparable(result: Shown): Shown {
+  return result.unit === 'MiB/min' ? { ...result, value: result.p50, unit: 'MiB' } : result
 }
 
 function showFailure({ names, reason }: Failure, build: string): string {

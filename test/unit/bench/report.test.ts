@@ -82,6 +82,14 @@ describe('two revisions beside each other', () => {
     expect(text).toContain('store.merge takes 2.00 × the time that it takes at main~1.')
   })
 
+  test('memory is compared by its size, since its growth may be below zero', () => {
+    const memory = { name: 'load.memory', unit: 'MiB/min', p99: 900, floor: 0 } as const
+    const own = { ...memory, value: 7, p50: 750 }
+    const beside = (p50: number) => compare([own], [{ ...memory, value: -3, p50 }]).text
+    expect(beside(760)).toContain('Nothing is slower')
+    expect(beside(500)).toContain('load.memory takes 1.50 × the memory that it takes at main~1.')
+  })
+
   test('what one of them could not measure is named', () => {
     const { text, isWhole } = compare([gets, merge], [gets])
     expect(text).toContain('store.merge was measured in one of the two only.')
