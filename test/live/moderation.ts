@@ -351,7 +351,7 @@ async function expectWhole(blog: ModeratedBlog, bustle: Bustle): Promise<void> {
   )
 }
 
-/** Best effort: a count that failed is not sent again. But what it is, it is everywhere. */
+/** The count is approximate in both directions (`spam-counter.ts`), but the same on all nodes. */
 async function expectOneCount(live: LiveCluster, bustle: Bustle): Promise<void> {
   const spam = [...bustle.decided.values()].filter((status) => status === 'spam').length
   const at = { type: 'counters', bucket: `${live.names}lossy`, key: 'spam-killed' }
@@ -366,5 +366,5 @@ async function expectOneCount(live: LiveCluster, bustle: Bustle): Promise<void> 
   })
   console.log(`live  ${spam} called spam, counted ${String(counts[0])} at each node`)
   expect(counts[0]).toBeGreaterThan(spam * 0.9)
-  expect(counts[0]).toBeLessThanOrEqual(spam)
+  expect(counts[0]).toBeLessThan(spam * 1.1)
 }

@@ -1,7 +1,8 @@
 /**
  * Counts spam comments, in one Riak counter for all servers.
  *
- * The number may be a little off: an increment that failed is not repeated, because it may have been stored.
+ * The number may be a little off: an increment that failed is not repeated, because it may have been stored, and a
+ * decision counts again where the server did not find the earlier one.
  * Comments do not wait for the counter.
  */
 
