@@ -317,7 +317,7 @@ async function stopInTurn(live: LiveCluster, bustle: Bustle): Promise<void> {
     await sleep(downMs)
     bustle.phase(`node ${node + 1} starts`)
     await power.start(node)
-    await power.isUp(node, powerMsMax)
+    await power.isServing(node, powerMsMax)
     bustle.phase(`node ${node + 1} is back`)
     await sleep(backMs)
   }

@@ -1,6 +1,7 @@
 /** Stops and starts nodes of the cluster by the commands that were given for it. */
 
 import { spawn } from 'node:child_process'
+import type { GetOptions } from '../../src/riak/riak-kv.ts'
 import { until } from '../support/program.ts'
 import type { LiveCluster } from './cluster.ts'
 import { connectTo } from './connection.ts'
@@ -48,8 +49,10 @@ export interface Power {
   /** Resolves when the command has ended; the node may have been gone before. */
   stop(node: number): Promise<void>
   start(node: number): Promise<void>
-  /** Resolves when the node itself answers a read that needs all its replicas' nodes. */
+  /** Resolves when the node answers a read. A real Riak does so from the other nodes before its own vnodes have started. */
   isUp(node: number, withinMs: number): Promise<void>
+  /** Resolves when all primaries of a dozen keys answer: the node's vnodes run, and another node may be stopped. */
+  isServing(node: number, withinMs: number): Promise<void>
 }
 
 /** @param nodes - counted from 0, unlike in the commands. */
@@ -59,19 +62,24 @@ export function powerOf({ nodes, power }: LiveCluster): Power {
     const { code, output } = await shell(command, [String(node + 1), nodes[node] ?? ''])
     if (code !== 0) throw new Error(`${command} ended with ${code}: ${output}`)
   }
+  const reads = async (node: number, withinMs: number, keys: number, options: GetOptions) => {
+    await until(`${nodes[node] ?? ''} answers`, withinMs, async () => {
+      const riak = await connectTo(nodes.slice(node, node + 1))
+      try {
+        for (let n = 0; n < keys; n++) {
+          const at = { type: 'posts', bucket: 'nosuch', key: `nosuch${n}` }
+          await riak.get(at, { ...options, timeoutMs: 2_000 })
+        }
+      } finally {
+        await riak.stop()
+      }
+      return true
+    })
+  }
   return {
     stop: (node) => run(power.stop, node),
     start: (node) => run(power.start, node),
-    isUp: async (node, withinMs) => {
-      await until(`${nodes[node] ?? ''} answers`, withinMs, async () => {
-        const riak = await connectTo(nodes.slice(node, node + 1))
-        try {
-          await riak.get({ type: 'posts', bucket: 'nosuch', key: 'nosuch' }, { timeoutMs: 2_000 })
-        } finally {
-          await riak.stop()
-        }
-        return true
-      })
-    },
+    isUp: (node, withinMs) => reads(node, withinMs, 1, {}),
+    isServing: (node, withinMs) => reads(node, withinMs, 12, { pr: 'all' }),
   }
 }
