@@ -4,12 +4,17 @@ import type { Reason } from '../../kernel/faults.ts'
 import { isJsonObject } from '../../kernel/json.ts'
 import { WebError } from './problem.ts'
 
+/** For an error while a body is read: the connection broke, which is no fault of the server. */
+export function brokeOff(): never {
+  throw new WebError('BLOG_BAD_FORM', 'The connection ended before the body did. Send it again.')
+}
+
 /**
  * A declared length beyond the bound is refused before a byte is read; an undeclared one as soon as the bound is
  * crossed, so that memory stays bounded whatever is sent.
  *
  * @param options.expected - bytes for which there is room from the start: a file is not copied while it arrives.
- * @throws WebError BLOG_BODY_TOO_LARGE, in the words of `options.refusal`.
+ * @throws WebError BLOG_BODY_TOO_LARGE, in the words of `options.refusal`; BLOG_BAD_FORM.
  */
 export async function readBody(
   request: Request,
@@ -24,7 +29,7 @@ export async function readBody(
   let buffer = Buffer.allocUnsafeSlow(expected)
   let length = 0
   if (request.body === null) return buffer.subarray(0, 0)
-  for await (const value of request.body as ReadableStream<Uint8Array>) {
+  for await (const value of piecesOf(request.body)) {
     const needed = length + value.byteLength
     // defence: bytes-of-a-body
     if (needed > bytesMax) throw tooLarge()
@@ -37,6 +42,14 @@ export async function readBody(
     length = needed
   }
   return buffer.subarray(0, length)
+}
+
+async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    yield* body
+  } catch {
+    brokeOff()
+  }
 }
 
 /** @throws WebError BLOG_NOT_JSON, BLOG_BODY_TOO_LARGE, BLOG_BAD_JSON */

@@ -73,7 +73,9 @@ class Arriving {
   }
 
   async #readOn(): Promise<void> {
-    const { done, value } = await this.#reader.read()
+    const { done, value } = await this.#reader
+      .read()
+      .catch(() => ({ done: true, value: undefined }) as const)
     if (done) throw cutOff()
     this.#held = Buffer.concat([this.#held, value])
   }

@@ -3,6 +3,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import type { Web } from '../../common/web.ts'
 import { WebError } from '../../request/problem.ts'
+import { brokeOff } from '../../request/read-body.ts'
 import { bearerToken, demandGrant, demandHolder, toUpload } from './rights.ts'
 
 /** The token of a large body stands within so many bytes of its beginning. */
@@ -26,7 +27,7 @@ export async function withBody<T>(
   let length = 0
   const endsWithin = async (bytes: number): Promise<boolean> => {
     while (length <= bytes) {
-      const piece = (await reader?.read())?.value
+      const piece = (await reader?.read().catch(brokeOff))?.value
       if (piece === undefined) return true
       pieces.push(piece)
       length += piece.length

@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
+import { openSentFile } from '../../../../src/http/admin/importing/sent-file.ts'
 import { adminRoutes } from '../../../../src/http/admin/routes.ts'
 import { openSetup } from '../../../../src/commands/machine/first-account.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
@@ -128,6 +129,24 @@ describe('a body larger than its door', () => {
   })
 })
 
+test('a body whose connection breaks is no fault of the server: no 500, and no error in the log', async () => {
+  const files = { 'content-type': 'multipart/form-data; boundary=x', ...token }
+  for (const { method, path, headers } of [
+    ...doors,
+    { method: 'POST', path: '/api/media', headers: files },
+    { method: 'POST', path: '/micropub', headers: files },
+    { method: 'POST', path: '/xmlrpc.php', headers: { 'content-type': 'text/xml' } },
+  ]) {
+    const body = new ReadableStream({
+      pull: (controller) => controller.error(new Error('aborted')),
+    })
+    const init = { method, headers, body, duplex: 'half' } as RequestInit
+    const answer = await app.fetch(new Request(`https://blog.example${path}`, init))
+    expect.soft(answer.status, path).toBeLessThan(500)
+  }
+  expect(app.logged).toEqual([])
+})
+
 test('a body for an address that takes none is not read at all', async () => {
   for (const path of [
     '/',
@@ -141,4 +160,13 @@ test('a body for an address that takes none is not read at all', async () => {
     expect(answer.status, path).toBeLessThan(500)
     expect(poured, path).toBe(0)
   }
+})
+
+test('an export whose connection breaks "did not arrive whole"', async () => {
+  const body = new ReadableStream({ pull: (controller) => controller.error(new Error('aborted')) })
+  const headers = { 'content-type': 'multipart/form-data; boundary=x' }
+  const init = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
+  await expect(openSentFile(new Request('https://blog.example', init))).rejects.toMatchObject({
+    code: 'BLOG_BAD_FORM',
+  })
 })
