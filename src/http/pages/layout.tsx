@@ -175,46 +175,39 @@ function scriptWords({ isEnglish, words }: Speech): string | undefined {
   return isEnglish ? undefined : JSON.stringify(words.scripts)
 }
 
-/** @returns the whole document. Void elements are written the HTML way. */
-function renderDocument(
+/** @returns the `<body>` element. */
+function renderBody(
   web: Web,
   frame: Frame,
   head: Head,
   children: Child,
-  around: {
-    readonly isFront: boolean
-    readonly jsonLd: string | undefined
-    readonly aside: Child
-  },
+  around: { readonly isFront: boolean; readonly aside: Child },
 ): string {
-  const { navigation, sidebar, style } = renderFrame(web, frame)
-  const document = (
-    <html {...documentLanguage(frame.settings.language)}>
-      {raw(headTags(web, frame, head, style, around.jsonLd))}
-      <body data-words={head.script === undefined ? undefined : scriptWords(frame.speech)}>
-        <a class="skip" href="#main">
-          {frame.speech.words.frame.skip}
-        </a>
-        {raw(visitorSlot)}
-        <Masthead
-          frame={frame}
-          navigation={navigation}
-          path={head.canonical ?? ''}
-          isFront={around.isFront}
-        />
-        {raw(noticeSlot)}
-        <div class={around.aside === null ? 'columns' : 'columns with-toc'}>
-          <main id="main" tabindex={-1}>
-            {children}
-          </main>
-          {around.aside}
-          {raw(sidebar)}
-        </div>
-        <Foot frame={frame} />
-      </body>
-    </html>
+  const { navigation, sidebar } = renderFrame(web, frame)
+  const body = (
+    <body data-words={head.script === undefined ? undefined : scriptWords(frame.speech)}>
+      <a class="skip" href="#main">
+        {frame.speech.words.frame.skip}
+      </a>
+      {raw(visitorSlot)}
+      <Masthead
+        frame={frame}
+        navigation={navigation}
+        path={head.canonical ?? ''}
+        isFront={around.isFront}
+      />
+      {raw(noticeSlot)}
+      <div class={around.aside === null ? 'columns' : 'columns with-toc'}>
+        <main id="main" tabindex={-1}>
+          {children}
+        </main>
+        {around.aside}
+        {raw(sidebar)}
+      </div>
+      <Foot frame={frame} />
+    </body>
   )
-  return `<!DOCTYPE html>${renderToText(document, frame.speech)}`
+  return withPunctuation(renderToText(body, frame.speech), frame.settings)
 }
 
 /** @param isBrief - a search, or a part is missing: other caches keep it for a second. @param staleSeconds - how long caches may show it. */
@@ -249,8 +242,11 @@ export function htmlPage(
   )
   const jsonLd = head.jsonLd === undefined ? undefined : scriptJson(head.jsonLd)
   const freshMs = options.freshMs ?? (frame.isWhole ? undefined : limits.missingPageFreshMs)
-  const around = { isFront, jsonLd, aside }
-  const body = withPunctuation(renderDocument(web, frame, head, children, around), frame.settings)
+  const { style } = renderFrame(web, frame)
+  // The head is mostly stylesheet, and longer than most bodies: only the body is searched for marks, frames and films.
+  const shown = renderBody(web, frame, head, children, { isFront, aside })
+  const html = tag('html', documentLanguage(frame.settings.language))
+  const body = `<!DOCTYPE html>${html}${headTags(web, frame, head, style, jsonLd)}${shown}</html>`
   // Other caches must not show the old page after a scheduled publication.
   const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
   const isBrief =
@@ -260,10 +256,10 @@ export function htmlPage(
     'cache-control': cacheControl(options.isKept !== false, isBrief, staleSeconds),
     'content-security-policy': contentSecurityPolicy({
       scripts: jsonLd === undefined ? [] : [contentHash(jsonLd)],
-      style: renderFrame(web, frame).style.hash,
+      style: style.hash,
       hasOwnScript: head.script !== undefined,
-      frames: framesIn(body),
-      played: playedFrom(body),
+      frames: framesIn(shown),
+      played: playedFrom(shown),
     }),
   }
   return { ...rest, expiresAtMs, freshMs, status, headers, body }
@@ -319,8 +315,8 @@ function escapeInScript(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 }
 
-/** A void element. */
-function tag(name: 'meta' | 'link', attributes: Readonly<Record<string, string>>): string {
+/** A start tag. */
+function tag(name: 'html' | 'meta' | 'link', attributes: Readonly<Record<string, string>>): string {
   let text = `<${name}`
   // defence: attributes-of-head
   for (const key in attributes) text += ` ${key}="${escapeHtml(attributes[key] ?? '')}"`
