@@ -18,7 +18,7 @@ export interface TestApp {
   start(): Promise<void>
   close(): Promise<void>
   /** The app itself, for a server. */
-  readonly fetch: (request: Request) => Response | Promise<Response>
+  readonly fetch: (request: Request, bindings?: object) => Response | Promise<Response>
   get(path: string, headers?: Record<string, string>): Promise<Response>
   /** JSON in, with the token `W` (scope write) unless another is named; '' for none. */
   send(
@@ -96,7 +96,7 @@ export function openTestApp(
     logged,
     start: () => app.start(),
     close: () => app.close(),
-    fetch: (request) => app.fetch(request),
+    fetch: (request, bindings) => app.fetch(request, bindings),
     get: async (path, headers = {}) => app.request(path, { headers }),
     send: async (method, path, body, { token = 'W', headers = {} } = {}) =>
       app.request(path, {

@@ -171,7 +171,7 @@ function show(guest: Guest, work: () => Promise<Response>): Promise<Response> {
 async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): Promise<Response> {
   const { c } = guest
   const read = (): Promise<URLSearchParams> =>
-    readFields(c.req.raw, route.formBytesMax ?? limits.formBytesMax)
+    readFields(c, route.formBytesMax ?? limits.formBytesMax)
   const carryOut = async (form: URLSearchParams): Promise<Response> =>
     post({ ...(await visitOf(guest, route)), form, field: (name) => form.get(name)?.trim() ?? '' })
   if (isAskedByScript(c)) return answerScript(guest, async () => carryOut(await read()))

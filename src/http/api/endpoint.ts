@@ -106,8 +106,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         query: judgeQuery(query, c.req.url),
         param: (name: string) => c.req.param(name) ?? '',
         id: () => existing(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
-        sent: (bytesMax: number = limits.requestBytesMax) =>
-          (sent ??= readJsonObject(c.req.raw, bytesMax)),
+        sent: (bytesMax: number = limits.requestBytesMax) => (sent ??= readJsonObject(c, bytesMax)),
         body: async (bytesMax?: number) => {
           if (body === undefined) throw new TypeError(`${definition.id} describes no body`)
           return judge(body, await request.sent(bytesMax))

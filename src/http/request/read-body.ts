@@ -1,7 +1,10 @@
 /** Reads request bodies, up to a bound. Hono's `bodyLimit` would read each into a copy of its own first. */
 
+import type { Context } from 'hono'
+
 import type { Reason } from '../../kernel/faults.ts'
 import { isJsonObject } from '../../kernel/json.ts'
+import type { Env } from './env.ts'
 import { WebError } from './problem.ts'
 
 /** For an error while a body is read: the connection broke, which is no fault of the server. */
@@ -52,16 +55,27 @@ async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8A
   }
 }
 
+/**
+ * A form or JSON. Node's parser ends a body at its declared length, so it needs no stream, which takes a tenth of a
+ * comment's time.
+ */
+async function readWhole({ req, env }: Context<Env>, bytesMax: number): Promise<Uint8Array> {
+  const isFromNode = (env as Env['Bindings'] | undefined)?.incoming !== undefined
+  const isBounded = isFromNode && Number(req.header('content-length')) <= bytesMax
+  if (!isBounded) return readBody(req.raw, bytesMax)
+  return new Uint8Array(await req.raw.arrayBuffer().catch(brokeOff))
+}
+
 /** @throws WebError BLOG_NOT_JSON, BLOG_BODY_TOO_LARGE, BLOG_BAD_JSON */
 export async function readJsonObject(
-  request: Request,
+  c: Context<Env>,
   bytesMax: number,
 ): Promise<Readonly<Record<string, unknown>>> {
-  const type = (request.headers.get('content-type') ?? '').split(';')[0]?.trim().toLowerCase() ?? ''
+  const type = (c.req.header('content-type') ?? '').split(';')[0]?.trim().toLowerCase() ?? ''
   if (!/^application\/(?:[\w.+-]+\+)?json$/.test(type)) {
     throw new WebError('BLOG_NOT_JSON', 'Send the header Content-Type: application/json.')
   }
-  const bytes = await readBody(request, bytesMax)
+  const bytes = await readWhole(c, bytesMax)
   let value: unknown
   try {
     value = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
@@ -73,17 +87,17 @@ export async function readJsonObject(
 }
 
 /** A form as browsers send it (`application/x-www-form-urlencoded`). */
-export async function readFields(request: Request, bytesMax: number): Promise<URLSearchParams> {
-  return new URLSearchParams(new TextDecoder().decode(await readBody(request, bytesMax)))
+export async function readFields(c: Context<Env>, bytesMax: number): Promise<URLSearchParams> {
+  return new URLSearchParams(new TextDecoder().decode(await readWhole(c, bytesMax)))
 }
 
 /** The same with the first value of each name. */
 export async function readForm(
-  request: Request,
+  c: Context<Env>,
   bytesMax: number,
 ): Promise<ReadonlyMap<string, string>> {
   const fields = new Map<string, string>()
-  for (const [name, value] of await readFields(request, bytesMax)) {
+  for (const [name, value] of await readFields(c, bytesMax)) {
     if (!fields.has(name)) fields.set(name, value)
   }
   return fields

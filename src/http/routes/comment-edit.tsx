@@ -160,7 +160,7 @@ export async function receiveCommentEdit(
   budgets: CommentBudgets,
 ): Promise<Response> {
   checkSameSite(c.req.raw.headers, web.links.origin)
-  const form = await readForm(c.req.raw, limits.formBytesMax)
+  const form = await readForm(c, limits.formBytesMax)
   const edit = await openEdit(web, c, form)
   if (edit instanceof Response) return edit
   return form.has('delete') ? remove(edit) : save(edit, form, budgets)

@@ -43,7 +43,7 @@ import { senderOf, type CommentBudgets, type RateLimit } from '../request/sender
 type CommentSubmission = Awaited<ReturnType<typeof readSent>>
 
 async function readSent(web: Web, c: Context<Env>, writer: Writer | undefined) {
-  const form = await readForm(c.req.raw, limits.formBytesMax)
+  const form = await readForm(c, limits.formBytesMax)
   const slug = c.req.param('slug') ?? ''
   const draft = draftOf(form)
   return {

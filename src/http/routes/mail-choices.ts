@@ -48,7 +48,7 @@ export function showMailChoices(web: Web, c: Context<Env>): Promise<Response> {
 
 export async function receiveMailChoice(web: Web, c: Context<Env>): Promise<Response> {
   const { answers, subscribers } = web.blog
-  const choice = choiceOf((await readForm(c.req.raw, limits.formBytesMax)).get('choice'))
+  const choice = choiceOf((await readForm(c, limits.formBytesMax)).get('choice'))
   return answer(web, c, async ({ reader }, comment) => {
     if (choice === 'none') await subscribers.choose(reader, 'left', ownNames.author)
     return answers.choose(reader, choice, comment?.postId)

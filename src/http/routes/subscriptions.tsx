@@ -40,7 +40,7 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
 
   return async (c) => {
     checkSameSite(c.req.raw.headers, web.links.origin)
-    const form = await readForm(c.req.raw, limits.formBytesMax)
+    const form = await readForm(c, limits.formBytesMax)
     if (config.sendsMail !== true || !(await blog.newsletter.read()).isOn) {
       // The switch may be on a node that is away.
       if (blog.newsletter.isUnsettled())
@@ -92,7 +92,7 @@ export function showSubscription(web: Web, c: Context<Env>): Promise<Response> {
 }
 
 export async function receiveSubscription(web: Web, c: Context<Env>): Promise<Response> {
-  const choice = (await readForm(c.req.raw, limits.formBytesMax)).get('choice')
+  const choice = (await readForm(c, limits.formBytesMax)).get('choice')
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
   return show(web, c, (reader) =>
     web.blog.subscribers.choose(reader, subscription, ownNames.author),

@@ -121,7 +121,7 @@ export function mentionHandler(
   return async (c) => {
     const { downloads, clock, log } = web
     if (downloads === undefined) throw new WebError('BLOG_NOT_FOUND')
-    const form = await readForm(c.req.raw, limits.formBytesMax)
+    const form = await readForm(c, limits.formBytesMax)
     const source = parseUrl(form.get('source') ?? '')
     const target = parseUrl(form.get('target') ?? '')
     const areOfWeb = [source, target].every((url) => /^https?:$/.test(url?.protocol ?? ''))

@@ -152,7 +152,7 @@ export function waitWords(speech: AdminSpeech, seconds: number): string {
 
 export async function signIn(guest: Guest): Promise<Response> {
   const { web, c, speech, logins } = guest
-  const form = await readForm(c.req.raw, limits.loginFormBytesMax)
+  const form = await readForm(c, limits.loginFormBytesMax)
   const typed = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
   const words = speech.admin.login
   const again = { name: typed, next: safeNext(form.get('next')) }

@@ -153,7 +153,7 @@ function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<
 
 export async function takeSetup(guest: Guest): Promise<Response> {
   const { web, c, speech } = guest
-  const form = await readForm(c.req.raw, limits.loginFormBytesMax)
+  const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const typed = {
     token: field('token'),

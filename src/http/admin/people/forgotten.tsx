@@ -39,7 +39,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
 
   return async (guest) => {
     const { c, speech } = guest
-    const form = await readForm(c.req.raw, limits.loginFormBytesMax)
+    const form = await readForm(c, limits.loginFormBytesMax)
     const typed = (form.get('name') ?? '').trim()
     if (web.sendLetter === undefined) return forgottenPage(guest)
     const wait = addresses.take(senderOf(c, web.config.trustProxy).addressGroup)

@@ -80,7 +80,7 @@ function joinPage(guest: Guest, form: JoinForm): Promise<Response> {
 
 export async function join(guest: Guest, path: LinkPath): Promise<Response> {
   const { web, c, speech } = guest
-  const form = await readForm(c.req.raw, limits.loginFormBytesMax)
+  const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const key = field('key')
   const displayName = field('displayName').trim()

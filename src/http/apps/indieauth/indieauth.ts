@@ -78,17 +78,17 @@ async function endToken({ blog }: Web, form: Form): Promise<Response> {
 }
 
 export const redeemForProfile: Handler = withJsonErrors(async (web, c) =>
-  redeem(web, await readForm(c.req.raw, limits.formBytesMax), false),
+  redeem(web, await readForm(c, limits.formBytesMax), false),
 )
 
 export const redeemForToken: Handler = withJsonErrors(async (web, c) => {
-  const form = await readForm(c.req.raw, limits.formBytesMax)
+  const form = await readForm(c, limits.formBytesMax)
   // As apps did it before there was an endpoint for it.
   return form.get('action') === 'revoke' ? endToken(web, form) : redeem(web, form, true)
 })
 
 export const revoke: Handler = withJsonErrors(async (web, c) =>
-  endToken(web, await readForm(c.req.raw, limits.formBytesMax)),
+  endToken(web, await readForm(c, limits.formBytesMax)),
 )
 
 /** Older apps check their token so (W3C Note "IndieAuth", 2018, §6.3.4). */

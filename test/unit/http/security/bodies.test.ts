@@ -1,12 +1,14 @@
 /** What each door reads of a body that has no end, and what it says. Slow ones: `commands/slow-peers.test.ts`. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
 import { openSentFile } from '../../../../src/http/admin/importing/sent-file.ts'
 import { adminRoutes } from '../../../../src/http/admin/routes.ts'
 import { openSetup } from '../../../../src/commands/machine/first-account.ts'
+import { startPageServer } from '../../../../src/commands/server/page-server.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { seededRandom } from '../../../support/prng.ts'
+import { closing, openRaw, sendRaw } from '../../../support/raw-http.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
@@ -168,5 +170,57 @@ test('an export whose connection breaks "did not arrive whole"', async () => {
   const init = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
   await expect(openSentFile(new Request('https://blog.example', init))).rejects.toMatchObject({
     code: 'BLOG_BAD_FORM',
+  })
+})
+
+describe('over a socket', () => {
+  const head = (length: string): string =>
+    closing('POST', '/api/posts', [
+      'Authorization: Bearer W',
+      'Content-Type: application/json',
+      length,
+    ])
+
+  /** @returns its port, and `asked`, which resolves at the first request. */
+  async function serve(): Promise<{ port: number; asked: Promise<{ status: Promise<number> }> }> {
+    const server = await startPageServer({ host: '127.0.0.1', port: 0 })
+    onTestFinished(server.close)
+    const asked = new Promise<{ status: Promise<number> }>((resolve) => {
+      server.show({
+        fetch(request, bindings) {
+          const answer = Promise.resolve(app.fetch(request, bindings))
+          resolve({ status: answer.then(({ status }) => status) })
+          return answer
+        },
+      })
+    })
+    return { port: server.port, asked }
+  }
+
+  test('a body of a declared length is taken whole', async () => {
+    const { port, asked } = await serve()
+    const body = JSON.stringify({ title: 'Tea', body: 'Green' })
+    await sendRaw(port, head(`Content-Length: ${body.length}`) + body)
+    expect(await (await asked).status).toBe(201)
+  })
+
+  test('a body in chunks is refused at the bound, before its end', async () => {
+    const { port, asked } = await serve()
+    const { socket } = await openRaw(port)
+    const length = limits.requestBytesMax + 1
+    socket.write(
+      `${head('Transfer-Encoding: chunked')}${length.toString(16)}\r\n${'a'.repeat(length)}`,
+    )
+    expect(await (await asked).status).toBe(413)
+    socket.destroy()
+  })
+
+  test('a sender who leaves halfway is no error of the server', async () => {
+    const { port, asked } = await serve()
+    const { socket } = await openRaw(port)
+    socket.write(`${head('Content-Length: 100')}{"title":`)
+    const { status } = await asked
+    socket.destroy()
+    expect([await status, app.logged]).toEqual([400, []])
   })
 })
