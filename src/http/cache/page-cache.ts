@@ -3,7 +3,7 @@
  *
  *     request ─▶ fresh? ───────────────▶ bytes
  *              ─▶ stale? ──────────────▶ bytes, and one rendering in the background
- *              ─▶ else render ─▶ keep ─▶ bytes                              (renderings.ts)
+ *              ─▶ else render ─▶ keep ─▶ bytes
  *                      └ store away ───▶ the older bytes with a notice, or the error
  *
  * A write drops at once the pages that depend on it. So a page is fresh for a minute, and never beyond the next scheduled
@@ -25,13 +25,6 @@ import type { Clock, Log } from '../../kernel/ports.ts'
 import { isStoreAway } from '../request/problem.ts'
 import { CachedPage, type Page } from './cached-page.ts'
 import { KeptPages, type KeptEntry } from './page-shelf.ts'
-import {
-  createRenderings,
-  type PageHit,
-  type IsUnchanged,
-  type Rendered,
-  type MakePage,
-} from './renderings.ts'
 
 /** Pages that are rendered at the same time. */
 export const rendersAtOnce = 32
@@ -307,5 +300,113 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     },
     regulars: () => entries.regulars(),
     restore,
+  }
+}
+
+// One rendering of a page at a time, however many ask for it.
+
+/** Must put nothing of the visitor into the page. */
+type MakePage = () => Promise<Page>
+
+/** A page, and whether it is an older copy shown because the store is away. */
+export interface PageHit {
+  readonly page: CachedPage
+  readonly isStale: boolean
+  /** When an earlier server made this copy, wall ms; absent: this server made it. */
+  readonly restoredFromMs?: number
+}
+
+interface Rendered {
+  readonly found: PageHit
+  /** False: what it shows was changed while it was made. */
+  readonly isCurrent: boolean
+}
+
+/** Whether none of these was changed since the rendering began. */
+type IsUnchanged = (dependencies: readonly string[]) => boolean
+
+/** @param begin - is called when its turn has come. */
+type Render = (key: string, make: MakePage, begin: () => IsUnchanged) => Promise<Rendered>
+
+interface Rendering {
+  /** `at`: number of the last change before it began; absent: it waits for its turn, and will see all changes. */
+  readonly begun: { at?: number }
+  /** What the page that it replaces depends on; undefined: there was none. */
+  readonly dependsOn: readonly string[] | undefined
+  readonly made: Promise<Rendered>
+}
+
+interface Renderings {
+  has(key: string): boolean
+  get(key: string, make: MakePage): Promise<PageHit>
+  /** Whoever asks from now on gets a newer page. */
+  change(dependencies: readonly string[]): void
+}
+
+const changesRemembered = 50_000
+
+/** @param dependenciesOf - the page that is shown until now; undefined where there is none. */
+function createRenderings(
+  render: Render,
+  dependenciesOf: (key: string) => readonly string[] | undefined,
+): Renderings {
+  const underway = new Map<string, Rendering>()
+  const changes = createChangeLog()
+
+  function begin(key: string, make: MakePage): Rendering {
+    const begun: Rendering['begun'] = {}
+    const rendered = render(key, make, () => {
+      const at = (begun.at = changes.now())
+      return (dependencies) => changes.lastOf(dependencies) <= at
+    })
+    const made = rendered.finally(() => {
+      if (underway.get(key) === rendering) underway.delete(key)
+    })
+    const rendering: Rendering = { begun, dependsOn: dependenciesOf(key), made }
+    underway.set(key, rendering)
+    return rendering
+  }
+
+  async function get(key: string, make: MakePage): Promise<PageHit> {
+    const askedAt = changes.now()
+    const rendering = underway.get(key)
+    if (rendering === undefined) return (await begin(key, make).made).found
+    const { found, isCurrent } = await rendering.made
+    // The page was made before a change that this reader may have seen: make it again.
+    if (isCurrent || (rendering.begun.at ?? askedAt) >= askedAt) return found
+    return get(key, make)
+  }
+
+  return {
+    has: (key) => underway.has(key),
+    get,
+    change(dependencies) {
+      changes.record(dependencies)
+      for (const [key, { dependsOn }] of underway) {
+        // What a first rendering depends on is not known yet.
+        const mayChange = dependsOn?.some((each) => dependencies.includes(each)) !== false
+        if (mayChange) underway.delete(key)
+      }
+    },
+  }
+}
+
+/** Numbers the changes of this server. What it forgets counts as changed just now. */
+function createChangeLog() {
+  const last = new Map<string, number>()
+  let sequence = 0
+  let floor = 0
+  return {
+    now: () => sequence,
+    record(dependencies: readonly string[]): void {
+      sequence += 1
+      if (last.size > changesRemembered) {
+        last.clear()
+        floor = sequence
+      }
+      for (const dependency of dependencies) last.set(dependency, sequence)
+    },
+    lastOf: (dependencies: readonly string[]): number =>
+      dependencies.reduce((max, each) => Math.max(max, last.get(each) ?? 0), floor),
   }
 }

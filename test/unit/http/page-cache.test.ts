@@ -13,9 +13,8 @@ import {
   rendersAtOnce,
   rendersWaitingMax,
   ownRendersAtOnce,
-  type PageCache,
 } from '../../../src/http/cache/page-cache.ts'
-import type { PageHit } from '../../../src/http/cache/renderings.ts'
+import type { PageCache, PageHit } from '../../../src/http/cache/page-cache.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const page = (body: string, more: Partial<Page> = {}): Page => ({

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { datesOf } from '../../../../src/http/words/dates.ts'
+import { datesOf } from '../../../../src/http/words/speech.ts'
 
 const at = '2018-03-26T18:35:00.000Z'
 
