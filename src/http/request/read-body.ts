@@ -56,8 +56,8 @@ async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8A
 }
 
 /**
- * A form or JSON. Node's parser ends a body at its declared length, so it needs no stream, which takes a tenth of a
- * comment's time.
+ * Reads a form or JSON. A stream costs a tenth of a comment's time, and is not needed where Node's parser ends the body
+ * at its declared length.
  */
 async function readWhole({ req, env }: Context<Env>, bytesMax: number): Promise<Uint8Array> {
   const isFromNode = (env as Env['Bindings'] | undefined)?.incoming !== undefined
