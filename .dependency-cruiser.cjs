@@ -128,7 +128,7 @@ const folders = {
   'src/embedded/javascript': [],
   'src/embedded/datatype': ['terms'],
   'src/embedded/objects': ['terms', 'datatype'],
-  'src/embedded/peers': [],
+  'src/embedded/peers': ['terms'],
   'src/embedded/ring': ['terms', 'objects', 'peers'],
   'src/embedded/security': ['objects', 'ring'],
   'src/embedded/vnode': ['terms', 'datatype', 'objects', 'peers', 'ring'],

@@ -18,7 +18,7 @@ import { counted } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import { syncFolder } from '../../runtime/whole-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { ByteWriter } from '../../kernel/byte-fields.ts'
+import { ByteWriter } from '../terms/byte-fields.ts'
 
 const head = Buffer.from('RINGPOST-BACKUP-1\n')
 const end = Buffer.alloc(4)

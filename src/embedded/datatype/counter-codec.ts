@@ -24,7 +24,7 @@ import {
 } from '../terms/external-term.ts'
 import { counterFrom, mergeCounters, type CounterEntry, type PnCounter } from './pn-counter.ts'
 import { readTerm } from './stored-terms.ts'
-import { ByteWriter } from '../../kernel/byte-fields.ts'
+import { ByteWriter } from '../terms/byte-fields.ts'
 
 export type CounterForm = 'counter' | 'old'
 

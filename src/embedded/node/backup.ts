@@ -15,7 +15,7 @@
 import { ahead, batchesOf } from '../../kernel/async.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { EmbeddedRiakNode } from './node.ts'
-import { ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
+import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'
 import { decodeObject, encodeObject } from '../objects/object-codec.ts'
 

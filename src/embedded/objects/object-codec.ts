@@ -14,7 +14,7 @@
  * Source: basho/riak_kv src/riak_object.erl `to_binary/2`, `binary_to_object/3`.
  */
 
-import { ByteFieldsError, ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
+import { ByteFieldsError, ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 import {
   decodeTerm,
   encodeTerm,

@@ -15,7 +15,7 @@ import type { Clock, Connection, Timer } from '../../kernel/ports.ts'
 import { FrameDecoder } from '../../wire/frame.ts'
 import { equalBytes, noBytes } from '../../kernel/bytes.ts'
 import { createHmac, timingSafeEqual } from 'node:crypto'
-import { ByteReader, ByteWriter } from '../../kernel/byte-fields.ts'
+import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 
 /** The largest message: an object of the largest size, and some fields. */
 const peerFrameBytesMax = 67_108_864

@@ -11,7 +11,7 @@
  * Source: Erlang/OTP "External Term Format" (erts user's guide).
  */
 
-import { ByteWriter, ByteFieldsError, ByteReader } from '../../kernel/byte-fields.ts'
+import { ByteWriter, ByteFieldsError, ByteReader } from './byte-fields.ts'
 import { assert } from '../../kernel/errors.ts'
 import { batchesOf } from '../../kernel/async.ts'
 
