@@ -16,15 +16,10 @@ import { containsAll, wordsOf } from '../../kernel/text.ts'
 import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
-import { KeptAnswers } from '../../kernel/kept-answers.ts'
 import { countPlaces, keptCounts, readPlaced, walkPlaces } from '../objects/place-walk.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { seenOf, showComment, type CommentSource } from './comment-source.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
-
-/** Cache of post titles, and how long it is valid. */
-const queuePostsRemembered = 1_000
-const queuePostMs = 10_000
 
 export interface QueueOptions extends StoreCore {
   readonly source: CommentSource
@@ -37,9 +32,6 @@ export type CommentQueue = Pick<Comments, 'queue' | 'queueCount'>
 export function openCommentQueue(options: QueueOptions): CommentQueue {
   const { riak, site, clock, cluster, source, posts } = options
   const index = { type: commentBucket.type, bucket: site, field: queueField }
-  // Each post is read once for many comments.
-  const keptTitles = { max: queuePostsRemembered, ms: queuePostMs }
-  const titles = new KeptAnswers<QueuedPost | undefined>(clock, keptTitles)
   const counts = keptCounts(clock)
   options.onChange(({ kind }) => {
     if (kind === 'comment') counts.clear()
@@ -48,6 +40,8 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
   return {
     async queue({ status, limit, cursor, find = '', sinceMs }) {
       const words = wordsOf(find)
+      // Each post is read once for all its comments on the page.
+      const titles = new Map<string, Promise<QueuedPost | undefined>>()
       const { found, unread, ...page } = await walkPlaces({
         riak,
         clock,
@@ -59,10 +53,11 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
         isSearch: words.length > 0,
         read: async ({ key }) => {
           const postId = postOfKey(key)
+          if (!titles.has(postId)) titles.set(postId, readTitle(posts, postId))
           // Reads a quorum, so that moderators see what was just decided.
           const [value, post] = await Promise.all([
             readPlaced(cluster, () => source.read(key, 'edit')),
-            titles.of(postId, () => readTitle(posts, postId)),
+            titles.get(postId),
           ])
           if (typeof value === 'string') return value
           const comment = showQueued(value, post)

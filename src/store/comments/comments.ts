@@ -23,7 +23,6 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { eachBounded, waitAtMost } from '../../kernel/async.ts'
 import { OperationError, logStoreError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { derivedId, isId } from '../../kernel/ids.ts'
@@ -45,9 +44,6 @@ import { seenOf, showComment, type CommentSource, type WrittenComment } from './
 import { cursorOf } from './comment-threads.ts'
 import type { SpamCounter } from './spam-counter.ts'
 
-/** After a comment, the post is not read again for this long to check whether it is open for comments. */
-const openPostMs = 2_000
-const openPostsRemembered = 1_000
 /** A text of the same author on a post counts as one comment within this time. */
 export const sameCommentMs = 600_000
 
@@ -72,20 +68,14 @@ type AddOptions = Parameters<Comments['add']>[2]
 export function openComments(options: CommentsOptions): Comments {
   const { clock, log, cluster, posts, absence, source, threads, moderation, deriver, emit } =
     options
-  /** Posts that are open for comments, with the time until which they are not read again; monotonic ms. */
-  const open = latestEntries<number>(openPostsRemembered)
   /** Threads of held comments that are written after the answer; each promise resolves within 300 ms. */
   const trailing = new Set<Promise<void>>()
 
   /** Only public posts are open for comments. */
   const isOpen = async (postId: string): Promise<boolean> => {
-    if ((open.get(postId) ?? 0) > clock.monotonicMs()) return true
     const found = await posts.read(postId, 'page')
     if (found === undefined) await absence.assertAbsent(postId)
-    const merged = found?.merged
-    if (merged === undefined || !isPublic(merged.post, clock.nowMs())) return false
-    open.set(postId, clock.monotonicMs() + openPostMs)
-    return true
+    return found?.merged !== undefined && isPublic(found.merged.post, clock.nowMs())
   }
 
   /** Derives the thread entry, also of a comment that existed: an earlier try may have failed after storing it. */

@@ -101,6 +101,13 @@ describe('adding comments', () => {
     gets()
   })
 
+  test('a post that was taken back takes no comment, though it took one a moment ago', async () => {
+    const { blog, post } = await stage()
+    await blog.comments.add(post.id, says('in time'), approved)
+    await blog.posts.save(post.id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+    expect(await blog.comments.add(post.id, says('late'), approved)).toBeUndefined()
+  })
+
   test.each([
     ['author', { author: '', body: 'x' }],
     ['author', { author: '\u200b\n', body: 'x' }],
@@ -193,6 +200,17 @@ describe('moderating comments', () => {
     expect((await blog.comments.ofPost(post.id, { limit: 5, all: true })).comments).toEqual([])
     expect(await blog.comments.read(comment.id)).toMatchObject({ status: 'deleted' })
     expect(await blog.jobs.verify()).toEqual([])
+  })
+
+  test('the queue names a post as it is now, not as it was at the last look', async () => {
+    const { blog, post } = await stage()
+    await blog.comments.add(post.id, says('hello'), held)
+    const named = async () =>
+      (await blog.comments.queue({ status: 'pending', limit: 5 })).comments[0]?.post
+    expect(await named()).toMatchObject({ title: 'Talk', status: 'published' })
+    const change = { title: 'Chat', status: 'draft' } as const
+    await blog.posts.save(post.id, change, { ifMatch: '*', mode: 'change', by: 'ann' })
+    expect(await named()).toMatchObject(change)
   })
 
   test("an edit by the comment's author is held again; the same text is no edit", async () => {
