@@ -19,7 +19,6 @@
  */
 
 import { atATime } from '../../kernel/async.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { isStoreAway } from '../request/problem.ts'
@@ -85,9 +84,6 @@ export interface PageCache {
   restore(kept: Omit<PageCopy, 'tag' | 'gzip'>, body: string): Promise<void>
 }
 
-/** Changes of the last seconds: pages made now that depend on them are kept for a moment only. */
-const changedRemembered = 10_000
-
 /** How old a page may be, and how old while it is made again: ms. */
 type Ages = readonly [freshMs: number, staleMs: number]
 const unheard: Ages = [limits.pageFreshMs, pageStaleMs]
@@ -118,7 +114,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   /** Shared pages and visitors' own have a queue each: a flood of one kind does not slow the other. */
   const inTurn = renderTurns(rendersAtOnce)
   const ownInTurn = renderTurns(ownRendersAtOnce)
-  const changedAtMs = latestEntries<number>(changedRemembered)
+  const changes = createChangeLog(clock)
   let nextRefreshMs = -Infinity
   /** Counts the calls of `outdate`. */
   let edition = 0
@@ -128,9 +124,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   function keep(key: string, page: CachedPage, made: Page, madeIn: number): void {
     const now = clock.monotonicMs()
-    const wasJustChanged = made.dependsOn.some(
-      (each) => now - (changedAtMs.get(each) ?? -Infinity) < limits.pageUnrestMs,
-    )
+    const wasJustChanged = now - changes.lastOf(made.dependsOn).atMs < limits.pageUnrestMs
     const usual = made.isMissing
       ? limits.missingPageFreshMs
       : Math.min(made.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
@@ -156,12 +150,9 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   }
 
   function drop(dependencies: readonly string[], options = { mayStandIn: false }): void {
+    changes.record(dependencies)
     renderings.change(dependencies)
-    const now = clock.monotonicMs()
-    for (const dependency of dependencies) {
-      changedAtMs.set(dependency, now)
-      entries.supersede(dependency, options.mayStandIn)
-    }
+    for (const dependency of dependencies) entries.supersede(dependency, options.mayStandIn)
   }
 
   const restore: PageCache['restore'] = async ({ key, headers, dependsOn, madeAtMs }, body) => {
@@ -216,7 +207,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     }
   }
 
-  const renderings = createRenderings(render, (key) => entries.peek(key)?.dependsOn)
+  const renderings = createRenderings(render, changes, (key) => entries.peek(key)?.dependsOn)
 
   /** In the background, while this visitor gets the older page. */
   function refresh(key: string, make: MakePage): void {
@@ -343,21 +334,19 @@ interface Renderings {
   change(dependencies: readonly string[]): void
 }
 
-const changesRemembered = 50_000
-
 /** @param dependenciesOf - the page that is shown until now; undefined where there is none. */
 function createRenderings(
   render: Render,
+  changes: ReturnType<typeof createChangeLog>,
   dependenciesOf: (key: string) => readonly string[] | undefined,
 ): Renderings {
   const underway = new Map<string, Rendering>()
-  const changes = createChangeLog()
 
   function begin(key: string, make: MakePage): Rendering {
     const begun: Rendering['begun'] = {}
     const rendered = render(key, make, () => {
       const at = (begun.at = changes.now())
-      return (dependencies) => changes.lastOf(dependencies) <= at
+      return (dependencies) => changes.lastOf(dependencies).number <= at
     })
     const made = rendered.finally(() => {
       if (underway.get(key) === rendering) underway.delete(key)
@@ -381,7 +370,6 @@ function createRenderings(
     has: (key) => underway.has(key),
     get,
     change(dependencies) {
-      changes.record(dependencies)
       for (const [key, { dependsOn }] of underway) {
         // What a first rendering depends on is not known yet.
         const mayChange = dependsOn?.some((each) => dependencies.includes(each)) !== false
@@ -391,22 +379,26 @@ function createRenderings(
   }
 }
 
-/** Numbers the changes of this server. What it forgets counts as changed just now. */
-function createChangeLog() {
-  const last = new Map<string, number>()
-  let sequence = 0
-  let floor = 0
+const changesRemembered = 50_000
+
+/** Numbers the changes of this server, and notes their time. When it is full, everything counts as changed just now. */
+function createChangeLog(clock: Clock) {
+  let latest = { number: 0, atMs: -Infinity }
+  let floor = latest
+  const last = new Map<string, typeof latest>()
   return {
-    now: () => sequence,
+    now: () => latest.number,
     record(dependencies: readonly string[]): void {
-      sequence += 1
+      latest = { number: latest.number + 1, atMs: clock.monotonicMs() }
       if (last.size > changesRemembered) {
         last.clear()
-        floor = sequence
+        floor = latest
       }
-      for (const dependency of dependencies) last.set(dependency, sequence)
+      for (const dependency of dependencies) last.set(dependency, latest)
     },
-    lastOf: (dependencies: readonly string[]): number =>
-      dependencies.reduce((max, each) => Math.max(max, last.get(each) ?? 0), floor),
+    lastOf: (dependencies: readonly string[]): typeof latest =>
+      dependencies
+        .map((each) => last.get(each) ?? floor)
+        .reduce((a, b) => (b.number > a.number ? b : a), floor),
   }
 }
