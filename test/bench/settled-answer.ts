@@ -1,10 +1,11 @@
 /** What a server answers once its compressing has ended: the same as for the thousandth reader. */
 
 import { request } from 'node:http'
+import { readersBeforeBrotli } from '../../src/http/cache/cached-page.ts'
 import type { Answer } from './hono-floor.ts'
 
 export async function settledAnswer(url: string, headers: Record<string, string>): Promise<Answer> {
-  await answerOf(url, headers)
+  for (let reader = 0; reader <= readersBeforeBrotli; reader++) await answerOf(url, headers)
   await new Promise((resolve) => setTimeout(resolve, 300))
   return answerOf(url, headers)
 }

@@ -95,7 +95,7 @@ describe('weights, gzipped', () => {
           })
         }).on('error', reject)
       })
-    // The better packing is made in the background, once a page is asked for again.
+    // The better packing is made in the background, once a page was asked for.
     const packed = (coding: string): Promise<Buffer> =>
       until(`the page comes as ${coding}`, 20_000, () => sent(coding))
     const plain = await packed('identity')

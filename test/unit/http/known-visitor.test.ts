@@ -96,7 +96,7 @@ describe('a page for a visitor whom we know', () => {
     const headers = { cookie: 'ringpost_test=1', 'accept-encoding': 'br, gzip' }
     const encoding = async () =>
       (await app.request('/', { headers })).headers.get('content-encoding')
-    // Brotli is made only of a body that has had a reader before.
+    // Brotli is made only of a body that has had many readers.
     await expect.poll(encoding, { timeout: 10_000 }).toBe('br')
   })
 

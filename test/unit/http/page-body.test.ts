@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
-import { PageBody } from '../../../src/http/cache/cached-page.ts'
+import { PageBody, readersBeforeBrotli } from '../../../src/http/cache/cached-page.ts'
 
 const text = 'A page that says something. '.repeat(100)
 const browser = 'gzip, deflate, br, zstd'
+
+async function readBy(readers: number): Promise<PageBody> {
+  const body = new PageBody(text)
+  for (let read = 0; read < readers; read++) await body.encoded(browser)
+  return body
+}
 
 describe('bodies of pages', () => {
   test('a text is compressed once, however many ask for it', async () => {
@@ -20,8 +26,8 @@ describe('bodies of pages', () => {
     )
   })
 
-  test('brotli is made for a text that is asked for again, and beside the requests', async () => {
-    const body = new PageBody(text)
+  test('brotli is made for a text that is asked for often, and beside the requests', async () => {
+    const body = await readBy(readersBeforeBrotli)
     expect((await body.encoded(browser)).encoding).toBe('gzip')
     const ask = async (): Promise<string> => (await body.encoded(browser)).encoding
     await expect.poll(ask, { timeout: 5_000 }).toBe('br')
@@ -29,13 +35,11 @@ describe('bodies of pages', () => {
     expect(brotliDecompressSync(bytes).toString()).toBe(text)
   })
 
-  test('no brotli is made for a text that was asked for once', async () => {
-    const once = new PageBody(text)
-    await once.compressed()
-    await once.encoded(browser)
+  test('no brotli is made for a text with few readers', async () => {
+    const body = await readBy(readersBeforeBrotli)
     // One that is begun later is ready: so would be the other.
-    await new PageBody(text).encoded('br, *;q=0')
-    expect(await once.encoded(browser)).toMatchObject({ encoding: 'gzip' })
+    await (await readBy(1)).encoded('br, *;q=0')
+    expect(await body.encoded(browser)).toMatchObject({ encoding: 'gzip' })
   })
 
   test('a page with one reader is sent at once, in what that reader takes', async () => {
