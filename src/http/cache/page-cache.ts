@@ -262,7 +262,10 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       const seen = lookUp(key)
       if (seen) {
         if (seen.due === false || renderings.has(key)) return counted(seen.found)
-        nextRefreshMs = Math.max(nextRefreshMs, clock.monotonicMs()) + refreshEveryMs
+        const now = clock.monotonicMs()
+        // Without the feed, pages are made again at any pace: that must leave no debt for the time after.
+        const latestMs = now + refreshesAtOnce * refreshEveryMs
+        nextRefreshMs = Math.min(Math.max(nextRefreshMs, now), latestMs) + refreshEveryMs
         if (seen.due === 'afterwards') {
           refresh(key, make)
           return counted(seen.found)

@@ -29,7 +29,7 @@ async function text(found: PageHit | undefined): Promise<string | undefined> {
   return (await found?.page.respond({ acceptEncoding: undefined, ifNoneMatch: undefined }))?.text()
 }
 
-function open({ hears = false } = {}): {
+function open(feed = { hears: false }): {
   cache: PageCache
   clock: VirtualClock
   settled: () => Promise<void>
@@ -38,7 +38,7 @@ function open({ hears = false } = {}): {
   const cache = createPageCache({
     clock,
     log: { write: () => undefined },
-    hearsOthers: () => hears,
+    hearsOthers: () => feed.hears,
   })
   // Renderings here await nothing but each other: a few turns of the microtask queue end them.
   const settled = async (): Promise<void> => {
@@ -81,6 +81,22 @@ test('outdated pages are made again before they are shown, but not all at once',
   expect(await countNew('new')).toBe(20)
   clock.advance(500)
   expect(await countNew('new')).toBe(30)
+})
+
+test('pages that were made while nodes were away do not hold back an outdated one afterwards', async () => {
+  const feed = { hears: false }
+  const { cache, clock, settled } = open(feed)
+  for (let round = 0; round < 12; round++) {
+    clock.advance(limits.pageFreshMs)
+    for (let n = 0; n < 300; n++) {
+      await cache.get(`/${n}`, async () => page('old'))
+      await settled()
+    }
+  }
+  feed.hears = true
+  clock.advance(1_000)
+  cache.outdate()
+  expect(await text(await cache.get('/0', async () => page('new')))).toBe('new')
 })
 
 test('a page is outdated also by what happens while it is made', async () => {
