@@ -60,5 +60,5 @@ export class Sha256 {
 
 /** A strong tag of a text or of bytes, without its quotes. */
 export function hashTag(of: string | Uint8Array): string {
-  return createHash('sha256').update(of).digest('base64url').slice(0, 22)
+  return hash('sha256', of, 'base64url').slice(0, 22)
 }
