@@ -9,7 +9,7 @@ import type { CommentStamp } from '../../../buckets/comments/schema.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
-import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
+import type { PostView, ReadTuning, SiteSettings } from '../../store/blog/blog.ts'
 import type { Web } from '../common/web.ts'
 import { WebError } from '../request/problem.ts'
 import { isSignedBy, signatureOf } from '../request/security.ts'
@@ -94,9 +94,10 @@ export async function demandOpen(web: Web, post: Commented): Promise<void> {
 export async function commentedPost(
   web: Web,
   postId: string,
+  tuning?: ReadTuning,
 ): Promise<PostView | 'gone' | 'hidden' | undefined> {
   try {
-    const post = await web.blog.posts.read(postId)
+    const post = await web.blog.posts.read(postId, tuning)
     if (post === undefined || post.status === 'deleted') return 'gone'
     return isPublic(post, web.clock.nowMs()) ? post : 'hidden'
   } catch (error) {

@@ -6,7 +6,7 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { CommentView, PostView } from '../../store/blog/blog.ts'
+import type { CommentView, PostView, ReadTuning } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
   draftOf,
@@ -137,10 +137,14 @@ async function findPost(sent: CommentSubmission): Promise<string> {
     await demandOpen(web, post)
     return post.id
   }
-  const post = await commentedPost(web, knownId)
-  if (post === 'gone') throw new WebError('BLOG_GONE')
-  if (post === 'hidden') throw new WebError('BLOG_NOT_FOUND')
-  await demandOpen(web, post)
+  const admit = async (tuning?: ReadTuning): Promise<void> => {
+    const post = await commentedPost(web, knownId, tuning)
+    if (post === 'gone') throw new WebError('BLOG_GONE')
+    if (post === 'hidden') throw new WebError('BLOG_NOT_FOUND')
+    await demandOpen(web, post)
+  }
+  // The post as it was last read is enough to take a comment, but not to refuse one: another server may just have opened it.
+  await admit({ unchangedSinceMs: web.blog.changes.unchangedSinceMs('post') }).catch(() => admit())
   return knownId
 }
 

@@ -26,6 +26,14 @@ export interface WrittenComment {
   readonly isWritten: boolean
 }
 
+interface CreateOptions {
+  readonly tuning?: WriteTuning
+  /** It cannot exist: nothing is read first. */
+  readonly isNew?: boolean
+  /** Looks for the same comment under another key. */
+  readonly findEarlier?: (() => Promise<CommentValue | undefined>) | undefined
+}
+
 type Core = StoreCore & { readonly tellOwnWrite: OwnWriteListener }
 
 export class CommentSource {
@@ -89,19 +97,16 @@ export class CommentSource {
     return this.read(`${postId}/${id}`, 'edit').catch(ignoreStoreError)
   }
 
-  /** Stores a comment, unless it exists. @param options.isNew - it cannot exist: nothing is read first. */
-  create(
-    key: string,
-    first: CommentValue,
-    {
-      tuning,
-      isNew = false,
-    }: { readonly tuning?: WriteTuning | undefined; readonly isNew?: boolean } = {},
-  ): Promise<WrittenComment> {
+  /** Stores a comment, unless it exists. */
+  create(key: string, first: CommentValue, options: CreateOptions): Promise<WrittenComment> {
+    const { tuning, isNew = false, findEarlier } = options
     return this.#core.queue.run(`comments/${key}`, async () => {
-      // This read only looks for an earlier try. If it misses the comment, the put is merged with it.
-      const found = isNew ? undefined : await this.#read(key, 'expectAbsent')
-      if (found?.value !== undefined) return { value: found.value, isWritten: false }
+      // These reads only look for an earlier try. If the first misses the comment, the put is merged with it.
+      const [found, earlier] = isNew
+        ? []
+        : await Promise.all([this.#read(key, 'expectAbsent'), findEarlier?.()])
+      const stored = earlier ?? found?.value
+      if (stored !== undefined) return { value: stored, isWritten: false }
       return this.#put(key, first, found, tuning)
     })
   }

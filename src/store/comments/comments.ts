@@ -123,12 +123,8 @@ export function openComments(options: CommentsOptions): Comments {
     async add(postId, input, add) {
       const checked = checkCommentInput(input)
       if (!isId(postId)) return undefined
-      const [isTaken, earlier] = await Promise.all([
-        add.postIsKnown === true || isOpen(postId),
-        readEarlier(options, postId, checked, add),
-      ])
-      if (!isTaken) return undefined
-      const made = await addOnce(options, postId, checked, add, earlier)
+      if (add.postIsKnown !== true && !(await isOpen(postId))) return undefined
+      const made = await addOnce(options, postId, checked, add)
       if (made.isWritten) announce(options, undefined, made.value)
       // A comment that waits for a moderator changes no page, so cached pages are kept.
       const isSeen = effectiveStatus(made.value) === 'approved'
@@ -225,46 +221,25 @@ function keyedId({ site }: CommentsOptions, postId: string, key: string): string
   return derivedId(site, 'comment', postId, key)
 }
 
-/** For a comment without an Idempotency-Key: the same comment in the time window before this one. */
-async function readEarlier(
-  options: CommentsOptions,
-  postId: string,
-  input: CheckedComment,
-  add: AddOptions,
-): Promise<CommentValue | undefined> {
-  if (add.idempotencyKey !== undefined) return undefined
-  const id = windowId(options, postId, input, -1)
-  return options.source.read(`${postId}/${id}`, 'expectAbsent')
-}
-
-/** The id of a comment without an Idempotency-Key: made of author, text and a window of 10 minutes. */
-function windowId(
-  { site, clock }: CommentsOptions,
-  postId: string,
-  input: CheckedComment,
-  offset: 0 | -1,
-): string {
-  const window = Math.floor(clock.nowMs() / sameCommentMs) + offset
-  return derivedId(site, 'comment', postId, input.author, input.body, String(window))
-}
-
-/** Stores a comment under an id that a repeated request finds. @param earlier - the same one in the window before. */
+/** Stores a comment under an id that a repeated request finds. */
 async function addOnce(
   options: CommentsOptions,
   postId: string,
   input: CheckedComment,
   add: AddOptions,
-  earlier: CommentValue | undefined,
 ): Promise<WrittenComment> {
-  const { clock, source } = options
+  const { site, clock, source } = options
   const now = clock.nowMs()
-  if (earlier !== undefined && now - earlier.createdAtMs < sameCommentMs) {
-    return { value: earlier, isWritten: false }
+  // Without an Idempotency-Key the id is made of author, text and a window of 10 minutes.
+  const window = Math.floor(now / sameCommentMs)
+  const idIn = (window: number): string =>
+    derivedId(site, 'comment', postId, input.author, input.body, String(window))
+  const inWindowBefore = async (): Promise<CommentValue | undefined> => {
+    const earlier = await source.read(`${postId}/${idIn(window - 1)}`, 'expectAbsent')
+    return earlier && now - earlier.createdAtMs < sameCommentMs ? earlier : undefined
   }
   const isKeyed = add.idempotencyKey !== undefined
-  const id = isKeyed
-    ? keyedId(options, postId, add.idempotencyKey)
-    : windowId(options, postId, input, 0)
+  const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : idIn(window)
   const { author, email, url, body, parent } = input
   const text: CommentText = { author, email, url, body, clock: nextClock(now, []) }
   const judged = newComment({ id, postId, parent, createdAtMs: now }, text, {
@@ -277,7 +252,8 @@ async function addOnce(
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
   const noted = notePublished(first, add.verdict, now)
-  const made = await source.create(`${postId}/${id}`, noted, { tuning: add })
+  const findEarlier = isKeyed ? undefined : inWindowBefore
+  const made = await source.create(`${postId}/${id}`, noted, { tuning: add, findEarlier })
   if (!made.isWritten && isKeyed) assertSame(made.value, input)
   return made
 }

@@ -16,6 +16,7 @@ const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shar
 let clock: VirtualClock
 let isIndexAway: boolean
 let queries: number
+let typesRead: string[]
 /** Puts of a bucket type wait for this. */
 let putsHeld: Record<string, Promise<void>>
 let here: { readonly blog: Blog; readonly app: BlogApp }
@@ -25,8 +26,10 @@ beforeEach(async () => {
   clock = createVirtualClock()
   isIndexAway = false
   queries = 0
+  typesRead = []
   putsHeld = {}
   const riak = interceptRiak(memoryRiak(clock), {
+    beforeGet: ({ type }) => void typesRead.push(type),
     beforePut: ({ type }) => putsHeld[type],
     beforeQuery: () => {
       queries += 1
@@ -217,6 +220,46 @@ test('while nobody can say what was written, a page is made again after five sec
   await readFor(4_000, '/')
   await write('Second')
   expect(await readFor(6_000, '/')).toContain('Second')
+})
+
+describe('a comment that is sent by the form', () => {
+  let id: string
+  let ticket: string
+  const send = async (body: string): Promise<number> => {
+    const form = new URLSearchParams({ ticket, author: 'Ada', body })
+    return (await here.app.request('/posts/boats/comments', { method: 'POST', body: form })).status
+  }
+  const close = (commentsClosed: boolean): Promise<unknown> =>
+    withTime(there.posts.save(id, { commentsClosed }, { ifMatch: '*', mode: 'change', by: 'ann' }))
+
+  beforeEach(async () => {
+    id = await write('Boats')
+    const page = await readFor(10_000, '/posts/boats')
+    ticket = /name="ticket" value="([^"]*)"/.exec(page)?.[1] ?? ''
+  })
+
+  test('does not wait for a post that has not changed', async () => {
+    await send('First')
+    typesRead = []
+    expect(await send('Second')).toBe(303)
+    expect(typesRead).toContain('comments')
+    expect(typesRead).not.toContain('posts')
+  })
+
+  test('is refused a second after the other server has closed its post', async () => {
+    expect(await send('In time')).toBe(303)
+    await close(true)
+    await readFor(1_000, '/about')
+    expect(await send('Too late')).toBe(403)
+  })
+
+  test('is taken as soon as the other server has opened its post', async () => {
+    await close(true)
+    await readFor(10_000, '/posts/boats')
+    expect(await send('Too early')).toBe(403)
+    await close(false)
+    expect(await send('In time')).toBe(303)
+  })
 })
 
 test('a held comment that this server is still writing is not taken for a change of another', async () => {
