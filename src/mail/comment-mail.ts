@@ -105,15 +105,15 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       // Another server may have told them meanwhile.
       if ((await mailing.doneMs()) !== sinceMs) return
       let allToldMs = untilMs
-      const untold = new Set(moderators.map(({ email }) => email))
+      const recipients = new Set(moderators.map(({ email }) => email))
       const send = async (email: string): Promise<boolean> => {
-        untold.delete(email)
+        recipients.delete(email)
         const toldMs = await tellOne(email, { sinceMs, untilMs, news, signal })
         allToldMs = Math.min(allToldMs, toldMs)
         return false
       }
-      await sendSideBySide({ clock, atOnce: () => 1, isOver, due: () => [...untold], send })
-      if (untold.size > 0) return
+      await sendSideBySide({ clock, atOnce: () => 1, isOver, due: () => [...recipients], send })
+      if (recipients.size > 0) return
       if (allToldMs > sinceMs) await mailing.done(allToldMs)
       rest(allToldMs === untilMs ? mailRestMs : limits.mailRetryMs)
     })

@@ -1,7 +1,7 @@
 /**
  * A blog to measure with: the same for every run, in the likeness of a real one.
  *
- * Of a thousand posts of nodejs.org's blog a tenth is below 2 KB, half below 8 KB, a tenth above 40 KB; most
+ * A tenth of the thousand posts of nodejs.org's blog is below 2 KB, half below 8 KB, a tenth above 40 KB; most
  * hold headings, lists, links and code. These are made of the same things, from 1 to 24 KB, half below 5 KB.
  */
 

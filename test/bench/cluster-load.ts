@@ -41,7 +41,7 @@ const answerCodes = { get: 10, put: 12 } as const
 let clients: readonly RawClient[] = []
 let frames: Record<'get' | 'put', readonly Buffer[]> = { get: [], put: [] }
 let isStopped = false
-/** Of one node each, or two: reads go on, and leave the joining node some of the machine. */
+/** Connections that read during a join, one or two a node: they leave the joining node some of the machine. */
 const watchers = 4
 
 async function makeFrames(keys: number): Promise<void> {

@@ -22,7 +22,7 @@ export interface Script {
 }
 
 const endOfHead = Buffer.from('\r\n\r\n')
-/** Of a chunked body; a text that ends so by itself is none of ours. */
+/** The end of a chunked body; none of our texts ends so by itself. */
 const lastChunk = Buffer.from('0\r\n\r\n')
 /** A server that does not answer at all is not waited for. */
 const silenceMsMax = 20_000

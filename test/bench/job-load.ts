@@ -14,7 +14,7 @@ import { answerParent } from './worker.ts'
 
 export interface JobTimes {
   readonly ms: number
-  /** Of each page. */
+  /** The time of each page, ms. */
   readonly pages: readonly number[]
 }
 

@@ -24,7 +24,6 @@ import { settledAnswer } from './settled-answer.ts'
 import { median, summarise } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
-/** The mix, of a hundred requests. */
 const weights: Weights = { home: 50, post: 30, tag: 10, feed: 6, search: 3, comment: 1 }
 const connections = 64
 /** Five times the mean of 40 million page views a day. */

@@ -36,7 +36,7 @@ export interface FillOf {
   readonly posts: number
   /** The listings of all posts, or all else of every other one. */
   readonly part: 'listings' | 'even' | 'odd'
-  /** Of each vnode. */
+  /** The actor id of each vnode. */
   readonly actors: readonly string[]
   /** When everything is saved. */
   readonly nowMs: number

@@ -10,7 +10,7 @@ import { type Round, percentile, roundOf } from './statistics.ts'
 import { type Kind, kinds } from './kinds.ts'
 import { answerParent } from './worker.ts'
 
-/** Of a hundred requests. */
+/** How many of a hundred requests are of each kind. */
 export type Weights = Readonly<Record<Kind, number>>
 
 /** What there is to ask for, the most popular first. */
@@ -18,7 +18,7 @@ export interface Site {
   readonly url: string
   readonly posts: readonly {
     readonly path: string
-    /** Of the comment form: where it leads, and what it carries unseen. */
+    /** The comment form: its action and its hidden fields. */
     readonly form: { readonly action: string; readonly hidden: Readonly<Record<string, string>> }
   }[]
   readonly tags: readonly string[]

@@ -22,7 +22,7 @@ import { seededRandom } from '../support/prng.ts'
 const ringSize = 64
 const copies = 3
 const batchEntries = 1_000
-/** Of a file in `riak/`: who wrote it, and the first three bytes of its keys, their kind and partition. */
+/** The name of a file in `riak/` says who wrote it, and the first three bytes of its keys, their kind and partition. */
 const unsorted = /^unsorted-\w+-(\d+)$/
 
 function openDisk(dataFolder: string): Promise<Disk> {

@@ -8,9 +8,9 @@ export interface Context {
   readonly rounds: number
   /** How long the whole blog is under load, s. */
   readonly loadSeconds: number
-  /** Of the blog that `import.wordpress` brings; undefined: as many as take seconds. */
+  /** The size of the blog that `import.wordpress` brings; undefined: as many as take seconds. */
   readonly posts: number | undefined
-  /** Of the blogs that `size` compares, the smallest first; none: its own choice. */
+  /** The sizes of the blogs that `size` compares, the smallest first; none: its own choice. */
   readonly sizes: readonly number[]
   /** Where the stores of `size` are kept and found again; undefined: they are removed. */
   readonly keep: string | undefined

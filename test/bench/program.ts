@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { programVariable } from './against.ts'
 
 export const root: string = fileURLToPath(new URL('../../', import.meta.url))
-/** Of this checkout, or of the revision that it is compared with. */
+/** The program of this checkout, or of the revision that it is compared with. */
 const program = join(process.env[programVariable] ?? root, 'bin/ringpost.js')
 const startMsMax = 30_000
 const stopMsMax = 15_000
@@ -153,7 +153,7 @@ export async function startNode(
 
 export interface Served extends Program {
   readonly url: string
-  /** Of its own node: `host:port`, Protocol Buffers. */
+  /** The address of its own node: `host:port`, Protocol Buffers. */
   readonly address: string
 }
 

@@ -52,7 +52,7 @@ export function roundOf(latencies: Float64Array, seconds: number): Round {
   }
 }
 
-/** Of rounds of the same work, the median of each figure: one slow round moves nothing. */
+/** The median of each figure over rounds of the same work: one slow round moves nothing. */
 export function summarise(rounds: readonly Round[]): Summary {
   return {
     perSecond: median(rounds.map((round) => round.operations / round.seconds)),

@@ -66,7 +66,7 @@ test.skipIf(!hasBrowser)(
     await desk.post({ title: 'رسالة', tags: ['C++', 'سفر'], status: 'published' })
     const page = await browser.newPage()
     await page.goto(`${desk.url}/tags/c%2B%2B/subscribe`)
-    /** Of each place, whether the C stands left of its plus signs. */
+    /** The places in which the C must stand left of its plus signs. */
     const places = ['.cloud', '.stuff', 'main h1']
     const inOrder = (): Promise<boolean[]> =>
       page.evaluate(`${JSON.stringify(places)}.map((place) => {

@@ -11,7 +11,7 @@ import { text, type Suite } from './suite.ts'
 export const contractModule: RegisteredModule = {
   map: {
     rows: ({ bucket, key, values }, arg) => {
-      // Of a missing object a real Riak tells a map neither its key nor its bucket.
+      // A real Riak tells a map neither the key nor the bucket of a missing object.
       if (values === undefined) return [['absent', null, arg ?? null]]
       const texts = values.map(({ value }) => new TextDecoder().decode(value)).sort()
       return [

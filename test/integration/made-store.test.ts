@@ -71,7 +71,7 @@ async function made(): Promise<string> {
   return folder
 }
 
-/** Of a listing or a part of it. */
+/** The entries of a listing or a part of it. */
 function entriesOf(key: string, text: string): readonly string[] {
   const { entries } = JSON.parse(text) as { entries: readonly { clock: number }[] }
   const listing = key.replace(/\/S-.*$/, '')

@@ -19,7 +19,7 @@ const realBlog = '../shared/data/nodejs-blog'
 const eventuallyMs = 60_000
 /** Until "not found" is believed, after a node was away. */
 const settledMsMax = 360_000
-/** Of all servers: with it they write and read addresses and cookies. */
+/** All servers share it: with it they write and read addresses and cookies. */
 export const secret = 'a secret of thirty-two characters!!'
 
 /** What a server of a blog on the cluster is started with. @param first - of `nodes`, asked first. */

@@ -35,9 +35,9 @@ export class ModeratedBlog {
   readonly #folder: ReturnType<typeof freshFolder>
   readonly akismet: AkismetStandIn
   readonly servers: readonly [Served, Served]
-  /** Of the account `mo`, a moderator; not signed in. */
+  /** The browser of the account `mo`, a moderator; not signed in. */
   readonly browser: FormBrowser
-  /** Of somebody who comments: what the signed-in moderator writes does not wait. */
+  /** The browser of somebody who comments: what the signed-in moderator writes does not wait. */
   readonly visitor: FormBrowser
   readonly #token: string
   #visitors = 0

@@ -15,7 +15,7 @@ import { isRemovable } from './names.ts'
 const types: readonly string[] = [...bucketTypes.map(({ type }) => type), 'default']
 const atOnce = 64
 const pageKeys = 1_000
-/** Of one request: a list of all buckets reads every key of a type. */
+/** The timeout of one request: a list of all buckets reads every key of a type. */
 const timeoutMs = 60_000
 /** Two minutes and a half: the longest return of a node in the captures, and a little. */
 const passesMax = 38

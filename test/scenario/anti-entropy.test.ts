@@ -58,7 +58,7 @@ async function compared(times: number): Promise<void> {
     }
   }, patiently)
 }
-/** Of a node's 13 vnodes, each with what it shares with its neighbours. */
+/** Each of a node's 13 vnodes compares what it shares with its neighbours. */
 const exchangesOfARound = 50
 
 test('40 verify_aae: a replica that was never written, objects lost under trees that are not, trees lost, both lost: all are equal again', async () => {

@@ -10,7 +10,7 @@ export interface CraftedFile {
   /** What the directory says, where it is not the truth. */
   readonly crc?: number
   readonly byteLength?: number
-  /** Of Unix, with the kind of file. */
+  /** The Unix mode, with the kind of file. */
   readonly mode?: number
   readonly isEncrypted?: boolean
   /** Lies where this file lies, by its number from 0. */

@@ -9,7 +9,7 @@ import { until } from './program.ts'
 import { realClock } from './real-clock.ts'
 
 const origin = 'https://blog.example'
-/** Of a thousand posts in the test's own thread, on a machine that has other work. */
+/** Time to index a thousand posts in the test's own thread, on a machine that has other work. */
 const wholeMsMax = 200_000
 
 /** Where a crawl begins: the rest is found by links. */

@@ -53,7 +53,7 @@ export interface LabOptions {
   readonly nodes?: number
   /** Default: `a@lab`, `b@lab` and on. */
   readonly names?: readonly string[]
-  /** Of the ring at first; by default all. Only where the ring is the test's. */
+  /** The nodes that own the ring at first; by default all. Only where the ring is the test's. */
   readonly owners?: readonly string[]
   /** The ring at first, partition by partition; instead of `owners`. */
   readonly ring?: Ring
@@ -61,7 +61,7 @@ export interface LabOptions {
   readonly deleteMode?: NodeOptions['deleteMode']
   /** 0: every read goes to the disk, which may be in trouble. */
   readonly keptBytes?: number
-  /** Of the type `t`, in whose bucket `b` everything is. */
+  /** The properties of the type `t`, in whose bucket `b` everything is. */
   readonly props?: Readonly<Record<string, PropValue>>
 }
 

@@ -37,7 +37,7 @@ export async function startMailServer(port: number): Promise<MailServer> {
   }
 }
 
-/** Of one part, as this program writes mail (RFC 5322, RFC 2045 §6.7). */
+/** Reads a mail of one part, as this program writes it (RFC 5322, RFC 2045 §6.7). */
 function parseMail(mail: string): Pick<ReceivedMail, 'headers' | 'text'> {
   const end = mail.indexOf('\r\n\r\n')
   const lines = mail

@@ -13,7 +13,7 @@ import { openListeningNode } from './listening-node.ts'
 import { recordingLog } from './open-blog.ts'
 
 export interface PbCluster {
-  /** Of this many programs, each with connections of its own. */
+  /** One client for each program, with connections of its own. */
   readonly clients: readonly RiakKv[]
   readonly close: () => Promise<void>
 }

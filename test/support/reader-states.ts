@@ -53,7 +53,7 @@ interface Stage {
   readonly app: TestApp
   /** What the search answers next, or fails with. */
   found: Partial<SearchAnswer> | Error
-  /** Of the posts, by slug. */
+  /** The posts, by slug. */
   readonly posts: Map<string, PostView>
   readonly pages: Map<string, string>
 }
@@ -319,7 +319,7 @@ async function readErrors(stage: Stage): Promise<void> {
   app.blog.failure = undefined
 }
 
-/** Of a blog that begins: whether somebody has set it up or not. */
+/** Reads the pages of an empty blog, before and after its set-up. */
 async function readEmpty({ pages }: Stage, language: string): Promise<void> {
   for (const isOpen of [true, false]) {
     const setup = {

@@ -37,9 +37,9 @@ export interface TrioRulesOptions {
   readonly seed: number
   /** How long a returned node is without what was written while it was away, ms. */
   readonly returnMs: number
-  /** Of the keys, for each kind of read: falsely absent. */
+  /** The share of keys that are falsely absent, for each kind of read. */
   readonly falseShare: number
-  /** Of the quorum writes with a node away: stored, and answered as an unmet quorum. */
+  /** The share of quorum writes with a node away that are stored, but answered as an unmet quorum. */
   readonly unmetShare: number
   /** How long a node that starts listens before it knows what a get is, ms. */
   readonly startMs: number

@@ -21,7 +21,7 @@ export interface Stage {
   readonly riak: RiakKv
   readonly one: Blog
   readonly two: Blog
-  /** Of program one. */
+  /** The hooks of program one. */
   readonly hooks: Hooks
   readonly hooksOfTwo: Hooks
 }

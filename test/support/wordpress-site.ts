@@ -24,7 +24,7 @@ export interface WordpressItem {
   readonly date?: string
   readonly terms?: readonly (readonly [domain: string, nicename: string, name: string])[]
   readonly meta?: Readonly<Record<string, string>>
-  /** Of an attachment. */
+  /** The file of an attachment. */
   readonly file?: string
   readonly comments?: readonly WordpressComment[]
 }

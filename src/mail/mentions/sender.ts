@@ -35,7 +35,7 @@ export interface MentionOptions extends RoundsOptions {
   readonly linksOf: (post: PostView) => Promise<{ source: string; links: readonly string[] }>
 }
 
-const untold: MentionProgress = { source: '', version: '', links: [], waiting: [], tries: 0 }
+const nothingSent: MentionProgress = { source: '', version: '', links: [], waiting: [], tries: 0 }
 
 const mayPass = ({ isUnreachable, status = 0 }: NotFetched): boolean =>
   isUnreachable || status === 408 || status === 429 || status >= 500
@@ -67,7 +67,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     const isSame = version === before.version
     if (isSame && before.waiting.length > 0) return before
     if (isSame) return withDue(before, scheduledMs(post, nowMs))
-    const now = isShown ? await linksOf(post) : untold
+    const now = isShown ? await linksOf(post) : nothingSent
     const links = now.links.slice(0, linksMax)
     const former = [...before.links, ...before.waiting]
     const waiting = unique([...links, ...former]).slice(0, 2 * linksMax)
@@ -98,7 +98,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
     if (stored === undefined && !isNew) return
-    const before = stored ?? untold
+    const before = stored ?? nothingSent
     const progress = await planned(post, before)
     const { version, dueMs, waiting } = progress
     if (version !== before.version || dueMs !== before.dueMs)

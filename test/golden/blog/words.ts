@@ -94,7 +94,7 @@ export const posts = [
 /** The tags of the first post as these versions kept them. */
 export const keptTags = ['ring', 'tea-&-cake']
 
-/** Of the first post; all but the first answer it. */
+/** The comments of the first post; all others answer the first comment. */
 export const comments = [
   { author: 'Dana', email: 'dana@blog.example', body: 'It does *boil*.', status: 'approved' },
   { author: 'Eve', email: '', body: 'Does it?', status: 'approved' },

@@ -182,11 +182,11 @@ describe('a node that hangs', () => {
     await reads(200)
     await hang(nodes[0]!)
     const whileSilent = await reads(200)
-    // Of 200 reads one or two meet it before it owes an answer; without asking twice they take 2.5 s.
+    // One or two of 200 reads meet it before it owes an answer; without asking twice they take 2.5 s.
     expect(whileSilent.at(-1)).toBeLessThan(1_500)
     expect(whileSilent[Math.floor(whileSilent.length * 0.9)]).toBeLessThan(500)
     expect(nodes[0]!.received('RpbGetReq')).toBeLessThan(100)
-    // Of the other two, one answers each fifth read after 2 s.
+    // One of the other two answers each fifth read after 2 s.
     nodes[1]!.on('RpbGetReq', (request) => {
       const answer = (): void => request.reply('RpbGetResp', {})
       if (request.serial % 5 === 0) setTimeout(answer, 2_000)

@@ -57,7 +57,7 @@ const put = fc.record({ at, object, isRepair: fc.boolean() }).map((some) => ({
   },
   startedAt: 63_962_765_518,
 }))
-/** Of 64; the others are nobody's. */
+/** The ring has 64 partitions; higher numbers belong to no node. */
 const partition = fc.nat(70)
 const partitions = fc.array(partition, { maxLength: 4 })
 const asked =

@@ -230,7 +230,7 @@ const anyRow: fc.Arbitrary<JsonValue> = fc.oneof(
   ),
 )
 
-/** Of rows: `-0` is `0` in JSON. */
+/** Rows are compared as JSON, in which `-0` is `0`. */
 function text(rows: readonly JsonValue[]): string {
   return JSON.stringify(rows)
 }

@@ -68,7 +68,7 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
     await world.pass(centreLateMs)
     expect(south.lateSinceMs()).toBeUndefined()
     expect(log.lines.slice(-4).map(({ event }) => event)).toEqual([
-      // Of each centre.
+      // Each centre logs both lines.
       'nothing arrives from another data centre',
       'nothing arrives from another data centre',
       'another data centre is heard again',

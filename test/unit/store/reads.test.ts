@@ -7,7 +7,7 @@ import { isWhole, rounds } from '../../support/rounds.ts'
 
 const small = 10
 const large = rounds(2_000, 10_000)
-/** Of ten posts each. */
+/** The page in the middle, at ten posts a page. */
 const middle = large / 20
 
 describe(`requests a page costs (${small} and ${large} posts)`, () => {
@@ -86,7 +86,7 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
     expect(seen.size).toBe(large)
   })
 
-  // Of fewer posts: `integration/index-jobs-pb.test.ts`.
+  // `integration/index-jobs-pb.test.ts` tests the same with fewer posts.
   test.runIf(isWhole)(
     'index verify and rebuild of ten thousand read no source and no address one by one',
     async () => {

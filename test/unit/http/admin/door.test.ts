@@ -10,7 +10,7 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 const own = { 'sec-fetch-site': 'same-origin' }
 const roles: readonly Role[] = ['author', 'editor', 'admin']
 
-/** Of the post that routes with `:id` are asked about. */
+/** The post that routes with `:id` are asked about. */
 const postId = '01HZZZZZZZ0000000000000000'
 
 let app: TestApp

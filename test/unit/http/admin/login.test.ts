@@ -10,7 +10,7 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 const own = { 'sec-fetch-site': 'same-origin' }
 const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 
-/** Of `Set-Cookie`, whole. */
+/** The whole `Set-Cookie` header. */
 function cookieOf(answer: Response, name: string): string | undefined {
   return answer.headers.getSetCookie().find((each) => each.startsWith(`${name}=`))
 }

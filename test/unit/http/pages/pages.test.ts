@@ -195,7 +195,7 @@ describe('the front page', () => {
 
   test('cuts a long post at a block, with a link that names it, and stays light', async () => {
     const response = await app.get('/', { 'accept-encoding': 'gzip' })
-    // Of the 30 kB that a front page may weigh, with five posts and its stylesheet.
+    // A front page may weigh 30 kB, with five posts and its stylesheet.
     expect((await response.arrayBuffer()).byteLength).toBeLessThan(25_000)
     const html = await read('/')
     const cut = /aria-label="Continue reading ([^"]*)">\s*Continue reading/g

@@ -217,7 +217,7 @@ describe('which accounts there are', () => {
       return answers
     }
     const known = await told('ana')
-    // Of one length, as are the pages that show them again.
+    // The names have one length, and so have the pages that show them again.
     for (const name of ['ben', 'zoe', 'a-b']) expect(await told(name)).toEqual(known)
   })
 

@@ -40,7 +40,7 @@ const ofTakeout = feed([
    <title>Not yet</title><content type='html'>Secret</content><published>2012-01-01T00:00:00Z</published></entry>`,
 ])
 
-/** Of its own kinds, with templates and settings among the posts. */
+/** The older export names kinds of entries, and has templates and settings among the posts. */
 const before = feed([
   `<entry><id>tag:blogger.com,1999:blog-4.template.post</id><title>Template</title><content>x</content>
    <category scheme='http://schemas.google.com/g/2005#kind' term='http://schemas.google.com/blogger/2008/kind#template'/></entry>`,
