@@ -170,7 +170,7 @@ async function readOwn(web: Web, c: Context<Env>, postId: string): Promise<reado
   const named = readOwnComments(c.req.header('cookie'), web.clock.nowMs(), web.config.secret)
   const read = await Promise.all(
     named.map(async ({ id, untilMs }) => {
-      const comment = await web.blog.comments.read(id).catch(() => undefined)
+      const comment = await web.blog.comments.read(id, postId).catch(() => undefined)
       const isShown = comment?.postId === postId && comment.status !== 'deleted'
       return isShown ? [{ comment, untilMs }] : []
     }),

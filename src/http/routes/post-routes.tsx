@@ -141,7 +141,7 @@ async function commentPlace(
   })
   const first = await web.blog.comments.ofPost(post.id, { limit: limits.pageComments })
   if (first.comments.some((comment) => comment.id === id)) return to('')
-  const comment = first.next === null ? undefined : await web.blog.comments.read(id)
+  const comment = first.next === null ? undefined : await web.blog.comments.read(id, post.id)
   if (comment?.status !== 'approved' || comment.postId !== post.id) {
     return missingPage(web, dependsOn)
   }

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { createApp } from '../../../src/http/app.tsx'
+import { limits } from '../../../src/kernel/limits.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { sameCommentMs } from '../../../src/store/comments/comments.ts'
@@ -40,6 +41,8 @@ interface Stage {
   readonly fields: Record<string, string>
   /** The next answers to puts of comments are lost, though they are stored. */
   loseAnswers(count: number): void
+  /** Index queries fail from now on, as with two nodes of three away. */
+  loseIndexes(): void
 }
 
 const path = '/posts/talk/comments'
@@ -47,7 +50,11 @@ const path = '/posts/talk/comments'
 async function stage(): Promise<Stage> {
   const clock = createVirtualClock()
   let left = 0
+  let hasIndexes = true
   const riak = interceptRiak(memoryRiak(clock), {
+    beforeQuery: () => {
+      if (!hasIndexes) throw lost()
+    },
     afterPut: ({ type }) => {
       if (type === 'comments' && left-- > 0) throw lost()
     },
@@ -70,6 +77,9 @@ async function stage(): Promise<Stage> {
     fields: { ticket, author: 'Ada', email: '', url: '', body: 'First words' },
     loseAnswers(count) {
       left = count
+    },
+    loseIndexes() {
+      hasIndexes = false
     },
   }
 }
@@ -114,6 +124,34 @@ describe('a comment that is sent', () => {
     set.clock.advance(sameCommentMs - 1_000)
     expect((await set.servers[1].post(path, set.fields)).status).toBe(303)
     expect(await storedOf(set)).toEqual(['First words'])
+  })
+})
+
+describe('while no index can be asked, another server', () => {
+  test('shows a held comment to its sender', async () => {
+    const set = await stage()
+    set.loseIndexes()
+    const sent = await set.servers[0].post(path, set.fields)
+    const cookie = sent.headers.get('set-cookie')?.split(';')[0]
+    const page = await set.servers[1].get('/posts/talk?comment=held', cookie)
+    expect(await page.text()).toContain('First words')
+  })
+
+  test('leads from the link of a comment to its page of a long thread', async () => {
+    const set = await stage()
+    let id = ''
+    for (let n = 0; n <= limits.pageComments; n++) {
+      set.clock.advance(1_000)
+      const input = { author: 'Ada', body: `Word ${n}` }
+      const added = await set.servers[0].blog.comments.add(set.postId, input, {
+        verdict: 'approved',
+      })
+      id = added?.comment.id ?? ''
+    }
+    set.loseIndexes()
+    const answer = await set.servers[1].get(`${path}/${id}`)
+    expect(answer.status).toBe(302)
+    expect(answer.headers.get('location')).toContain('?comments=')
   })
 })
 
