@@ -7,10 +7,11 @@
 
 import type { Context } from 'hono'
 
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import type { ReaderChoice, ReaderChoices } from '../../store/blog/blog.ts'
-import { openMailKey, type MailLink } from '../comments/mail-link.ts'
+import type { ReaderChoice } from '../../store/blog/blog.ts'
+import { openMailKey } from '../comments/mail-link.ts'
 import type { Web } from '../common/web.ts'
 import { mailChoicesPage, type MailChoicesProps } from '../pages/mail-choices.tsx'
 import type { Env } from '../request/env.ts'
@@ -24,33 +25,29 @@ async function readComment(web: Web, id: string): Promise<MailChoicesProps['comm
   return { id, postId: post.id, postTitle: post.title }
 }
 
-async function answer(
-  web: Web,
-  c: Context<Env>,
-  choose: (
-    link: MailLink,
-    comment: MailChoicesProps['comment'],
-  ) => Promise<ReaderChoices> | ReaderChoices,
-): Promise<Response> {
-  const key = c.req.query('key') ?? ''
-  const link = existing(openMailKey(key, web.config.secret))
-  const comment = await readComment(web, link.commentId)
-  const choices = await choose(link, comment)
-  return web.pages.privately(c, mailChoicesPage(web, { key, choices, comment }))
-}
-
 const choiceOf = (sent: string | undefined): ReaderChoice =>
   sent === 'mail' || sent === 'post' ? sent : 'none'
 
-export function showMailChoices(web: Web, c: Context<Env>): Promise<Response> {
-  return answer(web, c, ({ reader }) => web.blog.answers.choicesOf(reader))
+/** @param choice - absent: the page is only shown. */
+async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
+  const { answers, subscribers } = web.blog
+  const key = c.req.query('key') ?? ''
+  const { reader, commentId } = existing(openMailKey(key, web.config.secret))
+  // The comment is found by an index, which fails while several nodes are away. Stopping all mail does not need it.
+  const reading = readComment(web, commentId)
+  const needsPost = choice === 'mail' || choice === 'post'
+  const comment = await (needsPost ? reading : reading.catch(ignoreStoreError))
+  if (choice === 'none') await subscribers.choose(reader, 'left', ownNames.author)
+  const choices =
+    choice === undefined
+      ? await answers.choicesOf(reader)
+      : await answers.choose(reader, choice, comment?.postId)
+  return web.pages.privately(c, mailChoicesPage(web, { key, choices, comment }))
 }
 
+export const showMailChoices = (web: Web, c: Context<Env>): Promise<Response> => answer(web, c)
+
 export async function receiveMailChoice(web: Web, c: Context<Env>): Promise<Response> {
-  const { answers, subscribers } = web.blog
-  const choice = choiceOf((await readForm(c, limits.formBytesMax)).get('choice'))
-  return answer(web, c, async ({ reader }, comment) => {
-    if (choice === 'none') await subscribers.choose(reader, 'left', ownNames.author)
-    return answers.choose(reader, choice, comment?.postId)
-  })
+  const form = await readForm(c, limits.formBytesMax)
+  return answer(web, c, choiceOf(form.get('choice')))
 }

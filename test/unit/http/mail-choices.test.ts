@@ -3,6 +3,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { mailKeyOf } from '../../../src/http/comments/mail-link.ts'
+import { OperationError } from '../../../src/kernel/errors.ts'
 import type { MailedComment } from '../../../src/store/blog/blog.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
@@ -94,6 +95,15 @@ describe('the link in a mail', () => {
     const again = await (await press(quiet, 'mail')).text()
     expect(again).toContain('You get mail when somebody answers')
     expect(await (await press(again, 'none')).text()).toContain('You get no mail from this blog.')
+    expect(await wants()).toBe(false)
+  })
+
+  test('stops all mail while its comment cannot be looked up, and refuses a choice about its post', async () => {
+    await app.form(path, { choice: 'mail' })
+    app.blog.failing.set('comments.read', new OperationError('BLOG_TIMEOUT', 'no index answers'))
+    expect(await (await app.get(path)).text()).toContain('value="none"')
+    expect((await app.form(path, { choice: 'post' })).status).toBe(503)
+    expect((await app.form(path, { 'List-Unsubscribe': 'One-Click' })).status).toBe(200)
     expect(await wants()).toBe(false)
   })
 
