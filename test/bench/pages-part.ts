@@ -13,7 +13,7 @@ import { measureImport } from './import-posts.ts'
 import { measureBeside } from './measure.ts'
 import type { Context, Part } from './part.ts'
 import { type Served, freshFolder, startProgram, startServe } from './program.ts'
-import { settledAnswer } from './settled-answer.ts'
+import { askUntilCompressed, settledAnswer } from './settled-answer.ts'
 import { startWorker } from './worker.ts'
 
 const postCount = 400
@@ -121,6 +121,7 @@ async function measurePages(
     ['page.post.uncached', paths, visitor],
   ] as const) {
     if (!context.wants(name)) continue
+    for (const path of asked) await askUntilCompressed(`${server.url}${path}`, headers)
     await floor.call('change', await settledAnswer(`${server.url}${asked.at(-1) ?? '/'}`, headers))
     const loadOf = { paths: asked, headers, connections }
     await measureBeside(context, {

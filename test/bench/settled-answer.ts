@@ -4,8 +4,16 @@ import { request } from 'node:http'
 import { readersBeforeBrotli } from '../../src/http/cache/cached-page.ts'
 import type { Answer } from './hono-floor.ts'
 
-export async function settledAnswer(url: string, headers: Record<string, string>): Promise<Answer> {
+/** A page gets its brotli once, after some readers: that belongs to the warm-up, not to a round. */
+export async function askUntilCompressed(
+  url: string,
+  headers: Record<string, string>,
+): Promise<void> {
   for (let reader = 0; reader <= readersBeforeBrotli; reader++) await answerOf(url, headers)
+}
+
+export async function settledAnswer(url: string, headers: Record<string, string>): Promise<Answer> {
+  await askUntilCompressed(url, headers)
   await new Promise((resolve) => setTimeout(resolve, 300))
   return answerOf(url, headers)
 }
