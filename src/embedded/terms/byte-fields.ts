@@ -2,6 +2,8 @@
  * Objects and messages as bytes: big-endian numbers, and blocks with their length. Pure.
  *
  * Invariant: any bytes decode to fields or to a `ByteFieldsError`. Blocks are views into the bytes read.
+ *
+ * Source: Erlang/OTP "External Term Format", whose numbers and binaries have this layout.
  */
 
 /** The bytes end early. */
