@@ -34,7 +34,7 @@ const listingPath = /^\/(?:$|tags\/(?!.*\/feed\.).+$|authors\/[^/]+$|archive\/\d
  * @returns undefined for a visitor's own page, and where the address leads to another one.
  */
 export function sharedKey(target: string): string | undefined {
-  // Nearly all addresses are plain paths, and the rest of this takes a twentieth of a cached page's time.
+  // Nearly all addresses are plain paths, and the rest of this takes 3 % of a cached page's time (`load.peak`).
   if (!/[?&#%]/.test(target)) return target
   if (isMeantByQuery(target)) return undefined
   // A search with so many words is refused, and the page that says so is not kept.
