@@ -14,7 +14,11 @@ import { sha256 } from '../../src/kernel/ids.ts'
 import { mailKey } from '../../src/kernel/text.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { lastTime, later, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { lastTime, later, textSet, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+
+/** The `by` of the opt-out that an erasure writes. It is not a valid account name. */
+export const byErasure = '(erasure)'
 
 /** What the reader has chosen for one post. */
 export interface PostChoice {
@@ -34,20 +38,26 @@ export interface NewsProgress {
 export interface ReaderValue {
   readonly schema: 1
   /** Whether any mail may go there. Absent: the owner has not answered yet. */
-  readonly wants?: Register<boolean>
+  readonly wants?: Retractable<Register<boolean>>
   /** When the owner was last asked, ms. */
   readonly askedMs?: number
   /** As many as there were letters at most: only these have the links. */
-  readonly posts?: readonly PostChoice[]
+  readonly posts?: readonly Retractable<PostChoice>[]
   readonly news?: Register<NewsProgress>
+  /** Ids of the erasures of this person, sorted. */
+  readonly erasures?: readonly string[]
 }
 
 const schema: z.ZodType<ReaderValue> = z.looseObject({
   schema: z.literal(1),
-  wants: registerSchema(z.boolean()).exactOptional(),
+  wants: retractableSchema(registerSchema(z.boolean())).exactOptional(),
   askedMs: timeMsSchema.exactOptional(),
   posts: z
-    .array(z.looseObject({ id: z.string().min(1), wants: z.boolean(), clock: clockSchema }))
+    .array(
+      retractableSchema(
+        z.looseObject({ id: z.string().min(1), wants: z.boolean(), clock: clockSchema }),
+      ),
+    )
     .exactOptional(),
   news: registerSchema(
     z.looseObject({
@@ -55,27 +65,30 @@ const schema: z.ZodType<ReaderValue> = z.looseObject({
       letter: z.looseObject({ untilMs: timeMsSchema, againMs: timeMsSchema }).exactOptional(),
     }),
   ).exactOptional(),
+  erasures: z.array(z.string()).exactOptional(),
 })
 
-/** If two choices are made at once, no mail is the safe one. */
+/** An opt-out wins over every choice that has not seen it. */
 const caution = (wants: boolean): number => (wants ? 0 : 1)
 
 export function mergeReaders(a: ReaderValue, b: ReaderValue): ReaderValue {
   const wants =
     a.wants && b.wants
-      ? later(a.wants, b.wants, ({ value }) => caution(value))
+      ? mergeRetractable(a.wants, b.wants, ({ value }) => caution(value))
       : (a.wants ?? b.wants)
   const askedMs = lastTime(a.askedMs, b.askedMs)
-  const latest = (one: PostChoice, other: PostChoice): PostChoice =>
-    later(one, other, ({ wants }) => caution(wants))
+  const mergeChoices = (one: PostChoice, other: PostChoice): PostChoice =>
+    mergeRetractable(one, other, ({ wants }) => caution(wants))
   const news = a.news && b.news ? later(a.news, b.news) : (a.news ?? b.news)
-  const posts = unionBy(a.posts ?? [], b.posts ?? [], ({ id }) => id, latest)
+  const posts = unionBy(a.posts ?? [], b.posts ?? [], ({ id }) => id, mergeChoices)
+  const erasures = textSet([...(a.erasures ?? []), ...(b.erasures ?? [])])
   return withUnknown<ReaderValue>(a, b, {
     schema: 1,
     ...(wants && { wants }),
     ...(askedMs === undefined ? {} : { askedMs }),
     ...(posts.length === 0 ? {} : { posts }),
     ...(news && { news }),
+    ...(erasures.length === 0 ? {} : { erasures }),
   })
 }
 

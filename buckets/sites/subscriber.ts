@@ -12,14 +12,23 @@ import { siteType } from '../bucket-types.ts'
 import { inOrderOf, jsonCodec, newestFirst, registerSchema, timeMsSchema } from '../bucket.ts'
 import type { Bucket } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
-import { firstTime, largerJson, later, withUnknown, type Register } from '../lattice.ts'
+import { firstTime, largerJson, later, textSet, withUnknown, type Register } from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { byErasure } from './reader.ts'
 
 export type Frequency = 'each' | 'weekly'
 /** `dropped`: the mail server has refused the address for good. */
 export type Subscription = Frequency | 'left' | 'dropped'
 
-/** From most mail to none. */
 const subscriptions = ['each', 'weekly', 'left', 'dropped'] as const
+
+/** Decides between concurrent writes. `left` outranks `dropped`, because only the owner may reverse it. */
+const strictness: Readonly<Record<Subscription, number>> = {
+  each: 0,
+  weekly: 0,
+  dropped: 1,
+  left: 2,
+}
 
 /** The letter that asks the owner of the address to confirm it. */
 export interface Question {
@@ -38,17 +47,19 @@ export interface Delivery {
 
 export interface SubscriberValue {
   readonly schema: 1
-  /** Empty in a write that did not find the value. */
+  /** Empty in a write that did not find the value, and after an erasure. */
   readonly email: string
   readonly createdMs?: number
   /** Absent: the owner has not confirmed the address. */
-  readonly subscription?: Register<Subscription>
+  readonly subscription?: Retractable<Register<Subscription>>
   /** No post that was announced until then is owed. */
   readonly toldMs: number
   /** When the form last named this address, the latest first. */
   readonly askedMs: readonly number[]
   readonly question?: Register<Question>
   readonly delivery?: Register<Delivery>
+  /** Ids of the erasures of this person that the value has seen, sorted. */
+  readonly erasures?: readonly string[]
 }
 
 /** Questions that are remembered, and that an address gets in a month. */
@@ -58,7 +69,7 @@ const schema: z.ZodType<SubscriberValue> = z.looseObject({
   schema: z.literal(1),
   email: z.string(),
   createdMs: timeMsSchema.exactOptional(),
-  subscription: registerSchema(z.enum(subscriptions)).exactOptional(),
+  subscription: retractableSchema(registerSchema(z.enum(subscriptions))).exactOptional(),
   toldMs: timeMsSchema,
   askedMs: z.array(timeMsSchema),
   question: registerSchema(
@@ -67,22 +78,59 @@ const schema: z.ZodType<SubscriberValue> = z.looseObject({
   delivery: registerSchema(
     z.looseObject({ againMs: timeMsSchema.nullable(), reply: z.string() }),
   ).exactOptional(),
+  erasures: z.array(z.string()).exactOptional(),
 })
 
 function latest<T>(
   a: Register<T> | undefined,
   b: Register<T> | undefined,
-  strictness?: (register: Register<T>) => number,
 ): Register<T> | undefined {
-  return a && b ? later(a, b, strictness) : (a ?? b)
+  return a && b ? later(a, b) : (a ?? b)
 }
 
+/** What an erasure leaves. The subscription stays so that an unsubscribe that has not seen the erasure still counts. */
+export function withoutPersonalData({
+  toldMs,
+  subscription,
+  erasures,
+}: SubscriberValue): SubscriberValue {
+  return {
+    schema: 1,
+    email: '',
+    toldMs,
+    askedMs: [],
+    ...(subscription && { subscription }),
+    ...(erasures && { erasures }),
+  }
+}
+
+/** Whether the person was erased and has not used the subscribe form since. */
+export function isErasedSubscriber({ email, erasures }: SubscriberValue): boolean {
+  return email === '' && erasures !== undefined
+}
+
+/** @returns undefined if the owner has not confirmed the address, or not since it was erased. */
+export function subscriptionState({ subscription }: SubscriberValue): Subscription | undefined {
+  return subscription?.by === byErasure ? undefined : subscription?.value
+}
+
+/** A value that has not seen every erasure contributes no personal data. */
 export function mergeSubscribers(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
+  const erasures = textSet([...(a.erasures ?? []), ...(b.erasures ?? [])])
+  if (erasures.length === 0) return mergeFields(a, b)
+  const surviving = (value: SubscriberValue): SubscriberValue =>
+    erasures.every((id) => value.erasures?.includes(id) === true)
+      ? value
+      : withoutPersonalData(value)
+  return { ...mergeFields(surviving(a), surviving(b)), erasures }
+}
+
+function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
   const createdMs = firstTime(a.createdMs, b.createdMs)
-  // If two choices are made at once, less mail is the safe one.
-  const subscription = latest(a.subscription, b.subscription, ({ value }) =>
-    subscriptions.indexOf(value),
-  )
+  const subscription =
+    a.subscription && b.subscription
+      ? mergeRetractable(a.subscription, b.subscription, ({ value }) => strictness[value])
+      : (a.subscription ?? b.subscription)
   const question = latest(a.question, b.question)
   const delivery = latest(a.delivery, b.delivery)
   const askedMs = [...new Set([...a.askedMs, ...b.askedMs])].sort((one, other) => other - one)
@@ -114,7 +162,7 @@ export const isFrequency = (state: string | undefined): state is Frequency =>
 
 function indexTerms(value: SubscriberValue): ReturnType<Bucket<SubscriberValue>['indexes']> {
   if (value.email === '') return []
-  const state = value.subscription?.value
+  const state = subscriptionState(value)
   const againMs = value.delivery?.value.againMs ?? null
   const dueMs = value.question?.value.dueMs ?? null
   const shelves: (readonly [LetterShelf, number])[] = []

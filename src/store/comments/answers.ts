@@ -9,7 +9,14 @@ import { tellField, comments as commentBucket } from '../../../buckets/comments/
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
-import { readerObject, readerOf, readers, type ReaderValue } from '../../../buckets/sites/reader.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
+import {
+  byErasure,
+  readerObject,
+  readerOf,
+  readers,
+  type ReaderValue,
+} from '../../../buckets/sites/reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
 import type { Answers, MailedComment, ReaderChoices, SharedWork } from '../blog/comment-verbs.ts'
@@ -35,7 +42,7 @@ export interface OwnAnswers extends Answers {
 
 export function openAnswers(options: AnswersOptions): OwnAnswers {
   const listeners = new Listeners()
-  const { riak, site, clock, cluster, objects, posts, source, absence } = options
+  const { riak, site, clock, random, cluster, objects, posts, source, absence } = options
 
   const change = async (
     reader: string,
@@ -125,13 +132,21 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
     },
 
     choose: (reader, choice, postId) =>
-      change(reader, (_known, now) => {
+      change(reader, (known, now) => {
+        const nonce = random.uint32().toString(36)
+        const ofPost = known.posts?.find(({ id }) => id === postId)
         const wants = choice === 'mail'
         const isOfPost = choice !== 'none' && postId !== undefined
         return {
           schema: 1,
-          ...(choice === 'post' ? {} : { wants: { value: wants, clock: now, by: '' } }),
-          ...(isOfPost ? { posts: [{ id: postId, wants, clock: now }] } : {}),
+          ...(choice === 'post'
+            ? {}
+            : {
+                wants: writeRetractable(known.wants, { value: wants, clock: now, by: '' }, nonce),
+              }),
+          ...(isOfPost
+            ? { posts: [writeRetractable(ofPost, { id: postId, wants, clock: now }, nonce)] }
+            : {}),
         }
       }),
 
@@ -149,7 +164,7 @@ function showMailed(value: CommentValue): MailedComment {
 function showChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {
   const stopped = posts.filter((post) => !post.wants)
   return {
-    wants: wants?.value,
+    wants: wants?.by === byErasure ? undefined : wants?.value,
     askedMs,
     stopped: new Map(stopped.map(({ id, clock }) => [id, clock])),
   }

@@ -6,8 +6,10 @@
 
 import { rangeOf, timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import { readerOf } from '../../../buckets/sites/reader.ts'
 import {
+  isErasedSubscriber,
   isFrequency,
   letterField,
   questionsMax,
@@ -15,7 +17,10 @@ import {
   subscriberObject,
   subscribers,
   subscriptionHash,
+  subscriptionState,
+  withoutPersonalData,
   type SubscriberValue,
+  type Subscription,
 } from '../../../buckets/sites/subscriber.ts'
 import { ahead, Listeners } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
@@ -40,8 +45,12 @@ type Change = (
 ) => Partial<SubscriberValue> | undefined
 
 export function openSubscribers(core: StoreCore): Subscribers {
-  const { riak, site, clock, cluster, objects, queue } = core
+  const { riak, site, clock, random, cluster, objects, queue } = core
   const listeners = new Listeners()
+
+  /** Replaces the subscription that was read. A concurrent unsubscribe still wins. */
+  const replaceSubscription = (known: SubscriberValue, write: Register<Subscription>) =>
+    writeRetractable(known.subscription, write, random.uint32().toString(36))
 
   const readValue = async (reader: string): Promise<SubscriberValue | undefined> =>
     (await objects.readSource(subscribers, subscriberObject(reader), 'edit'))?.value
@@ -62,6 +71,7 @@ export function openSubscribers(core: StoreCore): Subscribers {
       const before = await objects.read(subscribers, key, 'edit')
       if (before?.value === undefined && ifAbsent === 'skip' && (await isAbsent())) return undefined
       const known = before?.value ?? nobody
+      if (ifAbsent === 'skip' && isErasedSubscriber(known) && (await isAbsent())) return undefined
       const clocks = [known.subscription, known.question, known.delivery]
       const now = nextClock(
         clock.nowMs(),
@@ -69,7 +79,9 @@ export function openSubscribers(core: StoreCore): Subscribers {
       )
       const delta = make(known, (value, by = '') => ({ value, clock: now, by }))
       if (delta === undefined) return undefined
-      const next = subscribers.merge(known, { ...nobody, ...delta })
+      const merged = subscribers.merge(known, { ...known, ...delta })
+      // A delivery record can quote the email address.
+      const next = isErasedSubscriber(merged) ? withoutPersonalData(merged) : merged
       if (known === nobody) await note?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
       return (await objects.putUnion(subscribers, key, next, before)).value
     })
@@ -109,20 +121,25 @@ export function openSubscribers(core: StoreCore): Subscribers {
 
     async choose(reader, subscription, by) {
       const written = await change(reader, 'skip', (known, register) => {
+        if (isErasedSubscriber(known) && subscription !== 'left') return undefined
         const begins = isFrequency(subscription) && !isFrequency(known.subscription?.value)
         const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
-        return { subscription: register(subscription, by), ...(begins ? fresh : {}) }
+        return {
+          subscription: replaceSubscription(known, register(subscription, by)),
+          ...(begins ? fresh : {}),
+        }
       })
       return showSubscriber(reader, written)
     },
 
     async bring({ email, state, createdMs = clock.nowMs() }, { note, isDryRun } = {}) {
-      // The earliest clock: any choice wins over it, also one that is not found just now.
+      // The earliest clock: it cannot replace an unsubscribe, even one that is unreachable now.
       const subscription = { value: state, clock: 0, by: ownNames.importer }
       const make = (known: SubscriberValue): ReturnType<Change> => {
         if (known.subscription === undefined) {
           return { email, createdMs, subscription, toldMs: clock.nowMs() }
         }
+        if (known.subscription.clock > 0) return undefined
         const merged = subscribers.merge(known, { ...nobody, subscription })
         return merged.subscription?.value === known.subscription.value
           ? undefined
@@ -158,18 +175,21 @@ export function openSubscribers(core: StoreCore): Subscribers {
         ...(question && { question: register(question) }),
         ...(delivery && { delivery: register(delivery) }),
         ...(isDropped && isFrequency(known.subscription?.value)
-          ? { subscription: register('dropped' as const) }
+          ? { subscription: replaceSubscription(known, register('dropped')) }
           : {}),
       }))
     },
 
     async forgetUnconfirmed() {
       for await (const reader of due('unconfirmed', Math.max(0, clock.nowMs() - monthMs))) {
-        const value = await readValue(reader)
-        // The confirmation may be on a node that is away.
-        if (value === undefined || value.subscription !== undefined || !cluster.isSettled())
+        const key = subscriberObject(reader)
+        const found = await objects.readSource(subscribers, key, 'edit')
+        const value = found?.value
+        // The confirmation may be on a node that is down.
+        if (value === undefined || subscriptionState(value) !== undefined || !cluster.isSettled())
           continue
-        await removeObjects(core, subscribers.type, [subscriberObject(reader)])
+        if (value.erasures === undefined) await removeObjects(core, subscribers.type, [key])
+        else await objects.put(subscribers, key, withoutPersonalData(value), found)
       }
     },
   }
@@ -179,11 +199,11 @@ function showSubscriber(
   reader: string,
   value: SubscriberValue | undefined,
 ): Subscriber | undefined {
-  if (value === undefined) return undefined
+  if (value === undefined || isErasedSubscriber(value)) return undefined
   return {
     reader,
     email: value.email,
-    state: value.subscription?.value ?? 'unconfirmed',
+    state: subscriptionState(value) ?? 'unconfirmed',
     createdMs: value.createdMs ?? 0,
     toldMs: value.toldMs,
     askedMs: value.askedMs[0] ?? 0,

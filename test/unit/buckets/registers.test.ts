@@ -410,6 +410,7 @@ describe('what readers chose about mail', () => {
       schema: fc.constant(1 as const),
       posts: fc.uniqueArray(post, { minLength: 1, selector: ({ id }) => id }),
       wants: register(fc.boolean()),
+      erasures: fc.subarray(['A', 'B'], { minLength: 1 }),
     })
     .chain((value) => optionalTime('askedMs').map((asked) => ({ ...value, ...asked })))
   mergeLaws(mergeReaders, values)

@@ -23,6 +23,7 @@ describe('subscribers', () => {
         fc.record({ frequency: fc.constantFrom('each', 'weekly'), dueMs: timeOrNull }),
       ),
       delivery: register(fc.record({ againMs: timeOrNull, reply: fc.constantFrom('', '451') })),
+      erasures: fc.subarray(['A', 'B', 'C'], { minLength: 1 }),
       ofNewerVersion: time,
     },
     { requiredKeys: ['schema', 'email', 'toldMs', 'askedMs'] },

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { splitOff } from '../../support/split-blog.ts'
+
+const email = 'ana@example.org'
+const reader = readerOf(email)
+
+test.each<[string, (blog: Blog) => Promise<unknown>]>([
+  ['confirmation', ({ subscribers }) => subscribers.choose(reader, 'each', 'author')],
+  ['frequency change', ({ subscribers }) => subscribers.choose(reader, 'weekly', 'author')],
+  ['import', ({ subscribers }) => subscribers.bring({ email, state: 'weekly', createdMs: 1 })],
+  ['bounce', ({ subscribers }) => subscribers.note(reader, { isDropped: true })],
+])(
+  'an unsubscribe wins over a concurrent %s with a later clock, until its owner subscribes again',
+  async (_name, write) => {
+    const riak = memoryRiak()
+    const { subscribers } = await blogOn(riak)
+    await subscribers.bring({ email, state: 'each', createdMs: 1 })
+    const { other, heal } = await splitOff(riak)
+    await subscribers.choose(reader, 'left', 'author')
+    await write(other)
+    await heal()
+    expect((await subscribers.read(reader))?.state).toBe('left')
+    await subscribers.choose(reader, 'each', 'author')
+    await heal()
+    expect((await subscribers.read(reader))?.state).toBe('each')
+  },
+)
+
+test('opting out of reply notifications wins over a concurrent opt-in with a later clock', async () => {
+  const riak = memoryRiak()
+  const { answers } = await blogOn(riak)
+  const { other, heal } = await splitOff(riak)
+  await answers.choose(reader, 'post', 'A')
+  await answers.choose(reader, 'none', undefined)
+  await other.answers.choose(reader, 'mail', 'A')
+  await heal()
+  const { wants, stopped } = await answers.choicesOf(reader)
+  expect([wants, [...stopped.keys()]]).toEqual([false, ['A']])
+  const after = await answers.choose(reader, 'mail', 'A')
+  expect([after.wants, after.stopped.size]).toEqual([true, 0])
+})
