@@ -18,7 +18,16 @@ import {
   clockSchema,
   type Bucket,
 } from '../bucket.ts'
-import { largerJson, later, unionBy, withUnknown, lastTime, type Register } from '../lattice.ts'
+import {
+  countingClock,
+  largerJson,
+  later,
+  unionBy,
+  withUnknown,
+  lastTime,
+  type Register,
+} from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 import { mergeKinds, storedKindsSchema, type StoredKind } from './kinds.ts'
 import { lookSchema, type Look } from './look.ts'
 
@@ -68,6 +77,8 @@ export interface SiteValue {
 }
 
 const text = registerSchema(z.string())
+const retractable = <T>(value: z.ZodType<T>): z.ZodType<Register<T>> =>
+  retractableSchema(registerSchema(value))
 const linkSchema: z.ZodType<SiteLink> = z.looseObject({ name: z.string(), url: z.string() })
 
 const links = registerSchema<readonly SiteLink[]>(z.array(linkSchema))
@@ -78,19 +89,19 @@ export type StoredSetting = Exclude<keyof SiteValue, 'schema' | 'kinds' | 'tagAd
 const settings = {
   title: z.exactOptional(text),
   tagline: z.exactOptional(text),
-  about: z.exactOptional(text),
+  about: z.exactOptional(retractable(z.string())),
   colophon: z.exactOptional(text),
   stuff: z.exactOptional(links),
   menu: z.exactOptional(links),
-  aboutPicture: z.exactOptional(text),
+  aboutPicture: z.exactOptional(retractable(z.string())),
   language: z.exactOptional(text),
   timeZone: z.exactOptional(text),
   spamSince: z.exactOptional(registerSchema<number | null>(z.int().nullable())),
   spamBefore: z.exactOptional(registerSchema<number>(z.int().min(0))),
-  comments: z.exactOptional(registerSchema<'open' | 'closed'>(z.enum(['open', 'closed']))),
-  commentDays: z.exactOptional(registerSchema<number | null>(z.int().nullable())),
-  webmentions: z.exactOptional(registerSchema<'on' | 'off'>(z.enum(['on', 'off']))),
-  views: z.exactOptional(registerSchema<'on' | 'off'>(z.enum(['on', 'off']))),
+  comments: z.exactOptional(retractable<'open' | 'closed'>(z.enum(['open', 'closed']))),
+  commentDays: z.exactOptional(retractable<number | null>(z.int().nullable())),
+  webmentions: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
+  views: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
   look: z.exactOptional(registerSchema<Look>(lookSchema)),
 } satisfies Record<StoredSetting, unknown>
 
@@ -103,11 +114,34 @@ export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   tagAddresses: z.array(z.looseObject({ at: z.string(), tag: z.string() })).exactOptional(),
 })
 
-/** Merges settings: the latest write of each one wins. */
+/** The settings that can retract something, with the strictness of a value (`../retractable.ts`). */
+const strictnessBySetting: Partial<Record<StoredSetting, (value: unknown) => number>> = {
+  comments: (value) => Number(value === 'closed'),
+  commentDays: (days) => (typeof days === 'number' ? 1 / (1 + Math.abs(days)) : 0),
+  webmentions: (value) => Number(value === 'off'),
+  views: (value) => Number(value === 'off'),
+  about: (value) => Number(value === ''),
+  aboutPicture: (value) => Number(value === ''),
+}
+
+/** Whether the setting must be written with `writeRetractable`. */
+export const isRetractable = (name: StoredSetting): boolean => name in strictnessBySetting
+
+export const isRetraction = (name: StoredSetting, value: unknown): boolean =>
+  (strictnessBySetting[name]?.(value) ?? 0) > 0
+
+function mergeSetting(name: StoredSetting, a: Register<unknown>, b: Register<unknown>) {
+  const strictness = strictnessBySetting[name]
+  if (strictness === undefined) return later(a, b)
+  // Undoing an import may return a setting to its default, which retracts nothing.
+  return mergeRetractable(a, b, (write) => (countingClock(write) > 0 ? strictness(write.value) : 0))
+}
+
+/** Merges each setting separately: a retraction wins over concurrent writes, otherwise the latest write wins. */
 export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
   const merged = storedSettings.flatMap((name) => {
     const [ours, theirs]: readonly (Register<unknown> | undefined)[] = [a[name], b[name]]
-    const latest = ours && theirs ? later(ours, theirs) : (ours ?? theirs)
+    const latest = ours && theirs ? mergeSetting(name, ours, theirs) : (ours ?? theirs)
     return latest === undefined ? [] : [[name, latest] as const]
   })
   const kinds = mergeKinds(a.kinds ?? [], b.kinds ?? [])
@@ -138,7 +172,7 @@ export const sites: Bucket<SiteValue> = {
  *
  *     sites/<first site>/others   OtherSitesValue
  *
- * An add beats a concurrent removal: a removal only ends the adds that it has seen.
+ * A removal wins over every add or URL change that has not seen it.
  */
 
 export const othersKey = 'others'
@@ -146,9 +180,9 @@ export const othersKey = 'others'
 export interface OtherSiteValue {
   /** Its bucket. */
   readonly name: string
-  /** Its public address, written by each add. */
-  readonly url: Register<string>
-  /** Clock of the latest add that a removal has seen. */
+  /** Its public URL, written by each add and each removal. */
+  readonly url: Retractable<Register<string> & { readonly isRemoval?: true }>
+  /** Adds up to this clock are removed. Older servers read and write only this. */
   readonly removed?: number
 }
 
@@ -160,7 +194,9 @@ export interface OtherSitesValue {
 
 const otherSiteSchema: z.ZodType<OtherSiteValue> = z.looseObject({
   name: z.string().min(1),
-  url: registerSchema(z.string()),
+  url: retractableSchema(
+    registerSchema(z.string()).and(z.looseObject({ isRemoval: z.literal(true).exactOptional() })),
+  ),
   removed: z.exactOptional(clockSchema),
 })
 
@@ -170,14 +206,14 @@ const otherSitesSchema: z.ZodType<OtherSitesValue> = z.looseObject({
 })
 
 export function isListed({ url, removed }: OtherSiteValue): boolean {
-  return removed === undefined || url.clock > removed
+  return url.isRemoval !== true && (removed === undefined || url.clock > removed)
 }
 
 function mergeSite(a: OtherSiteValue, b: OtherSiteValue): OtherSiteValue {
   const removed = lastTime(a.removed, b.removed)
   return withUnknown<OtherSiteValue>(a, b, {
     name: a.name,
-    url: later(a.url, b.url),
+    url: mergeRetractable(a.url, b.url, ({ isRemoval }) => Number(isRemoval === true)),
     ...(removed === undefined ? {} : { removed }),
   })
 }

@@ -7,7 +7,8 @@
 import { z } from 'zod'
 
 import { registerSchema } from '../bucket.ts'
-import { later, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { countingClock, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 /** A field, as JSON Schema says it. A `list` is an array of texts. */
 export interface KindField {
@@ -57,7 +58,7 @@ type StoredSchema = KindSchema & { readonly 'x-order'?: readonly string[] }
 export interface StoredKind {
   readonly name: string
   /** null: it was removed. */
-  readonly schema: Register<StoredSchema | null>
+  readonly schema: Retractable<Register<StoredSchema | null>>
 }
 
 /** The line of a template where the text of the post stands. */
@@ -88,9 +89,13 @@ const storedSchema: z.ZodType<StoredSchema> = kindSchema.and(
 )
 
 export const storedKindsSchema: z.ZodType<readonly StoredKind[]> = z.array(
-  z.looseObject({ name: z.string(), schema: registerSchema(storedSchema.nullable()) }),
+  z.looseObject({
+    name: z.string(),
+    schema: retractableSchema(registerSchema(storedSchema.nullable())),
+  }),
 )
 
+/** Deleting a content type wins over a concurrent edit; undoing its import is an ordinary write. */
 export function mergeKinds(
   a: readonly StoredKind[],
   b: readonly StoredKind[],
@@ -102,7 +107,9 @@ export function mergeKinds(
     (one, other) =>
       withUnknown<StoredKind>(one, other, {
         name: one.name,
-        schema: later(one.schema, other.schema),
+        schema: mergeRetractable(one.schema, other.schema, (write) =>
+          Number(write.value === null && countingClock(write) > 0),
+        ),
       }),
   )
 }

@@ -10,7 +10,8 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { later, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { unionBy, withUnknown, type Register } from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 export interface Announcement {
   /** The post's id. */
@@ -24,14 +25,14 @@ export interface Announcement {
 export interface NewsletterValue {
   readonly schema: 1
   /** No post from before its clock is mailed. */
-  readonly isOn: Register<boolean>
+  readonly isOn: Retractable<Register<boolean>>
   /** Old ones are left out when the value is written. */
   readonly posts: readonly Announcement[]
 }
 
 const schema: z.ZodType<NewsletterValue> = z.looseObject({
   schema: z.literal(1),
-  isOn: registerSchema(z.boolean()),
+  isOn: retractableSchema(registerSchema(z.boolean())),
   posts: z.array(
     z.looseObject({ id: z.string().min(1), atMs: timeMsSchema, isMailed: z.boolean() }),
   ),
@@ -47,7 +48,8 @@ export function mergeNewsletters(a: NewsletterValue, b: NewsletterValue): Newsle
     })
   return withUnknown<NewsletterValue>(a, b, {
     schema: 1,
-    isOn: later(a.isOn, b.isOn, ({ value }) => (value ? 0 : 1)),
+    // Switching off wins over a concurrent write. Clock 0 is the initial state, which nobody chose.
+    isOn: mergeRetractable(a.isOn, b.isOn, ({ value, clock }) => Number(!value && clock > 0)),
     posts: unionBy(a.posts, b.posts, ({ id }) => id, join),
   })
 }

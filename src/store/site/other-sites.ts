@@ -1,12 +1,14 @@
 /** Keeps the list of other sites in the bucket of the first one (`buckets/sites/bucket.ts`). */
 
 import { nextClock } from '../../../buckets/lattice.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   isListed,
   mergeOtherSites,
   othersKey as key,
   otherSites,
   type OtherSitesValue,
+  type OtherSiteValue,
 } from '../../../buckets/sites/bucket.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
@@ -20,11 +22,12 @@ import type { StoreCore } from '../objects/core.ts'
 const sitesMax = 2_000
 
 export function openOtherSites(
-  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock'> & {
+  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random'> & {
     readonly cluster: Pick<ClusterState, 'isSettled'>
   },
 ): OtherSites {
   const { site: first, objects, queue, clock, cluster } = options
+  const nonce = (): string => options.random.uint32().toString(36)
   let last: OtherSitesValue = { schema: 1, sites: [] }
   let shown: readonly OtherSite[] = []
   /** An object that has not changed is the same value when it is read again. */
@@ -72,17 +75,25 @@ export function openOtherSites(
         if (listed.some((each) => each.name === name && each.url === url)) return { said: site }
         const before = last.sites.find((each) => each.name === name)
         const seen = [before?.url.clock ?? 0, before?.removed ?? 0]
-        const register = { value: url, clock: nextClock(clock.nowMs(), seen), by }
+        const added = { value: url, clock: nextClock(clock.nowMs(), seen), by }
+        const register = writeRetractable(before?.url, added, nonce())
         return { delta: { schema: 1, sites: [{ name, url: register }] }, said: site }
       }),
 
-    remove: async (name) =>
+    remove: async (name, by) =>
       write((listed) => {
         const before = last.sites.find((each) => each.name === name)
         if (before === undefined || !listed.some((each) => each.name === name)) {
           return { said: false }
         }
-        const removed = { ...before, removed: before.url.clock }
+        const removal = {
+          value: before.url.value,
+          clock: clock.nowMs(),
+          by,
+          isRemoval: true,
+        } as const
+        const url = writeRetractable<OtherSiteValue['url']>(before.url, removal, nonce())
+        const removed = { ...before, url, removed: url.clock }
         return { delta: { schema: 1, sites: [removed] }, said: true }
       }),
   }

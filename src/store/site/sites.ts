@@ -2,7 +2,14 @@
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { countingClock, importedAgain, nextClock, type Register } from '../../../buckets/lattice.ts'
-import { mergeSites, sites, storedSettings } from '../../../buckets/sites/bucket.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
+import {
+  isRetractable,
+  isRetraction,
+  mergeSites,
+  sites,
+  storedSettings,
+} from '../../../buckets/sites/bucket.ts'
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
 import type { SettingsStep } from '../../../buckets/sites/import-steps.ts'
 import {
@@ -52,11 +59,12 @@ export interface StoredSite extends Pick<
  * once are remembered: settings can be changed, never removed, so a later "not found" or an older copy is ignored.
  */
 export function openSite(
-  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock'> & {
+  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random' | 'cluster'> & {
     readonly emit: (change: StoreChange) => void
   },
 ): StoredSite {
-  const { objects, queue, clock, emit } = options
+  const { objects, queue, clock, cluster, emit } = options
+  const nonce = (): string => options.random.uint32().toString(36)
   const defaults = defaultsOf(options.site)
   let last: SiteValue = { schema: 1 }
   let isKnown = false
@@ -78,7 +86,14 @@ export function openSite(
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = learn(found?.value)
     const wanted = isGuess ? unsaid(asked, last) : asked
-    const delta = registersOf(wanted, before, last, { nowMs: clock.nowMs(), by })
+    const mustWrite = (name: StoredSetting): boolean =>
+      // Choosing a time zone is stored even if it is the default: then no import guesses another one.
+      (name === 'timeZone' && last.timeZone === undefined) ||
+      // The other side of a partition may have reversed the retraction that is stored here.
+      (!cluster.isSettled() && isRetraction(name, wanted[name])) ||
+      canonicalJson(wanted[name]) !== canonicalJson(before[name])
+    const write = { nowMs: clock.nowMs(), by, nonce: nonce() }
+    const delta = registersOf(wanted, mustWrite, last, write)
     if (delta === undefined) return before
     const { value } = await objects.putUnion(sites, settingsKey, mergeSites(last, delta), found)
     return learn(value)
@@ -121,12 +136,19 @@ export function openSite(
       const untouched = mapRegisters(after, last, (written, known) =>
         known && countingClock(known) === written.clock ? known : undefined,
       )
-      const returned = mapRegisters(untouched, before, (written, earlier, name) => ({
-        value: earlier === undefined ? name && defaults[name] : earlier.value,
-        clock: nextClock(clock.nowMs(), [written.clock]),
-        by: ownNames.importer,
-        returnsTo: earlier === undefined ? 0 : countingClock(earlier),
-      }))
+      const returned = mapRegisters(untouched, before, (written, earlier, name) =>
+        supersede(
+          name,
+          written,
+          {
+            value: earlier === undefined ? name && defaults[name] : earlier.value,
+            clock: nextClock(clock.nowMs(), [written.clock]),
+            by: ownNames.importer,
+            returnsTo: earlier === undefined ? 0 : countingClock(earlier),
+          },
+          nonce(),
+        ),
+      )
       if (!isDryRun) await bring(returned)
       return registerCount(returned)
     },
@@ -140,6 +162,16 @@ export function mergeSettings(known: SiteValue, brought: SiteValue, nowMs: numbe
 }
 
 type Setting = Register<unknown>
+
+/** The stored form of a write that replaces `seen`. @param name - null for a content type. */
+function supersede(
+  name: StoredSetting | null,
+  seen: Setting | undefined,
+  write: Setting,
+  nonce: string,
+): Setting {
+  return name === null || isRetractable(name) ? writeRetractable(seen, write, nonce) : write
+}
 
 /** Each setting and kind of `value`, as `map` makes it of itself and the same one in `other`. `name`: null for a kind. */
 function mapRegisters(
@@ -186,26 +218,23 @@ function namesIn(wanted: SettingsChange): readonly StoredSetting[] {
 interface Write {
   readonly nowMs: number
   readonly by: string
+  readonly nonce: string
 }
 
 /** The changed settings as they are stored; undefined where none has changed. */
 function registersOf(
   wanted: SettingsChange,
-  before: SiteSettings,
+  mustWrite: (name: StoredSetting) => boolean,
   value: SiteValue,
   write: Write,
 ): SiteValue | undefined {
-  // Choosing a time zone is stored even if it is the default: then no import guesses another one.
-  const isChosen = (name: StoredSetting): boolean =>
-    name === 'timeZone' && value.timeZone === undefined
-  const names = namesIn(wanted).filter(
-    (name) => isChosen(name) || canonicalJson(wanted[name]) !== canonicalJson(before[name]),
-  )
+  const names = namesIn(wanted).filter(mustWrite)
   const kinds = changedKinds(wanted.kinds ?? [], value.kinds ?? [], write)
   if (names.length + kinds.length === 0) return undefined
   const registers = names.map((name) => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
-    return [name, { value: wanted[name], clock, by: write.by }] as const
+    const register = { value: wanted[name], clock, by: write.by }
+    return [name, supersede(name, value[name], register, write.nonce)] as const
   })
   return {
     schema: 1,
@@ -217,13 +246,13 @@ function registersOf(
 function changedKinds(
   wanted: readonly KindChange[],
   stored: readonly StoredKind[],
-  { nowMs, by }: Write,
+  { nowMs, by, nonce }: Write,
 ): readonly StoredKind[] {
   return wanted.flatMap(({ name, schema }) => {
     const before = stored.find((kind) => kind.name === name)?.schema
     const value = schema && storedSchemaOf(schema)
     if (canonicalJson(value) === canonicalJson(before?.value ?? null)) return []
     const clock = nextClock(nowMs, [before?.clock ?? 0])
-    return [{ name, schema: { value, clock, by } }]
+    return [{ name, schema: writeRetractable(before, { value, clock, by }, nonce) }]
   })
 }
