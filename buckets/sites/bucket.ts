@@ -47,6 +47,8 @@ export interface TagAddress {
 /** A setting that was never changed is absent, and has its default. */
 export interface SiteValue {
   readonly schema: 1
+  /** Written while the stored settings were unreachable: an absent setting is unknown, not at its default. */
+  readonly isPartial?: true
   readonly title?: Register<string>
   readonly tagline?: Register<string>
   readonly about?: Register<string>
@@ -84,7 +86,10 @@ const linkSchema: z.ZodType<SiteLink> = z.looseObject({ name: z.string(), url: z
 const links = registerSchema<readonly SiteLink[]>(z.array(linkSchema))
 
 /** Settings that are replaced as a whole. */
-export type StoredSetting = Exclude<keyof SiteValue, 'schema' | 'kinds' | 'tagAddresses'>
+export type StoredSetting = Exclude<
+  keyof SiteValue,
+  'schema' | 'isPartial' | 'kinds' | 'tagAddresses'
+>
 
 const settings = {
   title: z.exactOptional(text),
@@ -109,6 +114,7 @@ export const storedSettings: readonly StoredSetting[] = Object.keys(settings) as
 
 export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   schema: z.literal(1),
+  isPartial: z.literal(true).exactOptional(),
   ...settings,
   kinds: storedKindsSchema.exactOptional(),
   tagAddresses: z.array(z.looseObject({ at: z.string(), tag: z.string() })).exactOptional(),
@@ -151,12 +157,19 @@ export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
     ({ at }) => at,
     largerJson,
   )
-  return withUnknown<SiteValue>(a, b, {
+  const value = withUnknown<SiteValue>(a, b, {
     schema: 1,
     ...Object.fromEntries(merged),
     ...(kinds.length === 0 ? {} : { kinds }),
     ...(tagAddresses.length === 0 ? {} : { tagAddresses }),
   })
+  return markPartial(value, a.isPartial === true && b.isPartial === true)
+}
+
+export function markPartial(value: SiteValue, isPartial: boolean): SiteValue {
+  const marked = { ...value }
+  delete marked.isPartial
+  return isPartial ? { ...marked, isPartial } : marked
 }
 
 export const sites: Bucket<SiteValue> = {

@@ -88,6 +88,7 @@ export function openSite(
     ...more,
     spam: { check: spamCheck, mode: environment.akismetMode },
     copies: { file, version },
+    stateFile: wholeFile(join(environment.dataFolder, 'state', `${environment.site}.json`)),
   })
   const site = { blog, url, secret, spamCheck, rendered: rendererOf(app) }
   const workers = openWorkers(environment, machine, site)

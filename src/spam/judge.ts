@@ -55,6 +55,8 @@ export interface JudgeOptions {
   readonly blog: { readonly comments: Pick<Blog['comments'], 'discard'> }
   /** Language of the blog. */
   readonly language?: () => string
+  /** Whether a comment that would be approved must wait for a moderator. */
+  readonly mustHold?: () => boolean
   /** Called after each check, for metrics. */
   readonly onAsked: (verdict: Verdict['kind'], tookMs: number) => void
 }
@@ -77,10 +79,11 @@ export function createSpamJudge(options: JudgeOptions): SpamJudge {
 
   return {
     async judge(input, sender) {
+      const mustHold = options.mustHold?.() === true
       const answer = await ask(input, sender)
       const would = statusAfter(answer, sender)
       const isLogOnly = mode === 'log' && !sender.traps.honeypot
-      const verdict = isLogOnly ? 'pending' : would
+      const verdict = isLogOnly || (mustHold && would === 'approved') ? 'pending' : would
       if (verdict === 'discard') blog.comments.discard()
       const record: CheckRecord = {
         atMs: clock.nowMs(),

@@ -1,6 +1,6 @@
 /** Makes a `Blog` of its parts: the only file that imports all of them. */
 
-import { InvalidInputError, ignoreStoreError } from '../kernel/errors.ts'
+import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
 import { latestEntries } from '../kernel/kept-answers.ts'
 import { limits } from '../kernel/limits.ts'
 import { Listeners, KeyedQueue } from '../kernel/async.ts'
@@ -40,6 +40,7 @@ import { Objects } from './objects/read-merge-write.ts'
 import { ClusterState } from './objects/cluster-state.ts'
 import { openPasskeys } from './accounts/passkeys.ts'
 import { openSessions } from './accounts/sessions.ts'
+import { openLocalState } from './site/local-state.ts'
 import { openOtherSites } from './site/other-sites.ts'
 import { openSentMentions } from './site/sent-mentions.ts'
 import { openSite } from './site/sites.ts'
@@ -152,7 +153,7 @@ export function assembleBlog(options: BlogOptions): Blog {
 
   const accounts = new AccountSource(core)
   const media = openMedia(core)
-  const settings = openSite({ ...core, emit })
+  const settings = openSite({ ...core, isSingleNode, emit })
   const views = openViews(core, settings.settings)
 
   const listMany = async (): Promise<void> => {
@@ -201,7 +202,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     onOwnWrite,
     onErased: erasedListeners.add,
     tellSearch: searchListeners.tell,
-    readSettings: settings.settings,
+    readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
   const answers = openAnswers({
@@ -255,7 +256,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       source: accounts,
       passwords: options.passwords,
       judgePassword: options.judgePassword,
-      siteTitle: async () => (await settings.settings()).title,
+      siteTitle: async () => (await settings.settings().catch(ignoreUnsettled))?.title ?? site,
     }),
     sessions: openSessions({ ...core, accounts }),
     passkeys: openPasskeys(accounts, clock),
@@ -291,6 +292,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     mentions: openSentMentions(core),
     others: openOtherSites(core),
     changes,
+    localState: openLocalState({ ...core, settings, onChange }),
     siblings: () => objects.siblings(),
     spamReport: () => counter.read(),
     settings: settings.settings,

@@ -42,6 +42,10 @@ export interface Frames {
   demand(): Promise<Frame>
   /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
   settings(): Promise<SiteSettings>
+  /** False until the settings have been read once: frames hold placeholders until then. */
+  hasSettings(): boolean
+  /** As `hasSettings`, after another attempt to read them. */
+  ensureSettings(): Promise<boolean>
   /** What was read last, without asking the store. */
   known(): Frame
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
@@ -82,6 +86,8 @@ export function createFrames(deps: {
     isWhole: false,
   }
   let last = first
+  let lastSettings = first.settings
+  const hasSettings = (): boolean => last.settings !== first.settings
   let freshUntilMs = -Infinity
   let drops = 0
   let underway: Promise<Frame> | undefined
@@ -121,11 +127,16 @@ export function createFrames(deps: {
     }
   }
 
+  async function readSettings(): Promise<SiteSettings> {
+    lastSettings = await readOr(blog.settings(), () => lastSettings)
+    return lastSettings
+  }
+
   async function read(): Promise<Frame> {
     const begunAt = drops
     months = undefined
     const [settings, tags, listing, spam] = await Promise.all([
-      readOr(blog.settings(), () => last.settings),
+      readSettings(),
       readOr(blog.listings.tags(), () => last.tags),
       readOr<Pick<ListingPage, 'entries' | 'nextPublicationMs'>>(
         blog.listings.page({ kind: 'all' }, { limit: limits.homePosts }),
@@ -153,7 +164,7 @@ export function createFrames(deps: {
       isWhole: settings !== first.settings && tags !== first.tags,
     }
     // The same object where nothing differs: what was rendered for it is good.
-    if (!isDeepStrictEqual(read, last)) last = read
+    if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
     const freshMs = last.isWhole ? limits.pageFreshMs : limits.missingPageFreshMs
     if (drops === begunAt) freshUntilMs = clock.monotonicMs() + freshMs
     return last
@@ -176,8 +187,17 @@ export function createFrames(deps: {
       return frame
     },
     async settings() {
+      if (!hasSettings()) return (await load()).settings
       if (clock.monotonicMs() < freshUntilMs) return last.settings
-      return readOr(blog.settings(), () => last.settings)
+      return readSettings()
+    },
+    hasSettings,
+    async ensureSettings() {
+      if (!hasSettings()) {
+        freshUntilMs = -Infinity
+        await load()
+      }
+      return hasSettings()
     },
     async months() {
       await load()

@@ -17,7 +17,7 @@ import type { Desk, Drafts } from './desk-verbs.ts'
 import type { Erasures } from './erasure-verbs.ts'
 import type { Media } from './media-verbs.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
-import type { OtherSites, Views, ChangeFeed } from './site-verbs.ts'
+import type { OtherSites, Views, ChangeFeed, LocalState } from './site-verbs.ts'
 import type { Newsletter, Subscribers } from './subscriber-verbs.ts'
 import type { Together } from './together-verbs.ts'
 import type { OwnTuning, ReadTuning, WriteTuning } from './tuning.ts'
@@ -430,6 +430,7 @@ export interface Blog {
   siblings(): SiblingState
   /** How much spam was ever found; may miss some. @returns undefined where the store does not say. */
   spamReport(): Promise<{ readonly killed: number } | undefined>
+  /** @throws OperationError `BLOG_UNSETTLED` if this server has never seen them and "not found" is unreliable. */
   settings(): Promise<SiteSettings>
   /**
    * Writes the fields that differ from what is stored. Each field is merged by itself: two people who change
@@ -448,6 +449,7 @@ export interface Blog {
   /** Adds such addresses, up to `limits.tagAddressesMax`. */
   leadToTags(addresses: ReadonlyMap<string, string>): Promise<void>
   readonly changes: ChangeFeed
+  readonly localState: LocalState
   /** Called after every write of this server, and when another's is heard of, so that cached pages can be dropped. */
   onChange(listener: (change: StoreChange) => void): () => void
   /** Whether the store answers now, and whether its "not found" can be believed (`src/store/README.md`). */

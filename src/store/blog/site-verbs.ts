@@ -1,7 +1,7 @@
 /** What concerns a site as a whole: other sites, views, the feed of changes. A part of `Blog` (`blog.ts`). */
 
 import type { Ranking } from '../../../buckets/sites/views.ts'
-import type { Journals } from '../../kernel/ports.ts'
+import type { Journals, WholeFile } from '../../kernel/ports.ts'
 
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
@@ -47,6 +47,16 @@ export interface Views {
   keepIn(journals: Journals): void
   /** The last days up to today, of all servers. One read for each day. */
   report(timeZone: string, days: number): Promise<ViewReport>
+}
+
+/** What a server remembers about the site across restarts. The HTTP app calls these methods. */
+export interface LocalState {
+  /** Loads the state, and saves it to this file from now on. Never throws. */
+  load(file: WholeFile): Promise<void>
+  /** Updates the state from the store, and saves it. @throws StoreError */
+  sync(): Promise<void>
+  /** Never throws. */
+  save(): Promise<void>
 }
 
 /** What other servers write, told by `onChange` and `walk.onSeen` within about a second while somebody reads. */

@@ -6,6 +6,7 @@ import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   isRetractable,
   isRetraction,
+  markPartial,
   mergeSites,
   sites,
   storedSettings,
@@ -18,6 +19,7 @@ import {
   type KindChange,
   type StoredKind,
 } from '../../../buckets/sites/kinds.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isSameData } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
@@ -32,8 +34,9 @@ import type {
   StoreChange,
 } from '../blog/blog.ts'
 import { checkSettings } from './site-input.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
 export const settingsKey = 'settings'
 
@@ -48,34 +51,76 @@ export interface StoredSite extends Pick<
   Blog,
   'settings' | 'changeSettings' | 'tagAddresses' | 'leadToTags'
 > {
+  /** Everything that this server has read or written. */
+  lastSeen(): SiteValue
+  /** Adds what this server saw before a restart. */
+  remember(value: SiteValue): void
+  /**
+   * Reads the settings. If the cluster provably has none, stores an empty value, so that a server that starts while a node
+   * is down can distinguish defaults from unreachable settings.
+   */
+  initialize(): Promise<void>
   /** Merges settings from an export. @returns whether anything changed. */
   bring(value: SiteValue, note?: NoteSteps): Promise<boolean>
   /** @returns how many settings are as before the step again. */
   takeBack(step: SettingsStep, isDryRun: boolean): Promise<number>
 }
 
+const unknownSettings: SiteValue = { schema: 1, isPartial: true }
+
+/** An unreadable value counts as complete: waiting for other nodes would not help. */
+const isComplete = (found: MergedObject<SiteValue> | undefined): boolean =>
+  found !== undefined && found.value?.isPartial !== true
+
 /**
- * Settings that cannot be read have their defaults, so that no page fails for lack of a tagline. Values that were read
- * once are remembered: settings can be changed, never removed, so a later "not found" or an older copy is ignored.
+ * Remembers every value that was read, so a later "not found" or an older replica is ignored. Defaults apply only once a
+ * complete value was read, or a settled cluster had none. Until then reads fail with `BLOG_UNSETTLED`; writes are accepted.
  */
 export function openSite(
   options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random' | 'cluster'> & {
+    readonly isSingleNode: boolean
     readonly emit: (change: StoreChange) => void
   },
 ): StoredSite {
   const { objects, queue, clock, cluster, emit } = options
   const nonce = (): string => options.random.uint32().toString(36)
   const defaults = defaultsOf(options.site)
-  let last: SiteValue = { schema: 1 }
-  let isKnown = false
+  let last = unknownSettings
+  const isKnown = (): boolean => last.isPartial !== true
 
   /** Merges what was read with what is remembered. What another server has changed is told. */
   const learn = (value: SiteValue | undefined): SiteSettings => {
     const before = last
     if (value !== undefined) last = mergeSites(last, value)
-    if (isKnown && !isSameData(before, last)) emit({ kind: 'settings' })
-    isKnown = true
+    if (before.isPartial !== true && !isSameData(before, last)) emit({ kind: 'settings' })
     return { ...defaults, ...show(last) }
+  }
+
+  const isAbsenceProven = async (): Promise<boolean> => {
+    // A read that timed out returns nothing, also on a single node.
+    if (cluster.isInDoubt()) return false
+    return (await cluster.assertAbsent(settingsKey).then(() => true, ignoreUnsettled)) === true
+  }
+
+  const learnFound = async (found: MergedObject<SiteValue> | undefined): Promise<SiteSettings> => {
+    const isPartial = !isKnown() && !isComplete(found) && !(await isAbsenceProven())
+    return learn(markPartial(found?.value ?? unknownSettings, isPartial))
+  }
+
+  const read = async (): Promise<SiteSettings> => {
+    let settings = await learnFound(await objects.read(sites, settingsKey, 'expectAbsent'))
+    // That read stops after two empty replicas; the third may have the value.
+    if (!isKnown()) settings = await learnFound(await objects.read(sites, settingsKey, 'edit'))
+    if (!isKnown()) throw unsettled('the settings object')
+    return settings
+  }
+
+  const store = async (
+    delta: SiteValue,
+    found: MergedObject<SiteValue> | undefined,
+  ): Promise<SiteSettings> => {
+    const next = mergeSites(last, markPartial(delta, true))
+    return learn((await objects.putUnion(sites, settingsKey, next, found)).value)
   }
 
   const change = async (
@@ -84,25 +129,25 @@ export function openSite(
     { isGuess = false }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
-    const before = learn(found?.value)
+    const before = await learnFound(found)
     const wanted = isGuess ? unsaid(asked, last) : asked
     const mustWrite = (name: StoredSetting): boolean =>
+      !isKnown() ||
       // Choosing a time zone is stored even if it is the default: then no import guesses another one.
       (name === 'timeZone' && last.timeZone === undefined) ||
       // The other side of a partition may have reversed the retraction that is stored here.
       (!cluster.isSettled() && isRetraction(name, wanted[name])) ||
       canonicalJson(wanted[name]) !== canonicalJson(before[name])
-    const write = { nowMs: clock.nowMs(), by, nonce: nonce() }
+    // A guess must lose against any value that is unreachable now.
+    const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
     const delta = registersOf(wanted, mustWrite, last, write)
-    if (delta === undefined) return before
-    const { value } = await objects.putUnion(sites, settingsKey, mergeSites(last, delta), found)
-    return learn(value)
+    return delta === undefined ? before : store(delta, found)
   }
 
   const bring = (brought: SiteValue, note?: NoteSteps): Promise<boolean> =>
     queue.run(`${sites.type}/${settingsKey}`, async () => {
       const found = await objects.read(sites, settingsKey, 'edit')
-      learn(found?.value)
+      await learnFound(found)
       const merged = mergeSettings(last, brought, clock.nowMs())
       const after = mapRegisters(merged, last, (next, known) =>
         next.clock === known?.clock ? undefined : next,
@@ -110,18 +155,26 @@ export function openSite(
       const before = mapRegisters(after, last, (_next, known) => known)
       if (registerCount(after) > 0) await note?.([{ kind: 'settings', before, after }])
       if (found !== undefined && isAsFound(sites, merged, found)) return false
-      learn((await objects.putUnion(sites, settingsKey, merged, found)).value)
+      await store(merged, found)
       return true
     })
 
   return {
-    settings: async () => learn((await objects.read(sites, settingsKey, 'expectAbsent'))?.value),
+    settings: read,
+    lastSeen: () => last,
+    remember: (value) => void learn(value),
+    async initialize() {
+      const found = await objects.read(sites, settingsKey, 'edit')
+      await learnFound(found)
+      if (options.isSingleNode || isComplete(found) || !(await isAbsenceProven())) return
+      await objects.mergeInto(sites, settingsKey, { schema: 1 })
+    },
     async changeSettings(wanted, by, options = {}) {
       const checked = checkSettings(wanted, clock.nowMs())
       return queue.run(`${sites.type}/${settingsKey}`, () => change(checked, by, options))
     },
     async tagAddresses() {
-      learn((await objects.read(sites, settingsKey, 'expectAbsent'))?.value)
+      await read()
       return new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
     },
     async leadToTags(addresses) {

@@ -182,15 +182,20 @@ describe.each([
 
 describe('a frame that was never read', () => {
   test('makes pages that live a second and that no proxy keeps, until it is there', async () => {
-    app.blog.failing.set('settings', away)
+    app.blog.failing.set('listings.tags', away)
     const half = await app.get('/posts/short')
     expect(half.status).toBe(200)
     expect(half.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
-    app.blog.failing.delete('settings')
+    app.blog.failing.delete('listings.tags')
     app.clock.advance(limits.missingPageFreshMs)
     const whole = await app.get('/posts/short')
     expect(await whole.text()).toContain('Ring of Keys')
     expect(whole.headers.get('cache-control')).toContain('stale-if-error')
+  })
+
+  test('causes a 503 while its settings are unknown', async () => {
+    app.blog.failing.set('settings', away)
+    expect((await app.get('/posts/short')).status).toBe(503)
   })
 
   test('read once, stands in for minutes: pages around it are whole', async () => {

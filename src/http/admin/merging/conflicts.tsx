@@ -65,7 +65,7 @@ export async function show(
   const saves = conflicts.flatMap(({ hidden, shown, base }) => [hidden, shown, base ?? shown])
   const count = Number(visit.c.req.query('settled') ?? 0)
   const settled = Number.isInteger(count) && count > 0 ? count : 0
-  const { kinds } = await visit.web.blog.settings()
+  const { kinds } = await visit.web.frames.settings()
   const kind = kinds.find(({ name }) => name === post.type)
   const props = { post, conflicts, choices, settled, kind, whose: await namesOf(visit, saves) }
   const { speech } = visit

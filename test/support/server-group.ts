@@ -1,0 +1,83 @@
+/** Blog servers that share one in-memory store and one virtual clock. */
+
+import { onTestFinished } from 'vitest'
+
+import { createApp, type AppDeps, type BlogApp } from '../../src/http/app.tsx'
+import { OperationError } from '../../src/kernel/errors.ts'
+import type { Blog } from '../../src/store/blog/blog.ts'
+import { interceptRiak, type Hooks } from './intercept-riak.ts'
+import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
+import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
+
+export interface Server {
+  readonly blog: Blog
+  readonly app: BlogApp
+  read(path: string): Promise<string>
+  stop(): Promise<void>
+}
+
+const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by all' }
+
+export class ServerGroup {
+  readonly clock: VirtualClock = createVirtualClock()
+  /** Assign another store to simulate a restore from backup. */
+  riak: MemoryRiakKv = memoryRiak(this.clock)
+  /** Which requests fail. */
+  outage: 'none' | 'queries' | 'all' = 'none'
+
+  /** Opens a blog without an HTTP app. @param skewMs - added to its wall clock. */
+  openBlog(skewMs = 0): Promise<Blog> {
+    const failIf = (isDown: boolean): void => {
+      if (isDown) throw new OperationError('BLOG_UNAVAILABLE', 'no node is reachable')
+    }
+    const hooks: Hooks = {
+      beforeGet: () => failIf(this.outage === 'all'),
+      beforeQuery: () => failIf(this.outage !== 'none'),
+    }
+    const riak = new Proxy(this.riak, {
+      get: (_target, name): unknown => Reflect.get(interceptRiak(this.riak, hooks), name),
+    })
+    const clock = { ...this.clock, nowMs: () => this.clock.nowMs() + skewMs }
+    return blogOn(riak, { clock, isSingleNode: false })
+  }
+
+  async start(deps: Partial<AppDeps> = {}): Promise<Server> {
+    const blog = deps.blog ?? (await this.openBlog())
+    const app = createApp({ blog, clock: this.clock, log: recordingLog(), config, ...deps })
+    await app.start()
+    const stop = () => this.run(app.close().then(() => blog.stop()))
+    onTestFinished(stop)
+    return { blog, app, stop, read: async (path) => (await app.request(path)).text() }
+  }
+
+  /** Advances the clock, and lets the store respond after each step. */
+  async advance(ms: number, stepMs = 250): Promise<void> {
+    for (let left = ms; left > 0; left -= stepMs) {
+      this.clock.advance(Math.min(left, stepMs))
+      for (let turn = 0; turn < 30; turn++) await new Promise(setImmediate)
+    }
+  }
+
+  /** Advances the clock until the work is done. */
+  async run<T>(work: Promise<T>): Promise<T> {
+    const state = { isDone: false }
+    const finish = () => (state.isDone = true)
+    work.then(finish, finish)
+    while (!state.isDone) await this.advance(5)
+    return work
+  }
+
+  /** @returns the id of the new post. */
+  async publish(blog: Blog, title: string, tags: readonly string[] = []): Promise<string> {
+    const input = { title, tags, status: 'published' } as const
+    const { post } = await this.run(blog.posts.create(input, { by: 'ann' }))
+    await this.run(blog.settle())
+    return post.id
+  }
+
+  async save(blog: Blog, id: string, input: Parameters<Blog['posts']['save']>[1]): Promise<void> {
+    await this.run(blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'ann' }))
+    await this.run(blog.settle())
+  }
+}
