@@ -10,15 +10,14 @@
 
 import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
-import { pageChanges } from '../../riak/index-pages.ts'
 import type { Blog, ChangeFeed, PostNews, StoreChange } from '../blog/blog.ts'
 import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
 import { postNews, type PostSource } from '../posts/post-source.ts'
+import { ChangeWindow } from './change-window.ts'
 
 /** At this pace, nine of ten changes are told within a second of their writing. */
 const lookEveryMs = 800
@@ -27,18 +26,8 @@ const currentMs = 3_000
 const followedMs = 60_000
 /** What was read is read again after this time, for whatever the feed has missed. */
 const trustedMs = 30_000
-/** Another server writes the listings of a post a moment after the post itself. */
-const toldAgainMs = 5_000
-/** Clocks may differ by this much. Longer than `toldAgainMs`, so that each change is met a second time. */
-const overlapMs = 10_000
 /** Where more posts have changed at once, reading all pages again is cheaper than reading each of these posts. */
 const toldOneByOneMax = 50
-
-interface ToldChange {
-  readonly changedMs: number
-  readonly atMs: number
-  readonly isToldAgain: boolean
-}
 
 export interface ChangeFeedOptions extends StoreCore {
   readonly source: PostSource
@@ -52,14 +41,16 @@ export interface ChangeFeedOptions extends StoreCore {
 }
 
 export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Recurring, 'stop'> {
-  const { riak, site, clock, cluster, log, source, emit, tellSearch, readSettings } = options
+  const { clock, cluster, log, source, emit, tellSearch, readSettings } = options
   const many = new Listeners()
   const looked = new Listeners()
-  const told = latestEntries<ToldChange>(limits.sweepRemembered)
-  // This server has kept no page that is older than this moment, so the first look begins now.
-  let lookedMs = clock.nowMs() + 1 + overlapMs
+  const windows = {
+    posts: new ChangeWindow(options, 'posts'),
+    comments: new ChangeWindow(options, 'comments'),
+  }
   const restored = new HighMark(options.objects, restoredMark)
-  let restoredMs = clock.nowMs() - overlapMs
+  const startedMs = clock.nowMs()
+  let restoredMs: number | undefined
   /** Monotonic ms: when the last look began that read everything. */
   let lookedAtMs = -Infinity
   let currentUntilMs = -Infinity
@@ -68,29 +59,12 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
   const changedAtMs = { post: -Infinity, comment: -Infinity, settings: -Infinity }
   options.onChange(({ kind }) => (changedAtMs[kind] = clock.monotonicMs()))
   const allChanged = (): number => (changedAtMs.post = changedAtMs.comment = clock.monotonicMs())
-  options.onOwnWrite((name, changedMs) => told.set(name, { changedMs, atMs: 0, isToldAgain: true }))
+  options.onOwnWrite((name, changedMs) => {
+    const type = name.startsWith('posts/') ? 'posts' : 'comments'
+    windows[type].ignore(name.slice(type.length + 1), changedMs)
+  })
   options.onErased(allChanged)
   many.add(allChanged)
-
-  /** Keys that changed elsewhere, and were not told yet. */
-  async function changedElsewhere(type: 'posts' | 'comments'): Promise<Map<string, ToldChange>> {
-    const latest = new Map<string, number>()
-    for await (const page of pageChanges(riak, { type, bucket: site }, lookedMs - overlapMs)) {
-      // Siblings are there with a time each.
-      for (const { key, changedMs } of page) {
-        latest.set(key, Math.max(changedMs, latest.get(key) ?? 0))
-      }
-    }
-    const atMs = clock.monotonicMs()
-    const changes = new Map<string, ToldChange>()
-    for (const [key, changedMs] of latest) {
-      const before = told.get(`${type}/${key}`)
-      const isTold = before?.changedMs === changedMs
-      if (isTold && (before.isToldAgain || atMs - before.atMs < toldAgainMs)) continue
-      changes.set(key, { changedMs, atMs, isToldAgain: isTold })
-    }
-    return changes
-  }
 
   async function tellPost(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
@@ -103,24 +77,22 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
   }
 
   async function look(): Promise<void> {
-    const begunMs = clock.nowMs()
     const begunAtMs = clock.monotonicMs()
     const [posts, comments, restoredAtMs] = await Promise.all([
-      changedElsewhere('posts'),
-      changedElsewhere('comments'),
+      windows.posts.scan(),
+      windows.comments.scan(),
       restored.read('expectAbsent'),
       readSettings(),
     ])
-    const areMany = posts.size > toldOneByOneMax
-    if (areMany || restoredAtMs > restoredMs) many.tell()
-    restoredMs = Math.max(restoredMs, restoredAtMs)
-    if (!areMany) await eachBounded([...posts.keys()], limits.storeConcurrency, tellPost)
-    for (const postId of new Set([...comments.keys()].map(postOfKey))) {
+    const areMany = posts.keys.length > toldOneByOneMax
+    if (areMany || restoredAtMs > (restoredMs ?? startedMs - 1)) many.tell()
+    restoredMs = Math.max(restoredMs ?? 0, restoredAtMs)
+    if (!areMany) await eachBounded(posts.keys, limits.storeConcurrency, tellPost)
+    for (const postId of new Set(comments.keys.map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }
-    for (const [key, change] of posts) told.set(`posts/${key}`, change)
-    for (const [key, change] of comments) told.set(`comments/${key}`, change)
-    lookedMs = begunMs
+    posts.commit()
+    comments.commit()
     lookedAtMs = begunAtMs
     currentUntilMs = cluster.isSettled() ? begunAtMs + currentMs : -Infinity
   }
