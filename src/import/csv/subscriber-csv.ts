@@ -1,159 +1,157 @@
 /**
- * Subscribers as CSV: read as Ghost, Substack, Mailchimp and spreadsheets write them, and written as Ghost reads them.
+ * Reads subscribers from the CSV files of newsletter services and spreadsheets, and writes them as Ghost reads them.
  *
  *     Ghost       email, subscribed_to_emails, created_at, deleted_at
  *     Substack    email, email_disabled, created_at
  *     Mailchimp   Email Address, OPTIN_TIME; files of their own with UNSUB_TIME, and with CLEAN_TIME
  *
- * Invariant: a row that may say "no mail" in words that are not known here is reported, never taken as a subscriber.
+ * A file is parsed again for each pass, because its rows can take many times its size in memory.
  *
  * Source: Ghost's exporter of members, and its importers for the other two (TryGhost/Ghost, TryGhost/migrate).
  */
 
-import { isPlainMailAddress } from '../../kernel/text.ts'
+import type { Clock } from '../../kernel/ports.ts'
 import type { Subscriber, SubscriberRow, Subscription } from '../../store/blog/blog.ts'
 import { decodeText } from '../source/decode-text.ts'
-import { csvRows } from '../text/csv.ts'
+import { SourceError } from '../source/import-source.ts'
+import { readDate } from '../text/dates.ts'
+import { streamCsv } from './csv-stream.ts'
+import { detectLayout, formula, parseEmail } from './subscriber-layout.ts'
+import {
+  ColumnProfile,
+  emailTopic,
+  normalizeLabel,
+  readFileStatus,
+  strictestStatus,
+} from './subscriber-status.ts'
 
-export interface SubscriberTable {
-  readonly rows: readonly SubscriberRow[]
-  /** Rows that cannot be read, as they stand in the file. */
-  readonly unread: readonly string[]
+export interface ParsedRow {
+  readonly cells: readonly string[]
+  /** Undefined if the email address or the status is unclear. */
+  readonly subscriber: SubscriberRow | undefined
+  readonly hasUnreadableDate: boolean
 }
 
-const addressColumn =
-  /^(?:(?:subscriber |user )?e ?mail(?: ?addresse?| ?adresse)?|adresse e ?mail)$/
-const dateColumns = ['created at', 'optin time', 'confirm time', 'start date', 'subscribed at']
+export interface SubscriberFile {
+  readonly name: string
+  readonly rowCount: number
+  /** What the file's name or title says about all its rows. */
+  readonly status: Subscription
+  readonly statusColumns: readonly string[]
+  readonly ignoredColumns: readonly string[]
+  /** listmonk's `enabled` describes the account, not its subscription to a list. */
+  readonly mayHideUnsubscribes: boolean
+  rows(): AsyncIterable<ParsedRow>
+}
 
-/** Stands in the place of somebody who had their data deleted there. */
+const dateColumnName =
+  /^(?:date )?(?:created|creation|opt ?in|confirm|start|subscribed|subscription|sign(?:ed)? ?up|joined|added|date)(?: (?:at|on|time|date))?$/
+const dateCharsMax = 64
+/** Substack's placeholder for somebody who had their data deleted. */
 const deletedAtSubstack = /@deletion-request\.substack\.com$/i
 
-/** Spreadsheets translate these two words. */
-const yes = /^(?:true|yes|y|1|wahr|vrai|verdadero|verdadeiro|vero|waar|ja)$/
-const no = /^(?:false|no|n|0|falsch|faux|falso|onwaar|nein)$/
-
-type Meanings = readonly (readonly [cell: RegExp, state: Subscription])[]
-const yesIsMail: Meanings = [
-  [yes, 'each'],
-  [no, 'left'],
-]
-const noIsMail: Meanings = [
-  [no, 'each'],
-  [yes, 'left'],
-]
-const timeOfLeaving: Meanings = [
-  [/^(?:null|n\/a|-)$/, 'each'],
-  [/\d/, 'left'],
-]
-const statuses: Meanings = [
-  [/^(?:subscribed|active|confirmed|each|free|paid|comped)$/, 'each'],
-  [/^weekly$/, 'weekly'],
-  [/^(?:unsubscribed|non-?subscribed|transactional|cancell?ed|inactive|archived|left)$/, 'left'],
-  [/^(?:cleaned|bounced|dropped)$/, 'dropped'],
-]
-
-/** What the cells of each column mean. An empty cell says nothing. */
-const stateColumns: ReadonlyMap<string, Meanings> = new Map([
-  ['subscribed to emails', yesIsMail],
-  ['subscribed', yesIsMail],
-  ['unsubscribed', noIsMail],
-  ['email disabled', noIsMail],
-  ['deleted at', timeOfLeaving],
-  ['unsubscribed at', timeOfLeaving],
-  ['status', statuses],
-])
-const leastMailFirst: readonly Subscription[] = ['dropped', 'left', 'weekly', 'each']
-
-/** Mailchimp has a file for each state, and says which in its name or by a column that only this file has. */
-function stateOfFile(name: string, columns: readonly string[]): Subscription {
-  if (/^cleaned[_ -]/i.test(name) || columns.includes('clean time')) return 'dropped'
-  const hasLeft = /^(?:unsubscribed|non-?subscribed|transactional)[_ -]/i.test(name)
-  return hasLeft || columns.includes('unsub time') ? 'left' : 'each'
+/** @returns undefined unless the date shows it: 01/02/2024 can be either. */
+function detectDayFirst(cell: string): boolean | undefined {
+  const [, first, second] = /^(\d\d?)[-/](\d\d?)[-/]\d{4}/.exec(cell) ?? []
+  return Number(first) > 12 ? true : Number(second) > 12 ? false : undefined
 }
 
-const columnName = (cell: string): string =>
-  cell
-    .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
-    .toLowerCase()
-    .replace(/[\s_-]+/g, ' ')
-    .trim()
-
-/** Spreadsheets would compute a cell that begins so; an apostrophe before it keeps it text. */
-const formula = /^'*[=+\-@]/
-
-/** Reads a mail address, also from `Ana <ana@example.org>` and `mailto:ana@example.org`. */
-function addressIn(cell: string): string | undefined {
-  const bare = (/<([^<>]+)>\s*$/.exec(cell)?.[1] ?? cell).trim().replace(/^mailto:/i, '')
-  const address = formula.test(bare) ? bare.replace(/^'/, '') : bare
-  return isPlainMailAddress(address) ? address : undefined
-}
-
-/** Reads only dates that begin with the year: 01/02/2024 may be either of two days. Without a zone they are UTC. */
-function createdMsIn(cell: string): number | undefined {
-  const [, day, time = '00:00', zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?([+-]\d\d:?\d\d)?)?/.exec(cell) ?? []
-  const ms = Date.parse(`${day}T${time}${zone}`)
+/** A date without a time zone is UTC. @returns undefined if it is unreadable or ambiguous. */
+function parseDate(cell: string, isDayFirst: boolean | undefined): number | undefined {
+  if (cell.length > dateCharsMax) return undefined
+  // Go writes both the offset and the zone: `+0000 UTC`.
+  const date = readDate(cell.replace(/(?<=[+-]\d{4}) [A-Z]+$/, ''), isDayFirst)
+  const ms = date === undefined || date.readAs !== undefined ? -1 : Date.parse(date.iso)
   return ms >= 0 ? ms : undefined
 }
 
-/** The names of the columns, and the rows below them. A plain list of addresses needs no names. */
-function tableIn(text: string): readonly (readonly string[])[] | undefined {
-  const tables = [',', ';', '\t', '|'].flatMap((separator) => {
-    const rows = csvRows(text, separator)
-    // Some people write a title above the names.
-    const at = rows.slice(0, 10).findIndex((row) => row.map(columnName).some(isAddressColumn))
-    return at < 0 ? [] : [rows.slice(at)]
-  })
-  if (tables.length > 0) return tables[0]
-  const lines = csvRows(text)
-  const isList = lines.every(({ length }) => length === 1) && addressIn(lines[0]?.[0] ?? '')
-  return isList ? [['email'], ...lines] : undefined
-}
+/** Reads the file once, to learn what its columns hold. @throws SourceError */
+export async function openSubscriberFile(
+  name: string,
+  bytes: Uint8Array,
+  clock: Pick<Clock, 'afterTurn'>,
+): Promise<SubscriberFile> {
+  // Names may be in any code page. An email address that loses a character this way is reported.
+  const text = decodeText(bytes)
+  const utf8 = text === undefined ? bytes : Buffer.from(text)
+  const { delimiter, titles, header, skip, emailColumn } = await detectLayout(utf8, clock)
+  const names = header.map(normalizeLabel)
 
-const isAddressColumn = (name: string): boolean => addressColumn.test(name)
-
-/** @returns undefined where a cell may say "no mail" in other words, is missing, or has moved. */
-function stateOfRow(
-  columns: readonly string[],
-  cells: readonly string[],
-  fileState: Subscription,
-): Subscription | undefined {
-  if (cells.slice(columns.length).some((rest) => rest.trim() !== '')) return undefined
-  const states = columns.map((column, at) => {
-    const cell = cells[at]?.trim().toLowerCase()
-    const meanings =
-      stateColumns.get(column) ??
-      (/unsub|opt(?:ed)? ?out/.test(column) ? [[no, 'each'] as const] : undefined)
-    if (meanings === undefined || cell === '') return fileState
-    if (cell === undefined) return column.endsWith(' at') ? fileState : undefined
-    return meanings.find(([words]) => words.test(cell))?.[1]
-  })
-  const state = leastMailFirst.find((each) => each === fileState || states.includes(each))
-  return state === 'left' || state === 'dropped' || !states.includes(undefined) ? state : undefined
-}
-
-/** @returns undefined where the file has no column of addresses. */
-export function readSubscribers(name: string, bytes: Uint8Array): SubscriberTable | undefined {
-  // Names may be in any code page; an address with a letter that is lost so is reported.
-  const text = decodeText(bytes) ?? new TextDecoder().decode(bytes)
-  const [head, ...body] = tableIn(text.replace(/^\uFEFF/, '').replace(/, +"/g, ',"')) ?? []
-  if (head === undefined) return undefined
-  const columns = head.map(columnName)
-  const addressAt = columns.findIndex(isAddressColumn)
-  const fileState = stateOfFile(name, columns)
-  const rows: SubscriberRow[] = []
-  const unread: string[] = []
-  for (const cells of body) {
-    const email = addressIn(cells[addressAt] ?? '')
-    const state = stateOfRow(columns, cells, fileState)
-    const dates = dateColumns.map((column) =>
-      createdMsIn(cells[columns.indexOf(column)]?.trim() ?? ''),
-    )
-    if (email === undefined || state === undefined) unread.push(cells.join(', '))
-    else if (!deletedAtSubstack.test(email))
-      rows.push({ email, state, createdMs: dates.find(Boolean) })
+  async function* dataRows(): AsyncGenerator<readonly string[]> {
+    let count = 0
+    for await (const cells of streamCsv(utf8, delimiter, clock)) if (++count > skip) yield cells
   }
-  return { rows, unread }
+
+  const columns = names
+    .map((name, at) => ({
+      at,
+      label: header[at] || `#${at + 1}`,
+      isDate: dateColumnName.test(name),
+      profile: new ColumnProfile(name),
+    }))
+    .filter(({ at }) => at !== emailColumn)
+  let rowCount = 0
+  let isDayFirst: boolean | undefined
+  for await (const cells of dataRows()) {
+    rowCount += 1
+    for (const { at, isDate, profile } of columns) {
+      const cell = cells[at]
+      if (cell === undefined) break
+      profile.add(normalizeLabel(cell))
+      if (isDate) isDayFirst ??= detectDayFirst(cell)
+    }
+  }
+
+  const statusColumns = columns.flatMap((column) => {
+    const read = column.profile.statusReader()
+    return read === undefined ? [] : [{ ...column, read }]
+  })
+  const others = columns.filter(({ profile }) => profile.statusReader() === undefined)
+  const hasStatusColumn = statusColumns.length > 0
+  const ambiguous = others.find(
+    ({ profile, label }) => profile.isAmbiguous() && (!hasStatusColumn || emailTopic.test(label)),
+  )
+  if (ambiguous !== undefined) {
+    throw new SourceError(
+      `The yes/no column “${ambiguous.label}” may say who wants email. Name it “subscribed” or “unsubscribed”, or delete it.`,
+    )
+  }
+  const dateColumns = others.filter(({ isDate }) => isDate)
+  const fileTitles = [name, ...titles, header[emailColumn] ?? ''].map(normalizeLabel)
+  const status = readFileStatus(fileTitles, names, hasStatusColumn)
+
+  const parseRow = (cells: readonly string[]): ParsedRow => {
+    const email = parseEmail(cells[emailColumn])
+    const statuses = statusColumns.map(({ at, read }) => {
+      // Spreadsheets omit empty cells at the end of a row, which is normal only for a timestamp.
+      const cell = cells[at] ?? (names[at]?.endsWith(' at') === true ? '' : undefined)
+      return cell === undefined ? 'unclear' : read(normalizeLabel(cell))
+    })
+    const state = strictestStatus([status, ...statuses])
+    const isShifted = cells.slice(header.length).some((cell) => cell !== '')
+    if (email === undefined || state === 'unclear' || isShifted) {
+      return { cells, subscriber: undefined, hasUnreadableDate: false }
+    }
+    const dates = dateColumns.map(({ at }) => cells[at] ?? '').filter((cell) => cell !== '')
+    let createdMs: number | undefined
+    for (const date of dates) createdMs ??= parseDate(date, isDayFirst)
+    const hasUnreadableDate = dates.length > 0 && createdMs === undefined
+    return { cells, subscriber: { email, state, createdMs }, hasUnreadableDate }
+  }
+
+  return {
+    name,
+    rowCount,
+    status,
+    statusColumns: statusColumns.map(({ label }) => label),
+    ignoredColumns: others.filter(({ isDate }) => !isDate).map(({ label }) => label),
+    mayHideUnsubscribes: ['uuid', 'attributes', 'status'].every((name) => names.includes(name)),
+    async *rows() {
+      for await (const cells of dataRows()) {
+        if (!deletedAtSubstack.test(cells[emailColumn] ?? '')) yield parseRow(cells)
+      }
+    },
+  }
 }
 
 export const subscriberColumns = 'email,subscribed_to_emails,created_at,status\r\n'

@@ -117,6 +117,7 @@ describe('files of subscribers', () => {
     await upload({ 'b.csv': 'Email Address,UNSUB_TIME\nben@example.org,2021-04-14' })
     const again = await (await upload({ 'a.csv': `${ana}\nben@example.org\nnobody` })).text()
     expect(again).toContain('Addresses read: 2. New or changed: 0.')
+    expect(again).toContain('Will get email: 0. Will not get email: 2.')
     expect(again).toContain('<code>nobody</code>')
     expect(await htmlFaults(again)).toEqual([])
     expect(await app.blog.subscribers.count('left')).toBe(2)
@@ -143,6 +144,27 @@ ${ana},false,2021-04-14T10:00:00.000Z,dropped\r
     expect(await open(`${path}/csv?all`, admin)).toBe(file)
     expect(await open(`${path}/csv`, admin)).not.toContain(ana)
     expect((await app.get(`${path}/csv`)).status).toBe(303)
+  })
+
+  test.each(['', '?dry-run'])(
+    'count each person once, by the strictest row (%s)',
+    async (query) => {
+      const files = {
+        'all.csv': `email,joined,Town\n${ana},someday,Oslo\nANA@example.org,,\nben@example.org,,`,
+        'opt-outs.csv': 'ben@example.org',
+      }
+      const page = await (await upload(files, query)).text()
+      expect(page).toContain('Will get email: 1. Will not get email: 1.')
+      expect(page).toContain('1 row has an unreadable or ambiguous date')
+      expect(page).toContain('Ignored columns: Town.')
+      expect(page).toContain('Nobody in this file gets email')
+    },
+  )
+
+  test('warn that a listmonk export does not show who unsubscribed', async () => {
+    const file = `uuid,email,attributes,status\n7,${ana},{},enabled`
+    expect(await (await upload({ 'a.csv': file })).text()).toContain('listmonk')
+    expect(await stateOfAna()).toBe('each')
   })
 
   test('are all refused if one is something else', async () => {

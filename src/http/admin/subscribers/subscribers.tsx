@@ -1,33 +1,24 @@
-/** `/admin/subscribers`: turns new posts by mail on and off, shows who gets them, and takes and gives them as a file. */
+/** `/admin/subscribers`: turns the newsletter on and off, and lists, imports and exports subscribers. */
 
 import type { Child } from 'hono/jsx'
 
 import { isReader, readerOf } from '../../../../buckets/sites/reader.ts'
-import { logEntry } from '../../../import/run/import-run.ts'
 import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
-import type { Subscriber, SubscriberState, SubscriberRow } from '../../../store/blog/blog.ts'
-import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
+import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
+import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
-import {
-  readSubscribers,
-  subscriberColumns,
-  subscriberLine,
-} from '../../../import/csv/subscriber-csv.ts'
-import { eachBounded, retryWhileBusy, waitAtMost } from '../../../kernel/async.ts'
-import { limits } from '../../../kernel/limits.ts'
-import { boundaryOf, partsOf } from '../../files/multipart.ts'
-import { readBody } from '../../request/read-body.ts'
+import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
+import { ImportSummary } from './import-summary.tsx'
+import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
 
 export const path = '/admin/subscribers'
 export const filePath = '/admin/subscribers/csv'
 
 const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
-/** Rows that could not be read are shown up to this number. */
-const unreadMax = 20
 /** The newest posts of which the page says whether they were mailed. */
 const postsMax = 5
 
@@ -62,10 +53,10 @@ export async function show(visit: AdminVisit, imported?: SubscriberImport): Prom
   const hasOlder = find === '' && skip + pageLength < (counts[states.indexOf(state)] ?? 0)
   return adminPage(visit, {
     title: menu.subscribers.label,
-    status: imported?.refused.length ? 422 : 200,
+    status: imported?.kind === 'rejected' ? 422 : 200,
     children: (
       <>
-        {imported === undefined ? null : <Imported {...imported} />}
+        {imported === undefined ? null : <ImportSummary result={imported} />}
         {web.config.sendsMail === true ? (
           <Switch isOn={isOn} />
         ) : (
@@ -192,33 +183,6 @@ function Files(): Child {
   )
 }
 
-function Imported({ refused, unread, rows, changed, tried }: SubscriberImport): Child {
-  const speech = useSpeech()
-  const words = speech.admin.subscribers
-  if (refused.length > 0)
-    return <Notice isBad>{fill(words.noTable, { file: speech.list(refused) })}</Notice>
-  return (
-    <>
-      <Notice>
-        {tried === undefined ? '' : `${fill(speech.admin.importing.wouldBring, { file: tried })} `}
-        {changed === undefined
-          ? words.goesOn
-          : fill(words.imported, { rows: speech.number(rows), changed: speech.number(changed) })}
-      </Notice>
-      {unread.length === 0 ? null : (
-        <div class="notice bad" role="alert">
-          <p>{counted(speech, words.unread, unread.length)}</p>
-          {unread.slice(0, unreadMax).map((row) => (
-            <p>
-              <code>{row.slice(0, 200)}</code>
-            </p>
-          ))}
-        </div>
-      )}
-    </>
-  )
-}
-
 export async function act({ web, c, form, signedIn }: AdminForm): Promise<Response> {
   const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
   if (isReader(reader)) {
@@ -231,54 +195,6 @@ export async function act({ web, c, form, signedIn }: AdminForm): Promise<Respon
 
 export async function takeFiles(visit: AdminVisit): Promise<Response> {
   return show(visit, await importSubscribers(visit))
-}
-
-/** Some 100,000 rows of Mailchimp. */
-const filesBytesMax = 24 * 1_048_576
-/** Proxies wait a minute for an answer; the rest is stored after it. */
-const answerMsMax = 20_000
-
-interface SubscriberImport {
-  /** Names of files without a column of addresses: then nothing is stored. */
-  readonly refused: readonly string[]
-  readonly unread: readonly string[]
-  readonly rows: number
-  /** Rows that changed something; undefined: it goes on. */
-  readonly changed: number | undefined
-  /** Names of the files, where nothing was written. */
-  readonly tried?: string
-}
-
-async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImport> {
-  const { blog, clock, log } = web
-  const boundary = boundaryOf(c.req.raw.headers.get('content-type')) ?? ''
-  const tables = partsOf(await readBody(c.req.raw, filesBytesMax), boundary).flatMap(
-    ({ fileName: name, bytes }) =>
-      name === undefined ? [] : [{ name, table: readSubscribers(name, bytes) }],
-  )
-  const refused = tables.filter(({ table }) => table === undefined).map(({ name }) => name)
-  if (refused.length > 0) return { refused, unread: [], rows: 0, changed: 0 }
-  const rows = tables.flatMap(({ table }) => table?.rows ?? [])
-  const unread = tables.flatMap(({ table }) => table?.unread ?? [])
-  // Those who have left come first: an import that ends early must not leave them subscribed.
-  const rank = ({ state }: SubscriberRow): number => Number(state === 'each' || state === 'weekly')
-  const files = tables.map(({ name }) => name).join(', ')
-  const isDryRun = c.req.query('dry-run') !== undefined
-  const entry = logEntry(blog, clock, files)
-  const storing = eachBounded(
-    rows.toSorted((a, b) => rank(a) - rank(b)),
-    limits.storeConcurrency,
-    (row) =>
-      retryWhileBusy(clock, () => blog.subscribers.bring(row, { note: entry.note, isDryRun })),
-  ).finally(() => entry.end())
-  const failures: unknown[] = []
-  const waited = await waitAtMost(clock, answerMsMax, storing, (error) => {
-    failures.push(error)
-    log.write('error', 'an import of subscribers ended early: import the files again', { error })
-  })
-  if (failures.length > 0) throw failures[0]
-  const changed = waited.kind === 'done' ? waited.value.filter(Boolean).length : undefined
-  return { refused, unread, rows: rows.length, changed, ...(isDryRun && { tried: files }) }
 }
 
 /** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */
