@@ -43,6 +43,13 @@ export class MemoryDisk implements Disk {
 
   private isClosed = false
 
+  private readonly pause: () => Promise<void>
+
+  /** @param pause - awaited at intervals during a long scan. */
+  constructor(pause: () => Promise<void> = setImmediate) {
+    this.pause = pause
+  }
+
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
     return this.isClosed ? Promise.reject(closed()) : Promise.resolve(this.read(latin1(key)))
   }
@@ -68,7 +75,7 @@ export class MemoryDisk implements Disk {
     for (const [key, value] of ascending(snapshot, latin1(gte), latin1(lt))) {
       if (count >= limit) return
       count++
-      if (count % entriesBetweenPauses === 0) await setImmediate()
+      if (count % entriesBetweenPauses === 0) await this.pause()
       yield [Buffer.from(key, 'latin1'), value]
     }
   }

@@ -74,6 +74,12 @@ export class PeerError extends Error {
   }
 }
 
+/** Converts messages to and from the body of a frame. */
+export interface PeerCodec {
+  serialize(message: unknown): Uint8Array
+  deserialize(body: Uint8Array): unknown
+}
+
 export interface PeerOptions {
   /** The node's name. */
   readonly self: string
@@ -88,6 +94,8 @@ export interface PeerOptions {
   readonly port: number
   /** `ClusterTimers.tickMs` and `.redialMs`. */
   readonly timers: { readonly tickMs: number; readonly redialMs: number }
+  /** Default: `node:v8`, whose bytes vary with what V8 has optimised. The simulator needs reproducible ones. */
+  readonly codec?: PeerCodec
 }
 
 interface Question {
@@ -124,6 +132,7 @@ export class Peers implements LinkOwner {
   readonly tickMs: number
   lagMs = 0
   readonly #options: PeerOptions
+  readonly #codec: PeerCodec
   #listening: Listening | undefined
   #isClosed = false
   #known: ReadonlyMap<string, PeerAddress> = new Map()
@@ -148,6 +157,7 @@ export class Peers implements LinkOwner {
 
   constructor(options: PeerOptions) {
     this.#options = options
+    this.#codec = options.codec ?? { serialize, deserialize }
     this.self = options.self
     this.cookie = options.cookie
     this.clock = options.clock
@@ -232,7 +242,7 @@ export class Peers implements LinkOwner {
   /** @returns false where there is no link: the message is lost, as in Erlang. */
   send<Request>(to: string, { name }: Service<Request>, request: NoInfer<Request>): boolean {
     const link = this.#linked.get(to)?.[0]
-    link?.send(linkCodes.call, serialize([unanswered, name, request]))
+    link?.send(linkCodes.call, this.#codec.serialize([unanswered, name, request]))
     return link !== undefined
   }
 
@@ -323,16 +333,16 @@ export class Peers implements LinkOwner {
 
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void {
     if (code === linkCodes.call) {
-      const [id, name, request] = deserialize(body) as [number, string, unknown]
+      const [id, name, request] = this.#codec.deserialize(body) as [number, string, unknown]
       const reply = (isRight: boolean, answer: unknown): void => {
-        if (id !== unanswered) link.send(linkCodes.answer, serialize([id, isRight, answer]))
+        if (id !== unanswered) link.send(linkCodes.answer, this.#codec.serialize([id, isRight, answer]))
       }
       this.#answerTo(node, name, request).then(
         (answer) => reply(true, answer),
         (error: unknown) => reply(false, error instanceof PeerError ? error.reason : String(error)),
       )
     } else if (code === linkCodes.answer) {
-      const [id, isRight, answer] = deserialize(body) as [number, boolean, unknown]
+      const [id, isRight, answer] = this.#codec.deserialize(body) as [number, boolean, unknown]
       const question = this.#end(id)
       if (isRight) question?.resolve(answer)
       else question?.reject(new PeerError(node, String(answer)))
@@ -415,7 +425,7 @@ export class Peers implements LinkOwner {
         reject,
         timer,
       })
-      link.send(linkCodes.call, serialize([id, name, request]))
+      link.send(linkCodes.call, this.#codec.serialize([id, name, request]))
     })
   }
 
