@@ -12,7 +12,7 @@
 
 import { compareText } from '../src/kernel/text.ts'
 import type { Directory, Entry, Segment, SegmentRef } from './listing-schema.ts'
-import { compareFreshness, segmentFor } from './listing.ts'
+import { compareFreshness, newestByKey, segmentFor } from './listing.ts'
 
 export interface PageRequest {
   /** Newest first, or oldest first (threads). */
@@ -149,7 +149,7 @@ export function showPage<D>(
   return { entries, next, total: plan.total }
 }
 
-/** The newest entry of each id. Other segments may hold older copies, which were not updated yet. */
+/** The entries that readers see: the newest of each id. Other segments may hold older copies. */
 export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
   const newest = new Map<string, Entry<D>>()
   for (const entry of entries) {
@@ -163,11 +163,24 @@ export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
       (order === 0 && (entry.present === other.present ? entry.sort > other.sort : entry.present))
     if (isChosen) newest.set(entry.id, entry)
   }
+  // One version of a source is listed under one sort key and removed from its others. Such a tombstone may have the
+  // later clock, but it removes only its own key.
+  const contested = entries.filter((entry) => {
+    const winner = newest.get(entry.id)
+    return winner?.present === false && winner.sort !== entry.sort
+  })
+  for (const entry of newestByKey(contested).values()) {
+    if (entry.present && entry.version === newest.get(entry.id)?.version)
+      newest.set(entry.id, entry)
+  }
   return [...newest.values()].filter((entry) => entry.present)
 }
 
 /** How many entries in the directory itself may be shown. */
-function countOwn(directory: Directory<unknown>, mayShow: (sort: string) => boolean): number {
+export function countOwn(
+  directory: Directory<unknown>,
+  mayShow: (sort: string) => boolean = () => true,
+): number {
   const own = directory.entries.filter(({ sort }) => sort >= directory.floor && mayShow(sort))
   return newestOfEach(own).length
 }

@@ -12,6 +12,7 @@ import {
   type CommentValue,
   type Moderation,
 } from './schema.ts'
+import { mergeSubmissionTimes, pickOverSubmission } from './submissions.ts'
 
 /** The stricter of two decisions with equal clocks wins. */
 const strictness: Readonly<Record<CommentStatus, number>> = {
@@ -25,7 +26,7 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
   const of = {
     id: a.id >= b.id ? a.id : b.id,
     postId: a.postId >= b.postId ? a.postId : b.postId,
-    createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
+    ...mergeSubmissionTimes(a, b),
   }
   const erased = lastTime(a.erased, b.erased)
   if (erased !== undefined) return erasedComment(of, erased)
@@ -35,8 +36,10 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
     schema: 1,
     ...of,
     parent: largerJson(a.parent, b.parent),
-    text: later(a.text, b.text),
-    moderation: later(a.moderation, b.moderation, ({ status }) => strictness[status]),
+    text: pickOverSubmission(a, b, 'text')?.text ?? later(a.text, b.text),
+    moderation:
+      pickOverSubmission(a, b, 'moderation')?.moderation ??
+      later(a.moderation, b.moderation, ({ status }) => strictness[status]),
     // Leave absent fields out: `undefined` is not stored.
     ...(check === undefined ? {} : { check }),
     ...(report === undefined ? {} : { report }),
@@ -72,6 +75,14 @@ export function commentVersion(value: CommentValue): string {
   const padded = (clock: number): string => String(clock).padStart(16, '0')
   const content = hashId([value.text, value.moderation]).slice(0, 16)
   return `${padded(value.text.clock)}.${padded(value.moderation.clock)}.${content}`
+}
+
+/** The clocks in a `commentVersion`; undefined for any other string. */
+export function parseCommentVersion(
+  version: string,
+): readonly [text: number, moderation: number] | undefined {
+  const match = /^(\d{16})\.(\d{16})\./.exec(version)
+  return match === null ? undefined : [Number(match[1]), Number(match[2])]
 }
 
 /** The value as it is written and read: a text that an older program has put back is left out again. */
@@ -144,7 +155,12 @@ const judged = hashId(nothing)
 
 /** @param clock - of the erasure; later than every edit and decision. */
 export function erasedComment(
-  { id, postId, createdAtMs }: Pick<CommentValue, 'id' | 'postId' | 'createdAtMs'>,
+  {
+    id,
+    postId,
+    createdAtMs,
+    submittedAtMs,
+  }: Pick<CommentValue, 'id' | 'postId' | 'createdAtMs' | 'submittedAtMs'>,
   clock: number,
 ): CommentValue {
   return {
@@ -153,6 +169,7 @@ export function erasedComment(
     postId,
     parent: null,
     createdAtMs,
+    ...(submittedAtMs === undefined ? {} : { submittedAtMs }),
     text: { ...nothing, clock },
     moderation: { status: 'deleted', judged, by: '', clock },
     erased: clock,

@@ -109,6 +109,8 @@ export interface CommentValue {
   readonly parent: string | null
   /** Wall time of the first save, ms. */
   readonly createdAtMs: number
+  /** Times of all submissions, ascending, if more than one was stored (`submissions.ts`). */
+  readonly submittedAtMs?: readonly number[]
   readonly text: CommentText
   readonly moderation: Moderation
   /** Absent: it was not checked, because it came with a token or by an import. */
@@ -162,6 +164,7 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
   postId: z.string().min(1),
   parent: z.string().nullable(),
   createdAtMs: timeMsSchema,
+  submittedAtMs: z.array(timeMsSchema).exactOptional(),
   text: z.looseObject({
     author: z.string(),
     email: z.string(),

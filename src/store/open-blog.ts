@@ -141,6 +141,7 @@ export function assembleBlog(options: BlogOptions): Blog {
 
   const commentSource = new CommentSource({ ...core, tellOwnWrite })
   const commentDeriver = new CommentDeriver({
+    ...core,
     source: commentSource,
     threads: threads.writer,
     emit,

@@ -5,17 +5,27 @@
 
 import type { LRUCache } from 'lru-cache'
 
-import { commentClock, effectiveStatus } from '../../../buckets/comments/bucket.ts'
+import {
+  commentClock,
+  commentVersion,
+  effectiveStatus,
+  parseCommentVersion,
+} from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { retryTimes } from '../../../buckets/comments/submissions.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
+import { sortKey } from '../../../buckets/listing.ts'
 import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
-import { commentRows, heldOf, threadOf } from '../../../mapreduce/rows.ts'
+import { commentRows, heldOf, threadOf, type CommentRow } from '../../../mapreduce/rows.ts'
 import type { StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
+import type { StoreCore } from '../objects/core.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { CommentSource } from './comment-source.ts'
+import { deleteIfDuplicate } from './duplicates.ts'
 
-interface Options {
+interface Options extends Pick<StoreCore, 'site' | 'cluster'> {
   readonly source: CommentSource
   readonly threads: ListingWriter<ThreadRow>
   readonly emit: (change: StoreChange) => void
@@ -41,9 +51,11 @@ export class CommentDeriver {
     mode: WriteMode = 'cached',
     { isSeen = true }: { readonly isSeen?: boolean } = {},
   ): Promise<boolean> {
-    const { threads, emit, derived } = this.#options
+    const { threads, emit, derived, cluster } = this.#options
+    const isCurrent = mode === 'fresh' && !cluster.mayReadOldValues()
+    const knows = (version: string): boolean => supersedes(value, version, isCurrent)
     const flushed = await Promise.all(
-      threadEntries(value).map(([listing, entry]) => threads.put(listing, entry, mode)),
+      threadEntries(value).map(([listing, entry]) => threads.put(listing, entry, mode, knows)),
     )
     derived.set(`comments/${value.postId}/${value.id}`, commentClock(value))
     const isWritten = flushed.some((each) => each.isWritten)
@@ -55,8 +67,9 @@ export class CommentDeriver {
   async rederive(
     key: string,
   ): Promise<{ readonly value: CommentValue; readonly isWritten: boolean } | undefined> {
-    const written = await this.#options.source.update(key, (value) => value)
-    if (written === undefined) return undefined
+    const merged = await this.#options.source.update(key, (value) => value)
+    if (merged === undefined) return undefined
+    const written = (await deleteIfDuplicate(this.#options, merged.value)) ?? merged
     // Erasing a post empties its threads at once. Comment by comment that costs five times as much as erasing them.
     const { erased, postId } = written.value
     if (erased !== undefined && this.#options.erasedPosts.has(postId)) return written
@@ -65,12 +78,42 @@ export class CommentDeriver {
   }
 }
 
-/** The comment's entries for the two threads of its post. */
+/**
+ * Whether the comment replaces a thread entry of this version, even if that entry has a later clock.
+ *
+ * @param isCurrent - the comment was just read from a healthy cluster.
+ */
+function supersedes(value: CommentValue, version: string, isCurrent: boolean): boolean {
+  const clocks = parseCommentVersion(version)
+  if (clocks === undefined) return false
+  if (value.erased !== undefined || version === commentVersion(value)) return true
+  const [text, moderation] = clocks
+  if (text > value.text.clock || moderation > value.moderation.clock) return false
+  const isNewer = text < value.text.clock || moderation < value.moderation.clock
+  // Equal clocks do not show which is newer, and a stale copy must not publish the comment.
+  return isNewer || isCurrent || effectiveStatus(value) !== 'approved'
+}
+
+/** The comment's entries for the two threads of its post, and tombstones for the entries of its retries. */
 export function threadEntries(
   value: CommentValue,
 ): readonly (readonly [listing: string, entry: Entry<ThreadRow>])[] {
   const status = effectiveStatus(value)
-  return commentRows(value).map(([listing, sort, id, clock, version, present]) => [
+  const retries = retryTimes(value)
+  // Entries of a merged comment must outrank those derived from each copy alone.
+  const clock =
+    Math.max(commentClock(value), ...retries.map((atMs) => nextClock(atMs, []))) + retries.length
+  const tombstones = retries.flatMap((atMs) =>
+    [threadOf(value.postId), heldOf(value.postId)].map((listing): CommentRow => [
+      listing,
+      sortKey(atMs, value.id),
+      value.id,
+      clock,
+      commentVersion(value),
+      0,
+    ]),
+  )
+  return [...commentRows(value), ...tombstones].map(([listing, sort, id, , version, present]) => [
     listing,
     {
       id,

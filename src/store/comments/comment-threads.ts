@@ -1,5 +1,6 @@
 /** Reads the comments of a post, in pages, and counts them. */
 
+import { parseCommentVersion } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
@@ -80,7 +81,9 @@ function byCreation(a: CommentView, b: CommentView): number {
 
 function showEntry(postId: string, entry: Entry<ThreadRow>): readonly CommentView[] {
   if (entry.data === null) return []
-  const { data, id, clock } = entry
+  const { data, id, version } = entry
+  // The entry's own clock may have been raised above the comment's.
+  const clock = Math.max(...(parseCommentVersion(version) ?? [entry.clock]))
   return [
     { ...data, id, postId, email: '', updatedAt: updatedAt(Date.parse(data.createdAt), clock) },
   ]

@@ -42,10 +42,8 @@ import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentQueue } from './comment-queue.ts'
 import { seenOf, showComment, type CommentSource, type WrittenComment } from './comment-source.ts'
 import { cursorOf } from './comment-threads.ts'
+import { contentId, findOriginal } from './duplicates.ts'
 import type { SpamCounter } from './spam-counter.ts'
-
-/** A text of the same author on a post counts as one comment within this time. */
-export const sameCommentMs = 600_000
 
 export interface CommentsOptions extends StoreCore {
   readonly posts: PostSource
@@ -230,18 +228,11 @@ async function addOnce(
 ): Promise<WrittenComment> {
   const { site, clock, source } = options
   const now = clock.nowMs()
-  // Without an Idempotency-Key the id is made of author, text and a window of 10 minutes.
-  const window = Math.floor(now / sameCommentMs)
-  const idIn = (window: number): string =>
-    derivedId(site, 'comment', postId, input.author, input.body, String(window))
-  const inWindowBefore = async (): Promise<CommentValue | undefined> => {
-    const earlier = await source.read(`${postId}/${idIn(window - 1)}`, 'expectAbsent')
-    return earlier && now - earlier.createdAtMs < sameCommentMs ? earlier : undefined
-  }
-  const isKeyed = add.idempotencyKey !== undefined
-  const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : idIn(window)
   const { author, email, url, body, parent } = input
   const text: CommentText = { author, email, url, body, clock: nextClock(now, []) }
+  const submission = { postId, text, createdAtMs: now }
+  const isKeyed = add.idempotencyKey !== undefined
+  const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(site, submission)
   const judged = newComment({ id, postId, parent, createdAtMs: now }, text, {
     status: add.verdict,
     by: add.account ?? (add.verdict === 'pending' ? ownNames.server : ownNames.check),
@@ -252,7 +243,7 @@ async function addOnce(
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
   const noted = notePublished(first, add.verdict, now)
-  const findEarlier = isKeyed ? undefined : inWindowBefore
+  const findEarlier = isKeyed ? undefined : () => findOriginal(options, submission)
   const made = await source.create(`${postId}/${id}`, noted, { tuning: add, findEarlier })
   if (!made.isWritten && isKeyed) assertSame(made.value, input)
   return made

@@ -11,8 +11,9 @@
 import { boundsOfSure, momentsApart } from '../../../buckets/indexes/bucket.ts'
 import type { CatalogRow, Moment, PostRow, Reckoning } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
+import { countOwn } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, SegmentRef } from '../../../buckets/listing-schema.ts'
-import { countPresent, covers, sortTime } from '../../../buckets/listing.ts'
+import { covers, sortTime } from '../../../buckets/listing.ts'
 import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -197,5 +198,5 @@ function isSameCount(known: CatalogRow | null, row: CatalogRow, at: Reckoning): 
 /** How many entries the listing has, by the counts in its directory. */
 export function countOf(directory: Directory<unknown>): number {
   const inSegments = directory.segments.reduce((sum, ref) => sum + ref.count, 0)
-  return inSegments + countPresent(directory, directory)
+  return inSegments + countOwn(directory)
 }

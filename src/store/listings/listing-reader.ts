@@ -15,7 +15,13 @@ import {
 } from '../../../buckets/listing-pages.ts'
 import type { Page, PageRequest } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
-import { emptyDirectory, segmentKey, sortTime } from '../../../buckets/listing.ts'
+import {
+  countPresent,
+  emptyDirectory,
+  segmentKey,
+  sortTime,
+  straysOf,
+} from '../../../buckets/listing.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -31,6 +37,8 @@ export interface ListingHealth {
   readonly isWhole: boolean
   /** For the directory and each segment that has siblings: ids of its entries. Its next write removes the siblings. */
   readonly split: readonly (readonly string[])[]
+  /** First sort keys of the objects with a wrong count or with misplaced entries. Their next write repairs them. */
+  readonly inconsistent: readonly string[]
 }
 
 interface Health {
@@ -112,13 +120,22 @@ export class ListingReader<D> {
   ): Promise<ListingHealth & { entries: readonly Entry<null>[] }> {
     const health = newHealth()
     const directory = await this.directory(name, use, undefined, health)
+    const inconsistent = straysOf(directory, directory).length > 0 ? [directory.floor] : []
     const read = await eachBounded(directory.segments, limits.storeConcurrency, async (ref) => {
       const [segment] = (await this.segments(name, [ref], use, undefined, health)).values()
-      return segment?.entries.map(withoutData)
+      if (segment === undefined) return undefined
+      const isMiscounted = countPresent(directory, segment) !== ref.count
+      if (isMiscounted || straysOf(directory, segment).length > 0) inconsistent.push(ref.from)
+      return segment.entries.map(withoutData)
     })
     const whole = read.filter((entries) => entries !== undefined)
     const isWhole = health.isWhole && whole.length === read.length
-    return { ...health, isWhole, entries: [directory.entries.map(withoutData), ...whole].flat() }
+    return {
+      ...health,
+      isWhole,
+      inconsistent,
+      entries: [directory.entries.map(withoutData), ...whole].flat(),
+    }
   }
 
   /** Segments of a listing by their ids, without missing or damaged ones. */

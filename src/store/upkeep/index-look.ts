@@ -58,13 +58,25 @@ async function lookAt(
   const object = showLocation({ type, bucket: options.site, key: at.name })
   const wanted = expected[at.kind].get(at.name) ?? new Map<string, ExpectedEntry>()
   const isUnresolved = (id: string): boolean => expected.unresolved.has(id)
-  const damaged = { ...at, count: 0, extras: new Set<string>(), isWhole: false, split: [] }
+  const damaged = {
+    ...at,
+    count: 0,
+    extras: new Set<string>(),
+    isWhole: false,
+    split: [],
+    inconsistent: [],
+  }
   try {
     const { entries, ...health } = await options[at.kind].reader.look(at.name, 'edit')
     const stored = newestByKey(entries)
-    const differences = compareListing(object, wanted, stored, isUnresolved)
+    const visible = new Set(newestOfEach(entries).map(({ id }) => id))
+    const differences = [...compareListing(object, wanted, { stored, visible }, isUnresolved)]
+    if (health.inconsistent.length > 0) {
+      const detail = 'a segment has a wrong count or misplaced entries'
+      differences.push({ kind: 'stale', object, id: '', detail })
+    }
     const extras = extrasOf(stored, wanted, isUnresolved)
-    return { ...at, ...health, differences, extras, count: newestOfEach(entries).length }
+    return { ...at, ...health, differences, extras, count: visible.size }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     if (mayBeUnsettled && error.code === 'BLOG_UNSETTLED') return { ...damaged, differences: [] }
@@ -169,12 +181,16 @@ function unreadable(object: string, error: unknown): IndexDifference {
 /**
  * @param object - `indexes/<site>/tag/release`.
  * @param stored - the entries of the listing by their keys, as the newest copy has them.
+ * @param visible - the ids that readers see.
  * @param isUnresolved - whether a source cannot be judged now.
  */
 function compareListing(
   object: string,
   expected: ReadonlyMap<string, ExpectedEntry>,
-  stored: ReadonlyMap<string, Entry<unknown>>,
+  {
+    stored,
+    visible,
+  }: { stored: ReadonlyMap<string, Entry<unknown>>; visible: ReadonlySet<string> },
   isUnresolved: (id: string) => boolean,
 ): readonly IndexDifference[] {
   const differences: IndexDifference[] = []
@@ -191,6 +207,8 @@ function compareListing(
     } else if (entry.version !== wanted.version || entry.clock < wanted.clock) {
       const detail = `stored of ${entry.version}, the source is ${wanted.version}`
       differences.push({ kind: 'stale', object, id, detail })
+    } else if (!visible.has(id)) {
+      differences.push({ kind: 'missing', object, id, detail: 'a tombstone hides it from readers' })
     }
   }
   for (const [key, { id, present }] of stored) {

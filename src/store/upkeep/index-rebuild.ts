@@ -10,11 +10,12 @@
 
 import { commentClock } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
-import { newestByKey } from '../../../buckets/listing.ts'
+import { compareFreshness, entryKey, newestByKey } from '../../../buckets/listing.ts'
 import { losers } from '../../../buckets/slugs/bucket.ts'
 import { batchesOf, eachBounded } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { StoreError } from '../../kernel/errors.ts'
+import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { countedAt } from '../listings/catalog-counts.ts'
@@ -63,6 +64,13 @@ export async function rebuildIndexes(
   }
   for (const look of [...listings, ...threads]) {
     if (look.extras.size > 0) written += await pace(() => takeOut(options, look))
+    if (look.differences.length > 0) written += await pace(() => raiseOutranked(options, look))
+    for (const sort of look.inconsistent) {
+      // A write without changes still recounts the segment and moves its misplaced entries.
+      const { writer } = options[look.kind]
+      const touch = () => writer.renew(look.name, { id: '', sort }, () => undefined, 'fresh')
+      if ((await pace(touch)).isWritten) written++
+    }
   }
   written += await pace(() => recount(options, listings))
   written += await fillLibrary(options, pace)
@@ -112,7 +120,7 @@ async function takeOut(
     doubtful,
     limits.storeConcurrency,
     async ([key, entry]): Promise<number> => {
-      if (await isListed(options, kind, name, entry.id, key)) return 0
+      if ((await readSourceState(options, kind, name, entry.id, key)) !== 'unknown key') return 0
       if ((await options.mayBeElsewhere()) && (await isAhead(options, kind, name, entry))) return 0
       const { isWritten } = await writer.renew(
         name,
@@ -130,21 +138,51 @@ async function takeOut(
   return written.reduce((sum, count) => sum + count, 0)
 }
 
+/** Raises the clock of listed entries above the tombstones under their other sort keys, which can hide them. */
+async function raiseOutranked(
+  options: IndexJobsOptions,
+  { kind, name }: ListingLook,
+): Promise<number> {
+  const { reader, writer } = options[kind]
+  const stored = await reader.look(name, 'edit').catch(ignoreStoreError)
+  const byId = groupBy([...newestByKey(stored?.entries ?? []).values()], ({ id }) => id)
+  const outranked = [...byId.values()].flatMap((entries) => {
+    const newest = entries.reduce((a, b) => (compareFreshness(a, b) < 0 ? b : a))
+    return entries
+      .filter((entry) => entry.present && !newest.present && compareFreshness(entry, newest) < 0)
+      .map((entry) => ({ entry, clock: newest.clock + 1 }))
+  })
+  const written = await eachBounded(
+    outranked,
+    limits.storeConcurrency,
+    async ({ entry, clock }) => {
+      if ((await readSourceState(options, kind, name, entry.id, entryKey(entry))) !== 'listed')
+        return false
+      const raise = <D>(now: Entry<D> | undefined) =>
+        now?.present === true && compareFreshness(now, entry) === 0 ? { ...now, clock } : undefined
+      return (await writer.renew(name, entry, raise, 'fresh')).isWritten
+    },
+  )
+  return written.filter(Boolean).length
+}
+
 /** Reads the source once more: the first read may have missed it, or it was saved since. */
-async function isListed(
+async function readSourceState(
   options: IndexJobsOptions,
   kind: 'listings' | 'threads',
   name: string,
   id: string,
   key: string,
-): Promise<boolean> {
+): Promise<'listed' | 'removed' | 'unknown key' | 'unavailable'> {
   const again = noExpectations()
   if (kind === 'listings') await expectSource(options, again, 'posts', id)
   else await expectSource(options, again, 'comments', `${postOfKey(name)}/${id}`)
   const isSilent = again[kind].size === 0 && again.unresolved.size === 0
   // While nodes are away, the source may exist although it is not found.
-  if (isSilent && !options.cluster.isSettled()) return true
-  return again.unresolved.has(id) || again[kind].get(name)?.has(key) === true
+  if ((isSilent && !options.cluster.isSettled()) || again.unresolved.has(id)) return 'unavailable'
+  const expected = again[kind].get(name)?.get(key)
+  if (expected === undefined) return 'unknown key'
+  return expected.present ? 'listed' : 'removed'
 }
 
 /**

@@ -4,7 +4,7 @@
  *
  *     every minute   what changed in the last hour, except what this server has derived already
  *     every hour     everything that changed in the last day
- *     after a heal   for five minutes also the posts that this server has derived already
+ *     after a heal   for five minutes also what this server has derived already
  *     after a cut    everything that changed since another data centre fell silent, for some hours
  *     at the start   everything that changed since the stored mark, and what older versions stored without index entries
  *
@@ -168,8 +168,8 @@ async function sweep(
   for (const type of sources) {
     for await (const page of pageChanges(riak, { type, bucket: site }, sinceMs)) {
       const due = new Map<string, number>()
-      // An older edit from the other side of a partition leaves `changed_int` as it is, and the search must hear of it.
-      const areAllDue = isDeep || (type === 'posts' && cluster.isHealing())
+      // A write with an earlier clock from the other side of a partition leaves `changed_int` unchanged.
+      const areAllDue = isDeep || cluster.isHealing()
       for (const { key, changedMs } of page) {
         seen++
         newestMs = Math.max(newestMs, changedMs)

@@ -79,7 +79,8 @@ export function openUpkeep(options: UpkeepOptions): Upkeep {
   const holder = freshId(clock, random)
   const keeper = new IndexKeeper({
     ...options,
-    lease: new Lease({ objects, clock, holder, key: centres.ownKey('keeper/lease') }),
+    // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
+    lease: new Lease({ objects, clock, holder, key: centres.ownKey('keeper/lease-2') }),
     async verify(pace) {
       const written = await options.eraseAgain(pace)
       if (written > 0)

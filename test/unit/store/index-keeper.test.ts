@@ -105,7 +105,7 @@ function blind(riak: MemoryRiakKv): RiakKv {
       if (typeof member !== 'function') return member
       if (name !== 'get') return member.bind(target) as unknown
       const get: MemoryRiakKv['get'] = (at, options) =>
-        at.key === 'keeper/lease' ? Promise.resolve(undefined) : target.get(at, options)
+        at.key === 'keeper/lease-2' ? Promise.resolve(undefined) : target.get(at, options)
       return get
     },
   })

@@ -1,0 +1,57 @@
+/** Recognises retries of a comment that has no idempotency key, by its author, body and time. */
+
+import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
+import { derivedId } from '../../kernel/ids.ts'
+import { ownNames } from '../../kernel/own-names.ts'
+import type { CommentSource, WrittenComment } from './comment-source.ts'
+
+/** The same body by the same author on a post counts as one comment within this time. */
+export const sameCommentMs = 600_000
+
+interface Options {
+  readonly site: string
+  readonly source: CommentSource
+}
+
+type Submission = Pick<CommentValue, 'postId' | 'text' | 'createdAtMs'>
+
+/** The id shared by equal submissions within one fixed window of `sameCommentMs`. */
+export function contentId(site: string, { postId, text, createdAtMs }: Submission): string {
+  const window = Math.floor(createdAtMs / sameCommentMs)
+  return derivedId(site, 'comment', postId, text.author, text.body, String(window))
+}
+
+/** Finds the comment in the previous window that this submission repeats. */
+export async function findOriginal(
+  { site, source }: Options,
+  submission: Submission,
+): Promise<CommentValue | undefined> {
+  const sinceMs = submission.createdAtMs - sameCommentMs
+  const id = contentId(site, { ...submission, createdAtMs: sinceMs })
+  const original = await source.read(`${submission.postId}/${id}`, 'expectAbsent')
+  return original !== undefined && original.createdAtMs > sinceMs ? original : undefined
+}
+
+/**
+ * Deletes a retry that got an id of its own because the original was unreachable. One that has been edited or moderated
+ * is kept. @returns undefined if the comment is not such a retry.
+ */
+export async function deleteIfDuplicate(
+  options: Options,
+  value: CommentValue,
+): Promise<WrittenComment | undefined> {
+  if (!isUntouched(value) || value.id !== contentId(options.site, value)) return undefined
+  if ((await findOriginal(options, value)) === undefined) return undefined
+  return options.source.update(`${value.postId}/${value.id}`, (current, nowMs) => {
+    if (!isUntouched(current)) return current
+    const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]
+    return moderate(current, { status: 'deleted', by: ownNames.server, judged, clock })
+  })
+}
+
+function isUntouched(value: CommentValue): boolean {
+  return isAsSubmitted(value, 'text') && isAsSubmitted(value, 'moderation')
+}
