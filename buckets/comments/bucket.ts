@@ -1,9 +1,10 @@
-/** Merges comments: of text, decision, check and report each the latest write wins; an erasure wins over all. */
+/** Merges comments: the latest text, check and report win; decisions follow `decisions.ts`; an erasure wins over all. */
 
 import { commentType } from '../bucket-types.ts'
 import { jsonCodec, erasedShelf, newestFirst, type Bucket, type BucketIndex } from '../bucket.ts'
 import { canonicalBytes, hashId } from '../canonical-json.ts'
 import { largerJson, lastTime, later, withUnknown } from '../lattice.ts'
+import { isRetracted, mergeDecisions, writeDecision } from './decisions.ts'
 import { checkIndexes, mergeChecks, mergeReports } from './report.ts'
 import {
   commentSchema,
@@ -13,14 +14,6 @@ import {
   type Moderation,
 } from './schema.ts'
 import { mergeSubmissionTimes, pickOverSubmission } from './submissions.ts'
-
-/** The stricter of two decisions with equal clocks wins. */
-const strictness: Readonly<Record<CommentStatus, number>> = {
-  approved: 0,
-  pending: 1,
-  spam: 2,
-  deleted: 3,
-}
 
 export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
   const of = {
@@ -32,18 +25,17 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
   if (erased !== undefined) return erasedComment(of, erased)
   const check = mergeChecks(a.check, b.check)
   const report = mergeReports(a.report, b.report)
-  return withUnknown(a, b, {
+  const text = pickOverSubmission(a, b, 'text')?.text ?? later(a.text, b.text)
+  const { decisions: _outdated, ...merged } = withUnknown<Omit<CommentValue, 'moderation'>>(a, b, {
     schema: 1,
     ...of,
     parent: largerJson(a.parent, b.parent),
-    text: pickOverSubmission(a, b, 'text')?.text ?? later(a.text, b.text),
-    moderation:
-      pickOverSubmission(a, b, 'moderation')?.moderation ??
-      later(a.moderation, b.moderation, ({ status }) => strictness[status]),
+    text,
     // Leave absent fields out: `undefined` is not stored.
     ...(check === undefined ? {} : { check }),
     ...(report === undefined ? {} : { report }),
   })
+  return { ...merged, ...mergeDecisions(a, b, textHash(text)) }
 }
 
 /** Hashes of texts that were computed before, because every use of a comment needs its hash. */
@@ -102,12 +94,23 @@ export function newComment(
 
 /** Replaces the text. A changed text is `pending` until it is judged. */
 export function editText(value: CommentValue, text: CommentText): CommentValue {
-  return { ...value, text: { ...value.text, ...text } }
+  const edited = { ...value, text: { ...value.text, ...text } }
+  if (!isRetracted(value)) return edited
+  // This edit has seen the retraction, which from now on covers the previous text only.
+  return moderate(edited, { ...value.moderation, clock: text.clock }, 'edit')
 }
 
-/** Stores a decision about the text `judged`, which may not be the current one. */
-export function moderate(value: CommentValue, decision: Moderation): CommentValue {
-  return { ...value, moderation: { ...value.moderation, ...decision } }
+/**
+ * Stores a decision about the text `judged`, which may not be the current one.
+ *
+ * @param nonce - as for `writeRetractable`: random for a person's decision.
+ */
+export function moderate(value: CommentValue, decision: Moderation, nonce = ''): CommentValue {
+  const { returnsTo: _replaced, ...previous } = value.moderation
+  return {
+    ...value,
+    ...writeDecision(value, { ...previous, ...decision }, textHash(value.text), nonce),
+  }
 }
 
 export const queueField = 'queue_bin'

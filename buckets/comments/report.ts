@@ -91,12 +91,15 @@ export function reportAfter(
 
 /** The report just before it is sent: due again later, in case the sender dies. @param judged - the text's hash. */
 export function claimReport(
-  { check }: Pick<CommentValue, 'check'>,
+  { check, moderation }: Pick<CommentValue, 'check' | 'moderation'>,
   report: CommentReport,
   { judged, nextTryMs }: { readonly judged: string; readonly nextTryMs: number },
 ): CommentReport {
   // The text was edited since: only a decision about the new text is reported.
   if (report.of !== judged) return { ...report, state: 'withdrawn' }
+  // The approval lost to a concurrent decision.
+  if (report.want === 'ham' && moderation.status === 'spam')
+    return { ...report, state: 'withdrawn' }
   if (check?.of !== judged || check.visitor === null) return { ...report, state: 'given up' }
   return { ...report, tries: report.tries + 1, dueMs: nextTryMs }
 }

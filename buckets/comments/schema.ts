@@ -9,6 +9,7 @@
 import { z } from 'zod'
 
 import { clockSchema, hashSchema, timeMsSchema } from '../bucket.ts'
+import { retractableSchema, type Retractable } from '../retractable.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
@@ -23,7 +24,7 @@ export interface CommentText {
   readonly clock: number
 }
 
-/** The last decision; with equal clocks the stricter one. */
+/** The decision in effect (`decisions.ts`). */
 export interface Moderation {
   readonly status: CommentStatus
   /** Hash of the text that was judged (`textHash`). For any other text the decision does not count. */
@@ -34,6 +35,9 @@ export interface Moderation {
   /** It takes an import back (`Register.returnsTo`). */
   readonly returnsTo?: number
 }
+
+/** Without `judged`, the decision applies to every text of the comment. */
+export type Decision = Omit<Moderation, 'judged'> & { readonly judged?: string }
 
 /**
  * The time stamp in the comment form, which shows how long it took to fill it in. `exempt`: there is no form
@@ -113,6 +117,8 @@ export interface CommentValue {
   readonly submittedAtMs?: readonly number[]
   readonly text: CommentText
   readonly moderation: Moderation
+  /** The register behind `moderation`; absent until the first decision after submission. */
+  readonly decisions?: Retractable<Decision>
   /** Absent: it was not checked, because it came with a token or by an import. */
   readonly check?: CommentCheck
   readonly report?: CommentReport
@@ -129,6 +135,14 @@ export interface CommentValue {
 }
 
 const statusSchema: z.ZodType<CommentStatus> = z.enum(['approved', 'pending', 'spam', 'deleted'])
+
+const decisionSchema = z.looseObject({
+  status: statusSchema,
+  judged: hashSchema.exactOptional(),
+  by: z.string(),
+  clock: clockSchema,
+  returnsTo: clockSchema.exactOptional(),
+})
 
 const checkSchema = z.looseObject({
   atMs: timeMsSchema,
@@ -172,13 +186,8 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
     body: z.string(),
     clock: clockSchema,
   }),
-  moderation: z.looseObject({
-    status: statusSchema,
-    judged: hashSchema,
-    by: z.string(),
-    clock: clockSchema,
-    returnsTo: clockSchema.exactOptional(),
-  }),
+  moderation: decisionSchema.extend({ judged: hashSchema }),
+  decisions: retractableSchema<Decision>(decisionSchema).exactOptional(),
   check: checkSchema.optional(),
   report: reportSchema.optional(),
   account: z.string().optional(),

@@ -17,9 +17,12 @@ import {
   commentClock,
   effectiveStatus,
   mergeComments,
+  moderate,
   newComment,
 } from '../../../buckets/comments/bucket.ts'
+import { withCausalHistory } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
+import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { countingClock, importedAgain, nextClock } from '../../../buckets/lattice.ts'
 import type { CommentStep } from '../../../buckets/sites/import-steps.ts'
 import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
@@ -121,8 +124,21 @@ export function withImported(
   value: CommentValue,
   nowMs: number,
 ): CommentValue {
-  const moderation = importedAgain(known.moderation, value.moderation, nowMs)
-  return mergeComments(known, { ...value, moderation })
+  const { moderation } = known
+  const isUndone = countingClock(moderation) !== moderation.clock
+  // Importing again deliberately reverses the undo of an import.
+  if (
+    isUndone &&
+    value.moderation.clock > countingClock(moderation) &&
+    value.moderation.clock !== moderation.clock
+  ) {
+    return moderate(mergeComments(known, value), importedAgain(moderation, value.moderation, nowMs))
+  }
+  const mayReverse =
+    moderation.status !== 'approved' &&
+    !isAsSubmitted(known, 'moderation') &&
+    value.moderation.clock > moderation.clock
+  return mergeComments(known, mayReverse ? withCausalHistory(value) : value)
 }
 
 /** The step from one to the other, if the status changes. */

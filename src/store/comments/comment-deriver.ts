@@ -102,7 +102,9 @@ export function threadEntries(
   const retries = retryTimes(value)
   // Entries of a merged comment must outrank those derived from each copy alone.
   const clock =
-    Math.max(commentClock(value), ...retries.map((atMs) => nextClock(atMs, []))) + retries.length
+    Math.max(commentClock(value), ...retries.map((atMs) => nextClock(atMs, []))) +
+    retries.length +
+    (value.decisions?.causal?.heads?.length ?? 0)
   const tombstones = retries.flatMap((atMs) =>
     [threadOf(value.postId), heldOf(value.postId)].map((listing): CommentRow => [
       listing,

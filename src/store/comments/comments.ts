@@ -1,6 +1,6 @@
 /**
  * Adds, edits and moderates comments. Text and decision are stored separately: an edit and a decision made at
- * the same time are both kept, and a decision about an older text does not count.
+ * the same time are both kept, and an approval of an older text does not count.
  */
 
 import {
@@ -64,8 +64,7 @@ export interface CommentsOptions extends StoreCore {
 type AddOptions = Parameters<Comments['add']>[2]
 
 export function openComments(options: CommentsOptions): Comments {
-  const { clock, log, cluster, posts, absence, source, threads, moderation, deriver, emit } =
-    options
+  const { clock, log, posts, absence, source, threads, moderation, deriver, emit } = options
   /** Threads of held comments that are written after the answer; each promise resolves within 300 ms. */
   const trailing = new Set<Promise<void>>()
 
@@ -147,15 +146,14 @@ export function openComments(options: CommentsOptions): Comments {
     discard: () => options.counter.add(1),
 
     moderate: (id, status, by, pick = {}) =>
-      change({ ...pick, id }, decideAs(status, by, pick, cluster.mayReadOldValues())),
+      change({ ...pick, id }, decideAs(status, by, pick, options)),
 
     async moderateMany(picks, status, by) {
       const following: Promise<void>[] = []
       const decided = await eachBounded(picks, limits.storeConcurrency, async (pick) => {
         const { id } = pick
         try {
-          const mayBeOld = cluster.mayReadOldValues()
-          const stored = await store(pick, decideAs(status, by, pick, mayBeOld))
+          const stored = await store(pick, decideAs(status, by, pick, options))
           if (stored === undefined) return { id, outcome: 'gone' } as const
           following.push(stored.following)
           // Errors are thrown by the `Promise.all` below.
@@ -194,13 +192,15 @@ function decideAs(
   status: CommentStatus,
   by: string,
   { seen, was }: Pick<CommentPick, 'seen' | 'was'>,
-  mayBeOld: boolean,
+  { cluster, random }: StoreCore,
 ): (value: CommentValue, nowMs: number) => CommentValue {
+  const nonce = random.uint32().toString(36)
   return (value, nowMs) => {
+    const mayBeOld = cluster.mayReadOldValues()
     const found = effectiveStatus(value)
     const isOtherText = seen !== undefined && seen !== seenOf(value)
     const isDecided = was !== undefined && was !== found && !(mayBeOld && found === status)
-    return isOtherText || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld })
+    return isOtherText || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld, nonce })
   }
 }
 
@@ -278,7 +278,11 @@ function decide(
   value: CommentValue,
   status: CommentStatus,
   by: string,
-  { nowMs, mayBeOld }: { readonly nowMs: number; readonly mayBeOld: boolean },
+  {
+    nowMs,
+    mayBeOld,
+    nonce,
+  }: { readonly nowMs: number; readonly mayBeOld: boolean; readonly nonce: string },
 ): CommentValue {
   const issues = new Issues()
   issues.choice('status', status, ['approved', 'pending', 'spam', 'deleted'])
@@ -289,7 +293,10 @@ function decide(
   if (isSame && !mayBeOld) return value
   const decision: Moderation = { status, judged, by, clock: clockAfter(value, nowMs) }
   const report = reportAfter(value, { status, judged, clock: decision.clock, nowMs })
-  const decided = { ...moderate(value, decision), ...(report === undefined ? {} : { report }) }
+  const decided = {
+    ...moderate(value, decision, nonce),
+    ...(report === undefined ? {} : { report }),
+  }
   return notePublished(decided, status, nowMs)
 }
 

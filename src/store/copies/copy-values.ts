@@ -10,6 +10,7 @@ import { z } from 'zod'
 import { timeMsSchema } from '../../../buckets/bucket.ts'
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { withoutMail, effectiveStatus, textHash } from '../../../buckets/comments/bucket.ts'
+import { mapTextHashes } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { quarantineKey, type QuarantineValue } from '../../../buckets/quarantine/bucket.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -40,7 +41,7 @@ export function withKnownAddresses(copy: CommentValue, known: CommentValue): Com
 
 /** Replaces the mail address, and the hashes of the text. */
 function withEmail(value: CommentValue, email: string): CommentValue {
-  const { text, moderation, check, report } = value
+  const { text, check, report } = value
   const next = { ...text, email }
   const before = textHash(text)
   const after = textHash(next)
@@ -48,7 +49,7 @@ function withEmail(value: CommentValue, email: string): CommentValue {
   return {
     ...value,
     text: next,
-    moderation: { ...moderation, judged: renamed(moderation.judged) },
+    ...mapTextHashes(value, renamed),
     ...(check === undefined ? {} : { check: { ...check, of: renamed(check.of) } }),
     ...(report === undefined ? {} : { report: { ...report, of: renamed(report.of) } }),
   }

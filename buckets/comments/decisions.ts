@@ -1,0 +1,91 @@
+/**
+ * Moderation decisions: deleting, marking as spam and unapproving win over every write that has not seen them. Pure.
+ *
+ * `decisions` is the register that is merged (`../retractable.ts`). `moderation` is its result for the current text, in
+ * the exact form that MapReduce jobs and older servers read. If the two disagree, an older server has written since, and
+ * `moderation` counts.
+ */
+
+import { ownNames } from '../../src/kernel/own-names.ts'
+import { mergeRetractable, writeRetractable, type Retractable } from '../retractable.ts'
+import type { CommentStatus, CommentValue, Decision, Moderation } from './schema.ts'
+import { isAsSubmitted, pickOverSubmission } from './submissions.ts'
+
+type Decided = Pick<CommentValue, 'moderation' | 'decisions'>
+
+const severity: Readonly<Record<CommentStatus, number>> = {
+  approved: 0,
+  pending: 1,
+  spam: 2,
+  deleted: 3,
+}
+
+/** A retraction of the whole comment outranks any decision about one text. */
+function strictness({ status, judged }: Decision): number {
+  return severity[status] + (judged === undefined ? severity.deleted : 0)
+}
+
+function readRegister({ moderation, decisions }: Decided): Retractable<Decision> {
+  const isCurrent = decisions?.clock === moderation.clock && decisions.status === moderation.status
+  return isCurrent ? decisions : moderation
+}
+
+function toFields(register: Retractable<Decision>, currentHash: string): Decided {
+  const { causal, judged = currentHash, ...decision } = register
+  return {
+    moderation: { ...decision, judged },
+    ...(causal === undefined ? {} : { decisions: register }),
+  }
+}
+
+/** @param currentHash - of the merged text. */
+export function mergeDecisions(a: CommentValue, b: CommentValue, currentHash: string): Decided {
+  const winner = pickOverSubmission(a, b, 'moderation')
+  const merged = mergeRetractable<Decision>(
+    readRegister(winner ?? a),
+    readRegister(winner ?? b),
+    strictness,
+  )
+  return toFields(merged, currentHash)
+}
+
+/** Replaces the decisions in `value`. A person's retraction of the current text also covers concurrent edits. */
+export function writeDecision(
+  value: CommentValue,
+  moderation: Moderation,
+  currentHash: string,
+  nonce: string,
+): Decided {
+  const { judged, ...retraction } = moderation
+  const isAutomatic = moderation.by === ownNames.check || moderation.by === ownNames.server
+  const isRetraction = moderation.status !== 'approved' && !isAutomatic && judged === currentHash
+  const seen = isAsSubmitted(value, 'moderation') ? undefined : readRegister(value)
+  return toFields(
+    writeRetractable<Decision>(seen, isRetraction ? retraction : moderation, nonce),
+    currentHash,
+  )
+}
+
+/** Whether a retraction covers every text of the comment. */
+export function isRetracted(value: CommentValue): boolean {
+  return readRegister(value).judged === undefined
+}
+
+/** Marks a decision without a causal history as concurrent with all others, so that its clock cannot reverse a retraction. */
+export function withCausalHistory(value: CommentValue): CommentValue {
+  if (readRegister(value).causal !== undefined) return value
+  return { ...value, decisions: writeRetractable<Decision>(undefined, value.moderation, '') }
+}
+
+/** Replaces the text hashes in all decisions. */
+export function mapTextHashes(value: CommentValue, map: (hash: string) => string): Decided {
+  const rehash = <D extends Decision>(decision: D): D =>
+    decision.judged === undefined ? decision : { ...decision, judged: map(decision.judged) }
+  const moderation = rehash(value.moderation)
+  if (value.decisions === undefined) return { moderation }
+  const decisions = rehash(value.decisions)
+  const { causal } = decisions
+  if (causal?.heads === undefined) return { moderation, decisions }
+  const heads = causal.heads.map(({ id, write }) => ({ id, write: rehash(write) }))
+  return { moderation, decisions: { ...decisions, causal: { ...causal, heads } } }
+}

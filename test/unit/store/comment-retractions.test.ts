@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest'
+
+import type { Blog, CommentStatus } from '../../../src/store/blog/blog.ts'
+import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
+
+const hello = { author: 'Ana', email: 'ana@example.org', body: 'Hello' }
+const approved = { verdict: 'approved', postIsKnown: true, idempotencyKey: 'key' } as const
+
+/** The comment exists on side A only. */
+async function setUp(skewMs: number) {
+  const sides = await partitionedBlogs(skewMs)
+  const { post } = await sides.a.posts.create({ title: 'Post', status: 'published' }, { by: 'mo' })
+  const { id } = (await sides.a.comments.add(post.id, hello, approved))!.comment
+  const expectAfterHeal = async (status: CommentStatus): Promise<void> => {
+    await sides.heal()
+    for (const side of [sides.a, sides.b]) {
+      expect((await side.comments.read(id))?.status).toBe(status)
+      const { comments } = await side.comments.ofPost(post.id, { limit: 9, all: true })
+      expect(comments.map((each) => each.status)).toEqual(status === 'deleted' ? [] : [status])
+    }
+    expect(await sides.a.jobs.verify()).toEqual([])
+  }
+  return { ...sides, id, postId: post.id, expectAfterHeal }
+}
+
+const concurrentWrites: Record<string, (blog: Blog, id: string) => Promise<unknown>> = {
+  'an unchecked edit': (blog, id) => blog.comments.edit(id, { body: 'Edited' }),
+  async 'edits that pass the spam check'(blog, id) {
+    for (const body of ['One', 'Two']) await blog.comments.edit(id, { body }, approved)
+  },
+  async 'a delete followed by an approval'(blog, id) {
+    await blog.comments.moderate(id, 'deleted', 'mo')
+    await blog.comments.moderate(id, 'approved', 'mo')
+  },
+}
+
+describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) => {
+  describe.each([
+    ['deleted', 'mo'],
+    ['deleted', 'author'],
+    ['spam', 'mo'],
+    ['pending', 'mo'],
+  ] as const)('the status %s, set by %s,', (status, by) => {
+    test.each(Object.entries(concurrentWrites))(
+      'survives %s and can then be reversed',
+      async (_name, write) => {
+        const { a, b, heal, id, expectAfterHeal } = await setUp(skewMs)
+        await heal()
+        await a.comments.moderate(id, status, by)
+        await write(b, id)
+        await expectAfterHeal(status)
+        await a.comments.moderate(id, 'approved', 'mo')
+        await expectAfterHeal('approved')
+      },
+    )
+
+    test('survives a retry of the submission', async () => {
+      const { a, b, id, postId, expectAfterHeal } = await setUp(skewMs)
+      await a.comments.moderate(id, status, by)
+      await b.comments.add(postId, hello, approved)
+      await expectAfterHeal(status)
+    })
+  })
+
+  test('an edit of spam stays held although the other side approves the same edit', async () => {
+    const { a, b, heal, id, expectAfterHeal } = await setUp(skewMs)
+    await heal()
+    await a.comments.moderate(id, 'spam', 'mo')
+    for (const side of [a, b]) await side.comments.edit(id, { body: 'Edited' }, approved)
+    await expectAfterHeal('pending')
+  })
+})
+
+test.each(['this version', 'an earlier version'])(
+  'importing a later approval exported by %s keeps a comment deleted',
+  async (version) => {
+    const { a, b, heal, id, postId } = await setUp(60_000)
+    await heal()
+    await a.comments.moderate(id, 'deleted', 'mo')
+    await b.comments.edit(id, { body: 'Edited' }, approved)
+    const key = `${postId}/${id}`
+    const { siblings } = (await b.store.get({ type: 'comments', bucket: 'blog', key }))!
+    const value = JSON.parse(Buffer.from(siblings[0]!.value).toString()) as object
+    const json = JSON.stringify(
+      version === 'this version' ? value : { ...value, decisions: undefined },
+    )
+    await a.copies.bring({ type: 'comments', key, json })
+    expect(await a.comments.read(id)).toMatchObject({ status: 'deleted', body: 'Edited' })
+  },
+)
