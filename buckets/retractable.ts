@@ -122,6 +122,11 @@ export function mergeRetractable<W extends Clocked>(
   return { ...write, clock: latest.write.clock, causal }
 }
 
+/** The concurrent writes that the register holds, oldest first. */
+export function readHeads<W extends Clocked>(register: Retractable<W>): readonly Head<W>[] {
+  return unpack<W>(register).heads
+}
+
 function unpack<W extends Clocked>(
   register: Retractable<W>,
 ): History & { readonly heads: readonly Head<W>[] } {

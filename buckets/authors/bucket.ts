@@ -11,7 +11,15 @@ import { limits } from '../../src/kernel/limits.ts'
 import { authorType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergePasskeys, passkeySetSchema, type PasskeySet } from './passkeys.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import {
+  emailSchema,
+  mergeGenerations,
+  mergePasswordAndEmail,
+  passwordSchema,
+  type Credentials,
+} from './credentials.ts'
+import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 
 export type Role = 'admin' | 'editor' | 'author'
 
@@ -21,22 +29,16 @@ export interface RivalAccount {
   readonly createdAtMs: number
 }
 
-export interface AuthorValue {
+export interface AuthorValue extends Credentials {
   readonly schema: 1
   readonly name: string
   /** A ULID. If two accounts have the same name, the one with the smaller id is kept (`mergeAuthors`). */
   readonly id?: string
   readonly createdAtMs: number
   /** `none`: the account is closed. */
-  readonly role: Register<Role | 'none'>
-  /** Password hash with its parameters; empty: there is no password. */
-  readonly password: Register<string>
+  readonly role: Retractable<Register<Role | 'none'>>
   readonly displayName: Register<string>
-  readonly email: Register<string>
   readonly url: Register<string>
-  /** The generation of sessions: each session stores it, and a new value ends them all. */
-  readonly sessions?: Register<string>
-  readonly passkeys?: PasskeySet
   readonly rivals?: readonly RivalAccount[]
 }
 
@@ -49,12 +51,14 @@ const authorSchema: z.ZodType<AuthorValue> = z.looseObject({
   name: z.string().min(1),
   id: z.exactOptional(z.string()),
   createdAtMs: timeMsSchema,
-  role: registerSchema<Role | 'none'>(z.enum(['admin', 'editor', 'author', 'none'])),
-  password: text,
+  role: retractableSchema(
+    registerSchema<Role | 'none'>(z.enum(['admin', 'editor', 'author', 'none'])),
+  ),
+  password: passwordSchema,
   displayName: text,
-  email: text,
+  email: emailSchema,
   url: text,
-  sessions: z.exactOptional(text),
+  sessions: z.exactOptional(retractableSchema(text)),
   passkeys: z.exactOptional(passkeySetSchema),
   rivals: z.exactOptional(z.array(rival)),
 })
@@ -85,7 +89,8 @@ const caution: Readonly<Record<AuthorValue['role']['value'], number>> = {
 }
 
 /**
- * Merges accounts: the later write of each field wins; if the clocks of two roles are equal, the one with fewer rights.
+ * Merges accounts: of concurrent roles the one with fewer rights wins, credentials follow `credentials.ts`, and of the
+ * other fields the later write wins.
  *
  * While servers cannot reach each other, two people can create accounts with the same name. These must not be mixed, or
  * one would get the other's rights with a password of their own. The account that was created first (the smaller id) is
@@ -114,12 +119,13 @@ function mergeRegisters(a: AuthorValue, b: AuthorValue): AuthorValue {
     name: a.name >= b.name ? a.name : b.name,
     ...(a.id === undefined ? {} : { id: a.id }),
     createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
-    role: later(a.role, b.role, ({ value }) => caution[value]),
-    password: later(a.password, b.password),
+    role: mergeRetractable(a.role, b.role, ({ value }) => caution[value]),
+    ...mergePasswordAndEmail(a, b),
     displayName: later(a.displayName, b.displayName),
-    email: later(a.email, b.email),
     url: later(a.url, b.url),
-    ...(sessions === undefined ? {} : { sessions: later(sessions, b.sessions ?? sessions) }),
+    ...(sessions === undefined
+      ? {}
+      : { sessions: mergeGenerations(sessions, b.sessions ?? sessions) }),
     ...(passkeys === undefined
       ? {}
       : { passkeys: mergePasskeys(passkeys, b.passkeys ?? passkeys) }),

@@ -17,6 +17,8 @@ export interface Passkey {
   readonly usedAtMs: number
   /** The authenticator's count of signatures; many leave it at 0. */
   readonly counter: number
+  /** Ids of the password writes it was added under (`credentials.ts`). Absent in writes of older servers. */
+  readonly passwordIds?: readonly string[]
 }
 
 export interface PasskeySet {
@@ -37,6 +39,7 @@ export const passkeySetSchema: z.ZodType<PasskeySet> = z.looseObject({
       addedAtMs: timeMsSchema,
       usedAtMs: timeMsSchema,
       counter: z.int().nonnegative(),
+      passwordIds: z.array(z.string()).exactOptional(),
     }),
   ),
   removed: z.array(z.string()),

@@ -7,8 +7,16 @@
  */
 
 import { accountId, accountName, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import {
+  passwordHashes,
+  validEmail,
+  withEmail,
+  withGeneration,
+  withPassword,
+} from '../../../buckets/authors/credentials.ts'
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
 import type { Register } from '../../../buckets/lattice.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
@@ -42,22 +50,19 @@ const roles: readonly Role[] = ['admin', 'editor', 'author']
 
 export function openAuthors(options: AuthorsOptions): Authors {
   const { source, passwords, clock, random } = options
-  /** The field to write in order to end every session. */
-  const ended = (clockOf: number, by: string): Pick<AuthorValue, 'sessions'> => ({
-    sessions: { value: freshId(clock, random), clock: clockOf, by },
-  })
   const update = async (
     name: string,
-    make: (value: AuthorValue, clockOf: number) => AuthorValue,
+    make: (value: AuthorValue, clockOf: number, id: string) => AuthorValue,
   ): Promise<AuthorView | undefined> => {
-    const value = await source.update(name, make)
+    const value = await source.update(name, (account, clockOf) =>
+      make(account, clockOf, freshId(clock, random)),
+    )
     return value && showAuthor(value)
   }
   const giveRole = (name: string, value: Role | 'none', by: string) =>
-    update(name, (account, clockOf) => ({
-      ...account,
-      role: { value, clock: clockOf, by },
-      ...ended(clockOf, by),
+    update(name, (account, clockOf, id) => ({
+      ...withGeneration(account, { value: id, clock: clockOf, by }),
+      role: writeRetractable(account.role, { value, clock: clockOf, by }, id),
     }))
 
   return {
@@ -92,10 +97,9 @@ export function openAuthors(options: AuthorsOptions): Authors {
       const issues = new Issues()
       const checked = checkProfile(issues, profile)
       issues.throwIfAny()
-      return update(name, (account, clockOf) => ({
-        ...account,
-        ...profileRegisters(checked, clockOf, by),
-      }))
+      return update(name, (account, clockOf, id) =>
+        withProfile(account, checked, { clock: clockOf, by }, id),
+      )
     },
 
     async setPassword(name, password, by) {
@@ -105,11 +109,10 @@ export function openAuthors(options: AuthorsOptions): Authors {
       await checkPassword(options, issues, password, [accountName(name), displayName, email])
       issues.throwIfAny()
       const value = await passwords.hash(passwordForm(password))
-      return update(name, (account, clockOf) => ({
-        ...account,
-        password: { value, clock: clockOf, by },
-        ...ended(clockOf, by),
-      }))
+      return update(name, (account, clockOf, id) => {
+        const signedOut = withGeneration(account, { value: id, clock: clockOf, by })
+        return withPassword(signedOut, { value, clock: clockOf, by }, id)
+      })
     },
 
     async setRole(name, role, by) {
@@ -159,7 +162,7 @@ async function addAccount(
     if (there !== undefined && there.role.value !== 'none') return undefined
     const register = <T>(value: T): Register<T> => ({ value, clock: clockOf, by })
     const empty = register('')
-    return {
+    const account: AuthorValue = {
       schema: 1,
       name,
       id,
@@ -167,15 +170,15 @@ async function addAccount(
       displayName: empty,
       email: empty,
       url: empty,
+      password: { ...empty, clock: 0 },
       ...there,
       // The name may be another person's now.
       // defence: passkeys-of-a-closed-account
       ...withoutPasskeys(there?.passkeys),
-      role: register(role),
-      password: register(hash),
-      ...profileRegisters(profile, clockOf, by),
-      sessions: register(id),
+      role: writeRetractable(there?.role, register<Role | 'none'>(role), id),
     }
+    const opened = withProfile(account, profile, { clock: clockOf, by }, id)
+    return withPassword(withGeneration(opened, register(id)), register(hash), id)
   })
   // Another account of this name was stored before; it was not found when we read.
   if (stored?.sessions?.value !== id) {
@@ -191,11 +194,16 @@ async function verify(
 ): Promise<AuthorView | undefined> {
   const value = await source.read(name)
   const isOpen = value !== undefined && value.role.value !== 'none'
+  const [hash = '', ...concurrent] = isOpen ? passwordHashes(value) : []
   // defence: time-of-unknown-names
   const text = passwordForm(password)
-  const { isRight, isDated } = await passwords.verify(text, isOpen ? value.password.value : '')
+  const { isRight, isDated } = await passwords.verify(text, hash)
   if (!isOpen || !isRight) return undefined
-  if (isDated) {
+  for (const other of concurrent) {
+    if (!(await passwords.verify(text, other)).isRight) return undefined
+  }
+  // Concurrent hashes stay as they are until the next password change.
+  if (isDated && value.password.causal?.heads === undefined) {
     strengthen(source, value, await passwords.hash(text)).catch((error: unknown) => {
       log.write('warn', 'a password could not be stored with its new parameters', {
         error: String(error),
@@ -221,13 +229,17 @@ async function strengthen(
   })
 }
 
-function profileRegisters(
-  profile: Partial<AuthorProfile>,
-  clock: number,
-  by: string,
-): Partial<Pick<AuthorValue, keyof AuthorProfile>> {
-  const entries = Object.entries(profile).map(([field, value]) => [field, { value, clock, by }])
-  return Object.fromEntries(entries) as Partial<Pick<AuthorValue, keyof AuthorProfile>>
+function withProfile(
+  account: AuthorValue,
+  { displayName, url, email }: Partial<AuthorProfile>,
+  write: Omit<Register<string>, 'value'>,
+  nonce: string,
+): AuthorValue {
+  return {
+    ...(email === undefined ? account : withEmail(account, { ...write, value: email }, nonce)),
+    ...(displayName === undefined ? {} : { displayName: { ...write, value: displayName } }),
+    ...(url === undefined ? {} : { url: { ...write, value: url } }),
+  }
 }
 
 export function showAuthor(value: AuthorValue): AuthorView {
@@ -237,7 +249,7 @@ export function showAuthor(value: AuthorValue): AuthorView {
     role: value.role.value,
     hasPassword: value.password.value !== '',
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
-    email: value.email.value,
+    email: validEmail(value),
     url: value.url.value,
     createdAt: new Date(value.createdAtMs).toISOString(),
     generation: value.sessions?.value ?? '',

@@ -1,6 +1,7 @@
 /** Adds, lists and removes the passkeys in an account's value (`buckets/authors/passkeys.ts`). */
 
 import type { AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { passwordIds, validPasskeys } from '../../../buckets/authors/credentials.ts'
 import {
   mergePasskeys,
   noPasskeys,
@@ -17,9 +18,19 @@ import { showAuthor } from './authors.ts'
 const passkeysMax = 200
 /** A use further ahead was recorded by a wrong clock, and must not lock the passkey until then. */
 const aheadMsMax = 3_600_000
+/** A WebAuthn credential id has at most 1,023 bytes. */
+const idPattern = /^[\w-]{1,1364}$/
+
+function isStored({ passkeys = noPasskeys }: AuthorValue, id: string): boolean {
+  return passkeys.live.some((passkey) => passkey.id === id)
+}
+
+function isFull({ passkeys = noPasskeys }: AuthorValue): boolean {
+  return passkeys.live.length + passkeys.removed.length >= passkeysMax
+}
 
 function livePasskeys(account: AuthorValue | undefined): readonly Passkey[] {
-  return account?.role.value === 'none' ? [] : (account?.passkeys?.live ?? [])
+  return account === undefined || account.role.value === 'none' ? [] : validPasskeys(account)
 }
 
 function merged(account: AuthorValue, change: Partial<PasskeySet>): AuthorValue {
@@ -36,17 +47,16 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
       const agent = passkey.agent.slice(0, limits.sessionAgentCharsMax)
       const added = { ...passkey, agent, addedAtMs: clock.nowMs(), usedAtMs: 0 }
       const stored = await accounts.update(name, (account) => {
-        const { live, removed } = account.passkeys ?? noPasskeys
-        const isKnown = live.some(({ id }) => id === added.id)
-        const isFull = live.length + removed.length >= passkeysMax
-        return isKnown || isFull ? account : merged(account, { live: [added] })
+        if (isStored(account, added.id) || isFull(account)) return account
+        return merged(account, { live: [{ ...added, passwordIds: passwordIds(account) }] })
       })
       return livePasskeys(stored).some(({ id }) => id === added.id)
     },
 
     async remove(name, id) {
+      // An unknown id is recorded too: the passkey may not have reached this server yet.
       await accounts.update(name, (account) =>
-        livePasskeys(account).some((each) => each.id === id)
+        isStored(account, id) || (idPattern.test(id) && !isFull(account))
           ? merged(account, { removed: [id] })
           : account,
       )

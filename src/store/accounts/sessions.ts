@@ -13,6 +13,7 @@
  */
 
 import { accountName } from '../../../buckets/authors/bucket.ts'
+import { withGeneration } from '../../../buckets/authors/credentials.ts'
 import {
   isLive,
   sessionField,
@@ -91,10 +92,9 @@ export function openSessions(options: SessionsOptions): Sessions {
     },
 
     async endAll(name, by) {
-      const value = await accounts.update(name, (account, at) => ({
-        ...account,
-        sessions: { value: freshId(clock, random), clock: at, by },
-      }))
+      const value = await accounts.update(name, (account, at) =>
+        withGeneration(account, { value: freshId(clock, random), clock: at, by }),
+      )
       return value && showAuthor(value)
     },
 

@@ -218,6 +218,8 @@ export async function act(visit: AdminForm): Promise<Response> {
   const account = await authors.read(name)
   if (account === undefined) return show(visit, { refusal: fill(words.noAccount, { name }) })
   if (account.name === signedIn.name) return show(visit, { refusal: words.ownAccount })
+  // Closed accounts have no role form, so the page is stale and must not reopen the account.
+  if (what === 'role' && account.role === 'none') return show(visit, { refusal: words.pageChanged })
   const by = signedIn.name
   if (what === 'link') return show(visit, { link: linkFor(visit, account) })
   if (what === 'role' && isRole(role)) await authors.setRole(account.name, role, by)

@@ -123,6 +123,8 @@ describe('an administrator', () => {
     expect(await said(await send({ do: 'close', name: 'bob' }))).toContain(
       'cannot sign in any more',
     )
+    await send({ do: 'role', name: 'bob', role: 'admin' })
+    expect((await app.blog.authors.read('bob'))?.role, 'after a stale role form').toBe('none')
     await linkIn(await invite('bob', 'author'))
     expect(await app.blog.authors.read('bob')).toMatchObject({ role: 'author', hasPassword: false })
   })
