@@ -1,0 +1,108 @@
+/** The merge laws for comments and accounts with causal histories. */
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+
+import { authors, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { withEmail, withGeneration, withPassword } from '../../../buckets/authors/credentials.ts'
+import type { Bucket } from '../../../buckets/bucket.ts'
+import {
+  commentClock,
+  comments,
+  editText,
+  moderate,
+  newComment,
+  textHash,
+} from '../../../buckets/comments/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
+
+type Write<T> = (value: T, nowMs: number, nonce: string) => T
+
+/** Applies random writes and merges to three replicas, then checks the laws on the results. */
+function checkLaws<T>(
+  bucket: Bucket<T>,
+  initial: fc.Arbitrary<T>,
+  writes: readonly Write<T>[],
+): void {
+  const merge = (a: T, b: T): T => bucket.merge(a, b)
+  const replica = fc.constantFrom(0, 1, 2)
+  const steps = fc.array(
+    fc.tuple(replica, fc.oneof(replica, fc.constantFrom(...writes)), fc.nat(9)),
+    { maxLength: 16, size: 'max' },
+  )
+  const property = fc.property(
+    fc.tuple(initial, initial, initial),
+    steps,
+    ([...replicas], history) => {
+      for (const [index, [at, step, nowMs]] of history.entries()) {
+        replicas[at] =
+          typeof step === 'number'
+            ? merge(replicas[at], replicas[step])
+            : step(replicas[at], nowMs, String(index))
+      }
+      const [a, b, c] = replicas
+      expect(merge(a, a)).toEqual(a)
+      expect(merge(a, b)).toEqual(merge(b, a))
+      expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)))
+      expect(bucket.parse(bucket.encode(merge(a, b)))).toEqual({
+        kind: 'value',
+        value: merge(a, b),
+      })
+    },
+  )
+  fc.assert(property, { seed: 1, numRuns: 400 })
+}
+
+test('comments obey the merge laws after retries, edits and decisions', () => {
+  const statuses = ['approved', 'pending', 'spam', 'deleted'] as const
+  const submitted = fc
+    .tuple(fc.nat(5), fc.constantFrom(...statuses))
+    .map(([createdAtMs, status]) =>
+      newComment(
+        { id: 'c', postId: 'p', parent: null, createdAtMs },
+        { author: 'Ana', email: '', url: '', body: 'a', clock: createdAtMs + 1 },
+        { status, by: 'check' },
+      ),
+    )
+  const after = (value: CommentValue, nowMs: number) => nextClock(nowMs, [commentClock(value)])
+  const edit =
+    (body: string): Write<CommentValue> =>
+    (value, nowMs) =>
+      editText(value, { ...value.text, body, clock: after(value, nowMs) })
+  const decisions = statuses.map(
+    (status): Write<CommentValue> =>
+      (value, nowMs, nonce) =>
+        moderate(
+          value,
+          { status, by: 'mo', judged: textHash(value.text), clock: after(value, nowMs) },
+          nonce,
+        ),
+  )
+  checkLaws(comments, submitted, [edit('a'), edit('b'), ...decisions])
+})
+
+test('accounts obey the merge laws after changes of role and credentials', () => {
+  const empty = { value: '', clock: 1, by: 'mo' }
+  const account: AuthorValue = {
+    schema: 1,
+    name: 'ana',
+    createdAtMs: 0,
+    role: { ...empty, value: 'editor' },
+    password: empty,
+    displayName: empty,
+    email: empty,
+    url: empty,
+  }
+  checkLaws(authors, fc.constant(account), [
+    (value, clock, id) => withGeneration(value, { value: id, clock, by: 'ana' }),
+    (value, clock, id) => withEmail(value, { value: id, clock, by: 'ana' }, id),
+    (value, clock, id) => withPassword(value, { value: id, clock, by: 'ana' }, id),
+    (value, clock, id) => withPassword(value, { value: id, clock, by: 'operator' }, id),
+    ...(['admin', 'none'] as const).map((role): Write<AuthorValue> => (value, clock, id) => ({
+      ...value,
+      role: writeRetractable(value.role, { value: role, clock, by: 'mo' }, id),
+    })),
+  ])
+})
