@@ -158,21 +158,32 @@ describe('while an index lacks comments that a returned node has missed', () => 
 })
 
 test.each([
-  ['by its id', {}],
-  ['as it was shown', { was: 'pending' } as const],
-])('a decision %s stands, also where an old copy had it already', async (_, pick) => {
-  const { riak, blog, post } = await stage()
-  const { comment } = (await blog.comments.add(post.id, says('hello'), approved))!
-  const at = { type: 'comments', bucket: blog.site, key: `${post.id}/${comment.id}` }
-  const old = await riak.get(at)
-  await blog.comments.moderate(comment.id, 'pending', 'ann')
-  const lateGet = ({ type }: { readonly type: string }): Fetched | undefined =>
-    type === 'comments' ? old : undefined
-  const other = await blogOn(interceptRiak(riak, { lateGet }), { isSingleNode: false })
-  riak.setHealth(2, 3)
-  await other.comments.moderate(comment.id, 'approved', 'eve', pick)
-  expect((await blog.comments.read(comment.id))?.status).toBe('approved')
-})
+  ['marking as spam wins', 'spam', 'approved', {}, 'spam'],
+  ['marking as spam from the queue wins', 'spam', 'approved', { was: 'approved' }, 'spam'],
+  ['approving loses to an unapproval', 'approved', 'pending', {}, 'pending'],
+  [
+    'approving from the queue loses to an unapproval',
+    'approved',
+    'pending',
+    { was: 'pending' },
+    'pending',
+  ],
+] as const)(
+  'on a stale replica that already has that status, %s',
+  async (_, status, unseen, pick, expected) => {
+    const { riak, blog, post } = await stage()
+    const { comment } = (await blog.comments.add(post.id, says('hello'), { verdict: status }))!
+    const at = { type: 'comments', bucket: blog.site, key: `${post.id}/${comment.id}` }
+    const old = await riak.get(at)
+    await blog.comments.moderate(comment.id, unseen, 'ann')
+    const lateGet = ({ type }: { readonly type: string }): Fetched | undefined =>
+      type === 'comments' ? old : undefined
+    const other = await blogOn(interceptRiak(riak, { lateGet }), { isSingleNode: false })
+    riak.setHealth(2, 3)
+    await other.comments.moderate(comment.id, status, 'eve', pick)
+    expect((await blog.comments.read(comment.id))?.status).toBe(expected)
+  },
+)
 
 test('a comment is edited at another server while no index answers, by the post that its address names', async () => {
   const { riak, blog, post } = await stage()
