@@ -1,5 +1,7 @@
 /** Plain texts: lines as people type them, words to search for, addresses, numbers in words, and escaping for HTML. */
 
+import { decodeHTMLStrict } from 'entities/decode'
+
 /**
  * Tidies a text of one line: a title, tag, name or address.
  *
@@ -224,20 +226,7 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (char) => entities[char] ?? char)
 }
 
-const namedEntities: Readonly<Record<string, string>> = {
-  amp: '&',
-  lt: '<',
-  gt: '>',
-  quot: '"',
-  apos: "'",
-  nbsp: '\u00a0',
-}
-
-/** The entities that our own renderers write; others stay as they are. */
+/** Decodes the character references that end in a semicolon. */
 export function unescapeHtml(text: string): string {
-  return text.replace(/&(?:#(\d{1,7})|#x([0-9a-f]{1,6})|(\w+));/gi, (whole, decimal, hex, name) => {
-    if (name !== undefined) return namedEntities[String(name)] ?? whole
-    const code = decimal !== undefined ? Number(decimal) : Number.parseInt(String(hex), 16)
-    return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : whole
-  })
+  return decodeHTMLStrict(text)
 }

@@ -49,7 +49,9 @@ export function renderPostMarkdown(source: string): string {
         heading(token) {
           const { tokens, depth } = token
           const html = this.parser.parseInline(tokens)
-          const words = unescapeHtml(html.replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, ''))
+          const text = html.replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
+          // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
+          const words = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
           if (words.trim() === '' && !html.includes('<img')) return ''
           const made = headingId(words)
           formerIds.remember(made, words)
