@@ -274,16 +274,27 @@ function directiveHtml(stated: string, words: string, lines: Lines, text: Text):
   if (name === 'math') {
     return `<p>${escapeText(`$$${[words, ...body].join(' ').trim()}$$`)}</p>`
   }
-  if (name === 'csv-table') {
-    const rows = csvRows([options.get('header') ?? '', ...body].join('\n').trim())
-    return tableHtml(
-      rows.map((row) => row.map((cell) => escapeText(cell.trim()))),
-      1,
-    )
-  }
+  if (name === 'csv-table') return title('strong', words) + csvTableHtml(options, body, text)
   if (unseen.test(name)) return ''
   return (
     title('strong', /^(?:rubric|centered|sidebar|table)$/.test(name) ? words : '') + inner(body)
+  )
+}
+
+function csvTableHtml(options: ReadonlyMap<string, string>, body: Lines, text: Text): string {
+  // Tabs have been expanded to spaces by now.
+  const delimiter = (options.get('delim') || ',')
+    .replace('space', ' ')
+    .replace('tab', ' '.repeat(8))
+  const quote = options.get('quote') || '"'
+  const header = options.get('header') ?? ''
+  const rows = [
+    ...csvRows(header, header.includes(delimiter) ? delimiter : ',', quote),
+    ...csvRows(body.join('\n'), delimiter, quote),
+  ]
+  return tableHtml(
+    rows.map((row) => row.map((cell) => inlineHtml(cell.trim(), text))),
+    1,
   )
 }
 

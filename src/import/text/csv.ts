@@ -1,5 +1,7 @@
 /** Rows with named columns, and tables as text: CSV, with commas, semicolons or tabs between the cells. Source: RFC 4180. */
 
+import { CsvError, parse, type Options } from 'csv-parse/sync'
+
 /** The names in a list with blanks between them. */
 export type Column<List extends string> = List extends `${infer First} ${infer Rest}`
   ? First | Column<Rest>
@@ -17,18 +19,33 @@ export function rowOf<List extends string>(
   return row as Row<List>
 }
 
-/** @returns the cells of each row; quotes around them are gone. */
-export function csvRows(text: string, separator = ','): readonly (readonly string[])[] {
-  const cell = new RegExp(
-    `(?:"([^"]*(?:""[^"]*)*)"|([^"${separator}\\r\\n][^${separator}\\r\\n]*)?)(${separator}|\\r?\\n|\\r|$)`,
-    'g',
-  )
-  const rows: string[][] = [[]]
-  for (const [, quoted, plain = '', end] of text.matchAll(cell)) {
-    rows.at(-1)?.push(quoted?.replaceAll('""', '"') ?? plain)
-    if (end !== separator) rows.push([])
+/**
+ * Parses a table, skipping blank rows. Hand-written tables have spaces around quoted cells, and TSV has quotes that are
+ * ordinary text, so increasingly lenient dialects are tried. The last one accepts any input.
+ */
+export function csvRows(
+  text: string,
+  separator = ',',
+  quote = '"',
+): readonly (readonly string[])[] {
+  const parseAs = (dialect: Options): readonly (readonly string[])[] =>
+    parse(text, {
+      bom: true,
+      delimiter: separator,
+      record_delimiter: ['\r\n', '\n', '\r'],
+      relax_column_count: true,
+      skip_empty_lines: true,
+      ...dialect,
+    }).filter((row) => row.some((cell) => cell.trim() !== ''))
+  const canTrim = separator.trim() !== ''
+  for (const dialect of [{ trim: canTrim }, { ltrim: canTrim, relax_quotes: true }]) {
+    try {
+      return parseAs({ quote, escape: quote, ...dialect })
+    } catch (error) {
+      if (!(error instanceof CsvError)) throw error
+    }
   }
-  return rows.filter((row) => row.some((value) => value.trim() !== ''))
+  return parseAs({ quote: false })
 }
 
 /** Where a comma stands within numbers, spreadsheets write semicolons between cells. */
