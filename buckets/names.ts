@@ -117,9 +117,17 @@ export function namesOfTags(tagged: Tagged): readonly string[] {
 /** What follows a name after a comma, and is nobody. */
 const suffixes: ReadonlySet<string> = new Set(['jr', 'sr', 'phd', 'ph-d', 'md', 'inc', 'ltd'])
 
-/** `Ana Lund, Ben` names two. */
+/** A comma, "and" or "&", unless it is inside parentheses. */
+const authorSeparator = /(?:,? (?:and|&) |, )(?![^()]*[)])/g
+
+/** `Ana Lund, Ben and Cem (Lab, Oslo)` names three authors. */
 export function namesInByline(byline: string): readonly string[] {
-  return byline.split(', ')
+  return byline.split(authorSeparator)
+}
+
+/** The text between the names that {@link namesInByline} returns. */
+export function separatorsInByline(byline: string): readonly string[] {
+  return byline.match(authorSeparator) ?? []
 }
 
 /** `Ana Lund` → `ana-lund`, as in addresses and names of listings. `""`: it has no page. */

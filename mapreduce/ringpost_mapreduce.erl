@@ -273,7 +273,8 @@ current(_Status, _Kind, _Unlisted, _Time, _Others) ->
 %% Source: `buckets/names.ts'.
 author_keys(Byline) ->
     Nobody = [<<>>, <<"jr">>, <<"sr">>, <<"phd">>, <<"ph-d">>, <<"md">>, <<"inc">>, <<"ltd">>],
-    Keys = [author_key(Name) || Name <- binary:split(Byline, <<", ">>, [global])],
+    Names = re:split(Byline, "(?:,? (?:and|&) |, )(?![^()]*[)])", [{return, binary}]),
+    Keys = [author_key(Name) || Name <- Names],
     [Key || Key <- Keys, not lists:member(Key, Nobody)].
 
 author_key(Name) ->

@@ -148,7 +148,7 @@ function placeRows(post, wanted) {
     for (var tag = 0; tag < fields.tags.length; tag++) {
       addPlace(rows, post, wanted, 'tag/' + fields.tags[tag], atMs, 1)
     }
-    var names = fields.author.split(', ')
+    var names = fields.author.split(/(?:,? (?:and|&) |, )(?![^()]*[)])/)
     for (var name = 0; name < names.length; name++) {
       var key = authorKey(names[name])
       if (key !== '') addPlace(rows, post, wanted, 'author/' + key, atMs, 1)

@@ -41,7 +41,15 @@ const fields: fc.Arbitrary<PostFields> = fc.record({
   slug: text(8),
   status: fc.constantFrom('published', 'published', 'published', 'draft', 'deleted'),
   kind: fc.constantFrom('post', 'post', 'post', 'page'),
-  author: fc.oneof(text(5), fc.constantFrom('Ana Lund, BEN-, ana  lund', ' É. Roy, Jr.', '?, ')),
+  author: fc.oneof(
+    text(5),
+    fc.constantFrom(
+      'Ana Lund, BEN-, ana  lund',
+      ' É. Roy, Jr.',
+      '?, ',
+      'Al and Bo, & É (X, Y and Z), and C) & (D',
+    ),
+  ),
   pinned: fc.boolean(),
   unlisted: fc.constantFrom(false, false, false, true),
   publishedAt: fc.option(

@@ -3,7 +3,13 @@
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { tagName, authorKey, namesInByline, type Tagged } from '../../../buckets/names.ts'
+import {
+  tagName,
+  authorKey,
+  namesInByline,
+  separatorsInByline,
+  type Tagged,
+} from '../../../buckets/names.ts'
 import { upperFirst } from '../../kernel/text.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import { postPath, tagPath, authorPath } from '../common/links.ts'
@@ -194,11 +200,12 @@ function signers({ author, kind, unlisted = false }: Signed) {
 }
 
 export function AuthorLinks({ post }: { post: Signed }): Child {
+  const separators = separatorsInByline(post.author)
   return (
     <>
       {signers(post).map(({ name, path }, at) => (
         <>
-          {at === 0 ? null : ', '}
+          {separators[at - 1]}
           {path === undefined ? (
             name
           ) : (

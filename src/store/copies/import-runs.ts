@@ -23,7 +23,7 @@ export const wholeMark = 'sweep/whole'
  * Key of the time when all posts of older versions recorded the listings that are new to them (`../upkeep/sweeper.ts`).
  * A new kind of listing needs a new key.
  */
-export const relatedMark = 'relate/authors'
+export const relatedMark = 'relate/coauthors'
 
 export function openImportRuns({
   riak,
