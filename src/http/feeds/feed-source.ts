@@ -1,6 +1,7 @@
 /** The content of a feed in any format: the newest posts of a listing, in full up to a total size. */
 
 import { markOf } from '../../../buckets/media/addresses.ts'
+import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
 import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -8,7 +9,7 @@ import { limits } from '../../kernel/limits.ts'
 import { ownAddress, parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-cuts.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
-import type { AnyListing, PostView } from '../../store/blog/blog.ts'
+import type { AnyListing, ListingPage, PostView } from '../../store/blog/blog.ts'
 import type { Frame } from '../common/frame.ts'
 import { postPath } from '../common/links.ts'
 import { readEntries } from '../common/read-entries.ts'
@@ -18,6 +19,9 @@ import { withKindFields } from '../pages/kind-fields.tsx'
 
 /** Posts in a feed. */
 const feedPosts = 20
+/** A podcast feed looks for episodes among this many older posts, one batch at a time. */
+const olderPostsMax = 2_000
+const olderPostsPerBatch = 100
 /** A longer feed contains only summaries. */
 const feedCharsMax = 1_048_576
 
@@ -43,6 +47,7 @@ export interface FeedEntry {
 interface Episode {
   readonly url: string
   readonly type: string
+  /** 0 if unknown, as RSS requires a length. */
   readonly bytes: number
 }
 
@@ -108,13 +113,43 @@ export function newest(times: readonly string[]): string {
   return times.reduce((max, at) => (at > max ? at : max), '1970-01-01T00:00:00.000Z')
 }
 
-/** Only uploaded sounds get a player (`markdown/sanitize.ts`). @param page - address of the post. */
+/** The first audio player of a rendered post. @param page - URL of the post. */
 async function episodeIn(web: Web, html: string, page: string): Promise<Episode | undefined> {
-  const source = unescapeHtml(/<audio src="([^"]+)"/.exec(html)?.[1] ?? '')
-  const [mark, url] = [markOf(source), parseUrl(source, page)?.href]
-  if (mark === undefined || url === undefined) return undefined
-  const file = await web.blog.media.open(mark).catch(ignoreStoreError)
-  return file && { url, type: file.contentType, bytes: file.byteLength }
+  const [tag, source = ''] = /<audio src="([^"]+)"[^>]*>/.exec(html) ?? []
+  const url = parseUrl(unescapeHtml(source), page)
+  if (tag === undefined || url === undefined) return undefined
+  const mark = url.host === parseUrl(page)?.host ? markOf(url.pathname) : undefined
+  if (mark !== undefined) {
+    const file = await web.blog.media.open(mark).catch(ignoreStoreError)
+    return file && { url: url.href, type: file.contentType, bytes: file.byteLength }
+  }
+  return {
+    url: url.href,
+    type: / data-type="([^"]+)"/.exec(tag)?.[1] ?? contentTypeOf(url.pathname) ?? 'audio/mpeg',
+    bytes: Number(/ data-bytes="(\d+)"/.exec(tag)?.[1] ?? 0),
+  }
+}
+
+const mayHaveAudio = (post: PostView | undefined): boolean => /<audio\b/i.test(post?.body ?? '')
+
+/** The posts of the first page, then older ones with audio for as long as each batch has some: podcast apps need all episodes. */
+async function readFeedPosts(
+  web: Web,
+  name: AnyListing,
+  first: ListingPage,
+): ReturnType<typeof readEntries> {
+  let batch = await readEntries(web, first.entries)
+  const [posts, unread] = [[...batch.posts], [...batch.unread]]
+  let cursor = first.next
+  for (let read = 0; read < olderPostsMax; read += olderPostsPerBatch) {
+    if (cursor === null || !batch.posts.some(mayHaveAudio)) break
+    const page = await web.blog.listings.page(name, { limit: olderPostsPerBatch, cursor })
+    batch = await readEntries(web, page.entries)
+    posts.push(...batch.posts.filter(mayHaveAudio))
+    unread.push(...batch.unread)
+    cursor = page.next
+  }
+  return { posts, unread }
 }
 
 async function toEntry(
@@ -151,7 +186,7 @@ export async function readFeed(
     web.blog.listings.page(name, { limit: feedPosts }),
   ])
   const { settings } = frame
-  const { posts, unread } = await readEntries(web, listing.entries)
+  const { posts, unread } = await readFeedPosts(web, name, listing)
   // A listing may still name a post that was just withdrawn.
   const nowMs = web.clock.nowMs()
   const shown = posts.flatMap((post) => (post && isListed(post, nowMs) ? [post] : []))
@@ -159,7 +194,8 @@ export async function readFeed(
   const entries: FeedEntry[] = []
   for (const post of shown) {
     chars += post.body.length
-    entries.push(await toEntry(web, frame, post, chars <= feedCharsMax))
+    const entry = await toEntry(web, frame, post, chars <= feedCharsMax)
+    if (entries.length < feedPosts || entry.episode !== undefined) entries.push(entry)
   }
   const label =
     name.kind === 'all' ? 'all' : name.kind === 'tag' ? `tag/${name.tag}` : `author/${name.author}`

@@ -32,7 +32,7 @@ export function jsonFeed(web: Web, feed: Feed): Page {
         {
           url: entry.episode.url,
           mime_type: entry.episode.type,
-          size_in_bytes: entry.episode.bytes,
+          size_in_bytes: entry.episode.bytes || undefined,
         },
       ],
     })),

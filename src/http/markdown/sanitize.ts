@@ -3,12 +3,14 @@
  * that nothing in a post, a comment or an import can run.
  *
  * In the same pass headings get consecutive levels below the page's own, ids are made unique, a heading's link to
- * itself follows its id, images are loaded lazily, and embeds become links, except for uploaded films and sounds.
+ * itself follows its id, images are loaded lazily, and embeds become links, except for audio and video files.
  */
 
 import sanitizeHtml from 'sanitize-html'
 
 import { markOf } from '../../../buckets/media/addresses.ts'
+import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { parseUrl } from '../../kernel/text.ts'
 import { playerOf } from './players.ts'
 
 export type Flavour = 'post' | 'comment'
@@ -106,6 +108,26 @@ function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
   return kept
 }
 
+/** @returns undefined unless the element is an audio or video player with a source that it can play. */
+function playerAttributes(tagName: string, attributes: Attributes): Attributes | undefined {
+  if (tagName !== 'audio' && tagName !== 'video') return undefined
+  const { src = '', 'data-bytes': bytes = '', 'data-type': type = '' } = attributes
+  if (markOf(src) !== undefined)
+    return { src, controls: '', preload: tagName === 'video' ? 'metadata' : 'none' }
+  const url = parseUrl(src.replace(/^\/\//, 'https://'))
+  if (url === undefined || !/^https?:$/.test(url.protocol) || playerOf(src) !== undefined)
+    return undefined
+  if ((type || contentTypeOf(url.pathname))?.startsWith(tagName) === false) return undefined
+  return {
+    src: url.href,
+    controls: '',
+    // The browser contacts the other host only when the reader presses play.
+    preload: 'none',
+    ...(/^\d{1,12}$/.test(bytes) && { 'data-bytes': bytes }),
+    ...(/^audio\/[\w.+-]{1,40}$/.test(type) && { 'data-type': type }),
+  }
+}
+
 function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Transformer> {
   const outline = createOutline()
   const uniqueId = createIds()
@@ -123,11 +145,8 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
   }
   const embed: sanitizeHtml.Transformer = (tagName, attribs) => {
     const href = attribs['src'] ?? attribs['data'] ?? ''
-    // Uploaded films and sounds keep their player.
-    if (flavour === 'post' && /^(?:audio|video)$/.test(tagName) && markOf(href) !== undefined) {
-      const preload = tagName === 'video' ? 'metadata' : 'none'
-      return { tagName, attribs: { src: href, controls: '', preload } }
-    }
+    const player = flavour === 'post' ? playerAttributes(tagName, attribs) : undefined
+    if (player !== undefined) return { tagName, attribs: player }
     if (href === '') return { tagName: 'span', attribs: {} }
     const text = playerOf(href)?.name ?? href
     // The code that sites hand out has their player's name for a title, or the film's.
@@ -168,7 +187,7 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
   '*': ['id', 'lang', 'dir', 'title'],
   a: ['href', 'rel', 'hreflang', 'class', 'aria-label', 'data-card', 'data-frame'],
   img: ['src', 'srcset', 'sizes', 'alt', 'width', 'height', 'loading', 'decoding'],
-  audio: ['src', 'controls', 'preload'],
+  audio: ['src', 'controls', 'preload', 'data-bytes', 'data-type'],
   video: ['src', 'controls', 'preload'],
   blockquote: ['cite'],
   q: ['cite'],

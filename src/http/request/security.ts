@@ -59,7 +59,7 @@ export function contentSecurityPolicy(options: {
   readonly hasOwnScript?: boolean
   /** Pages of other sites that a card of this page may open. */
   readonly frames?: readonly string[]
-  /** Other sites whose films and sounds it plays. */
+  /** Additional `media-src` sources. */
   readonly played?: readonly string[]
 }): string {
   const own = options.hasOwnScript === true ? ["'self'"] : []
@@ -83,10 +83,10 @@ export function contentSecurityPolicy(options: {
   ].join('; ')
 }
 
-/** Other sites whose films and sounds this text plays: those of posts that are at home there. */
+/** The `media-src` sources for external audio and video. Schemes, not origins: podcast hosts redirect to their CDNs. */
 export function playedFrom(html: string): readonly string[] {
-  const origins = html.matchAll(/<(?:audio|video) src="(https?:\/\/[^/"]+)/g)
-  return [...new Set(Array.from(origins, ([, origin = '']) => origin))]
+  const schemes = html.matchAll(/<(?:audio|video) src="(https?:)/g)
+  return [...new Set(Array.from(schemes, ([, scheme = '']) => scheme))]
 }
 
 /** What a page with this text must allow in frames, as sources of a content security policy. */

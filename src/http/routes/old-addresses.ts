@@ -19,6 +19,7 @@ const usualNames: Readonly<Record<string, readonly string[]>> = {
     ...['feed', 'rss', 'rss.xml', 'rss2.xml', 'index.xml', 'index.rss', 'feed/rss', 'feed/rss2'],
     ...['wp-rss2.php', 'wp-feed.php', 'blog-feed.xml', 'feeds/all.rss.xml'],
     ...['feed.php', 'blog/feed', 'blog/rss', 'blog/rss.xml', 'blog/index.xml', 'posts/index.xml'],
+    ...['podcast.xml', 'podcast.rss', 'podcast/feed', 'podcast/index.xml', 'feed/mp3'],
   ],
   '/feed.json': ['feed/json', 'index.json'],
   '/sitemap.xml': ['sitemap', 'sitemap_index.xml', 'sitemap-index.xml', 'wp-sitemap.xml'],
@@ -59,6 +60,7 @@ export function usualAddress(
   const lower = path.toLowerCase()
   const known = usual.get(lower)
   if (known !== undefined) return known
+  if (/^feed\/podcast(?:\/[^/]+)?$/.test(lower)) return '/feed.rss'
   const [, label, file = label] = feedAddress.exec(lower) ?? []
   if (file !== undefined) return usualAddress(`tag/${file}/feed/atom`, tags)
   const [isTag, name = '', feed] = tagAddress.exec(lower) ?? []
