@@ -74,7 +74,8 @@ async function bring(opened: OpenedImport, request: StoreRequest, run: ImportRun
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {
-    report = await opened.run({ blog: store.blog, clock, listener, ...run })
+    const isUpload = terminal.send !== undefined
+    report = await opened.run({ blog: store.blog, clock, listener, isUpload, ...run })
   } catch (error) {
     if (!(error instanceof ImportStoppedError)) throw error
     stopped = error

@@ -63,6 +63,7 @@ interface Folder extends TargetBlog {
 export function markdownSource(files: SourceFolder): ImportSource {
   return {
     readsIn: 'files',
+    folder: files.root,
     close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
       const site = await openSite(files)
@@ -220,7 +221,14 @@ async function* inOrder(
     const notes = [...post.notes]
     const body = linkedToPosts(post.body, path, addresses, notes)
     yield {
-      post: { ...post, slug, body, notes, aliases: withOldAddress(post, slug, oldAddress) },
+      post: {
+        ...post,
+        localKey: path,
+        slug,
+        body,
+        notes,
+        aliases: withOldAddress(post, slug, oldAddress),
+      },
       resolveFiles: async () => {
         const shown =
           picture === undefined ? body : await withLeadPicture(files, path, body, picture)

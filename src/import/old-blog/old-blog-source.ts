@@ -161,7 +161,8 @@ async function* posts(
     yield {
       post,
       resolveFiles: (there) => resolveFiles(post.body, filesOf(oldSite, post.body, there), inline),
-      comments: () => readComments(comments, post, (note) => listener.noted(post.origin, note)),
+      comments: (id) =>
+        readComments(comments, { ...post, id }, (note) => listener.noted(post.origin, note)),
     }
   }
 }

@@ -52,6 +52,9 @@ export function originOf(post: Pick<OldPost, 'title' | 'number' | 'address'>): s
   return id === '' ? `"${title}"` : `"${title}" (${id})`
 }
 
+/** A URI, which no other blog uses, unless it is from a development machine. */
+const globalKey = /^[a-z][a-z\d+.-]*:(?!\/\/(?:localhost|127\.))/i
+
 /** @param html - `keep`: the text stays HTML. */
 export function readPost(
   post: OldPost,
@@ -83,8 +86,10 @@ export function readPost(
   const byline =
     bylineOfAll(post.authors ?? [], plan) ||
     printable(plainWords(plan.authors.get(author) ?? author), [])
+  const key = post.guid || post.address || ''
   return {
     id,
+    ...(!globalKey.test(key) && { localKey: key }),
     origin: originOf(post),
     title: postTitle(plainLine(post.title), notes, () => plainWordsOf(text)),
     body: withNewLinks(body, plan, notes, plan.paths.get(aliases[0] ?? '')),

@@ -93,6 +93,8 @@ export interface ImportOptions {
   readonly name?: string
   /** Reads and compares everything, and writes nothing. */
   readonly isDryRun?: boolean
+  /** All uploads pass through one folder, so its path does not identify the source. */
+  readonly isUpload?: boolean
 }
 
 /** Posts saved at the same time: the store writes them to its disk together. 64 take 3 % more time. */
@@ -162,7 +164,7 @@ export class Tally implements SourceListener {
 
 /** @throws ImportStoppedError, or SourceError of the source. */
 export function importAll(source: ImportSource, options: ImportOptions): Promise<ImportReport> {
-  return new Run(options).toEnd(source)
+  return new Run(options, options.isUpload === true ? undefined : source.folder).toEnd(source)
 }
 
 class Run {
@@ -177,18 +179,16 @@ class Run {
   #listing: Promise<void> | undefined
   #isFetching = false
 
-  constructor({ blog, clock, listener, name = '', isDryRun = false }: ImportOptions) {
+  constructor(
+    { blog, clock, listener, name = '', isDryRun = false }: ImportOptions,
+    folder: string | undefined,
+  ) {
     this.#blog = blog
     this.#listener = listener
     this.#clock = clock
     this.#tally = new Tally(listener)
-    this.#target = new ImportTarget(
-      blog,
-      clock,
-      name,
-      isDryRun,
-      () => this.#stoppedBy !== undefined,
-    )
+    const isOver = (): boolean => this.#stoppedBy !== undefined
+    this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isOver })
   }
 
   async toEnd(source: ImportSource): Promise<ImportReport> {
@@ -272,12 +272,16 @@ class Run {
     const wanted = wantedOf(post, resolved.body)
     const stored = await this.#target.files(resolved.files)
     this.#tally.counts.files += stored
-    const { outcome, isConflict } = await this.#target.post(post, wanted)
-    const comments = item.comments?.()
-    if (comments !== undefined) await this.#importComments(post, comments)
+    const { id, namesake, outcome, isConflict } = await this.#target.post(post, wanted)
+    const comments = item.comments?.(id)
+    if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Counted after its comments: a post that fails there counts as failed only.
     this.#tally.counts[outcome] += 1
     if (outcome === 'unchanged') return
+    if (namesake !== undefined) {
+      const kind = 'imported as separate posts, because a different post has the same path or id'
+      this.#tally.noted(post.origin, { kind, text: `"${namesake}" was not changed` })
+    }
     if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
     if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1
     for (const note of [...post.notes, ...resolved.notes]) this.#tally.noted(post.origin, note)

@@ -11,12 +11,14 @@ import { digitsOf, markOf, nameInAddress } from '../../../buckets/media/addresse
 import { postFieldNames, flagsOf, type PostFields } from '../../../buckets/post-fields.ts'
 import { retryWhileBusy, atATime } from '../../kernel/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../kernel/errors.ts'
+import { derivedId } from '../../kernel/ids.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type {
   Blog,
   BroughtComments,
   CommentToBring,
+  LoggedImport,
   NoteSteps,
   Posts,
   RevisionSummary,
@@ -24,13 +26,30 @@ import type {
 } from '../../store/blog/blog.ts'
 import type { ImportedFile, SourcePost } from '../source/import-source.ts'
 import { destinationsOf, withDestinations } from '../text/links.ts'
+import { matchScore } from './post-identity.ts'
 
 const by = ownNames.importer
+/** Unrelated posts that may share one key. */
+const namesakesMax = 1_000
 
 export interface SaveOutcome {
   readonly outcome: 'created' | 'updated' | 'unchanged'
   /** The save left a conflict with an edit made in the blog. */
   readonly isConflict: boolean
+}
+
+export interface SavedPost extends SaveOutcome {
+  readonly id: string
+  /** The title of the unrelated post that already had this new post's key. */
+  readonly namesake?: string | undefined
+}
+
+interface TargetOptions {
+  readonly name: string
+  readonly folder: string | undefined
+  readonly isDryRun: boolean
+  /** Once true, failed requests are not retried. */
+  readonly isOver: () => boolean
 }
 
 /** Every method may throw a StoreError, and may be repeated. */
@@ -45,15 +64,17 @@ export class ImportTarget {
   readonly #redirected = new Set<string>()
   /** The posts that a dry run has found in the blog. */
   readonly #known = new Set<string>()
+  readonly #folder: string | undefined
+  #earlierRuns: Promise<readonly LoggedImport[]> | undefined
   #killed: Promise<boolean> | undefined
   #begun: Promise<unknown> | undefined
 
-  /** @param isOver - once true, failed requests are not repeated. */
-  constructor(blog: Blog, clock: Clock, name: string, isDryRun: boolean, isOver: () => boolean) {
+  constructor(blog: Blog, clock: Clock, { name, folder, isDryRun, isOver }: TargetOptions) {
+    this.#folder = folder
     this.#blog = blog
     this.#isDryRun = isDryRun
     this.#retried = (ask) => retryWhileBusy(clock, ask, isOver)
-    this.#entry = logEntry(blog, clock, name)
+    this.#entry = logEntry(blog, clock, name, folder)
   }
 
   /** Makes a request that writes, unless the run is dry. */
@@ -85,17 +106,55 @@ export class ImportTarget {
   }
 
   /** @param wanted - the post's fields, as the store keeps them. */
-  async post(post: SourcePost, wanted: PostFields): Promise<SaveOutcome> {
-    const there = this.#isDryRun
-      ? ((await this.storedPost(post.id)) ?? 'created')
-      : await this.#create(post.id, wanted)
-    if (there === 'created') return { outcome: 'created', isConflict: false }
-    if (this.#isDryRun) this.#known.add(post.id)
-    const done = await this.#update(post, wanted, there)
-    if (done.outcome === 'unchanged' && !this.#isDryRun && (await this.#wasOneKilled())) {
-      await this.write(({ posts }) => posts.complete(post.id))
+  async post(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
+    let namesake: string | undefined
+    for (let number = 0; number < namesakesMax; number++) {
+      const id = numberedId(post.id, number)
+      const there = this.#isDryRun
+        ? ((await this.storedPost(id)) ?? 'created')
+        : await this.#create(id, wanted)
+      if (there === 'created') return { id, namesake, outcome: 'created', isConflict: false }
+      const done = await this.#update(post, wanted, there, number)
+      if (done === 'unrelated') {
+        namesake ??= there?.title
+        continue
+      }
+      if (this.#isDryRun) this.#known.add(id)
+      if (done.outcome === 'unchanged' && !this.#isDryRun && (await this.#wasOneKilled())) {
+        await this.write(({ posts }) => posts.complete(id))
+      }
+      return { ...done, id }
     }
-    return done
+    const message = `${namesakesMax} other posts were imported under this name: rename the file`
+    throw new InvalidInputError([{ field: 'id', message }])
+  }
+
+  /** Whether `last` is an earlier version of the post, and no later namesake is a closer match. */
+  async #isBestMatch(post: SourcePost, last: Imported, number: number): Promise<boolean> {
+    if (post.localKey === undefined) return true
+    const score = await this.#score(post, last)
+    if (score < 0) return false
+    for (let next = number + 1; next < namesakesMax; next++) {
+      const id = numberedId(post.id, next)
+      const other = (await this.storedPost(id)) && (await this.#lastImported(id))
+      if (other === undefined) break
+      if ((await this.#score(post, other)) > score) return false
+    }
+    return true
+  }
+
+  async #score(post: SourcePost, { fields, savedMs }: Imported): Promise<number> {
+    const runs = await (this.#earlierRuns ??= this.#retried(() => this.#blog.importLog.list()))
+    const run = runs.find(({ sinceMs, untilMs }) => sinceMs <= savedMs && savedMs <= untilMs)
+    return matchScore(
+      post,
+      fields,
+      run !== undefined && run.id === runId(this.#folder, run.sinceMs),
+    )
+  }
+
+  #lastImported(id: string): Promise<Imported | undefined> {
+    return this.#retried(() => lastImported(this.#blog.posts, id))
   }
 
   /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
@@ -143,16 +202,19 @@ export class ImportTarget {
     post: SourcePost,
     wanted: PostFields,
     there: PostView | undefined,
-  ): Promise<SaveOutcome> {
+    number: number,
+  ): Promise<SaveOutcome | 'unrelated'> {
+    const id = numberedId(post.id, number)
     const unchanged: SaveOutcome = { outcome: 'unchanged', isConflict: false }
     // The usual case of a repeated import needs no further read.
     if (there?.isPending === false && isSame(keepGuesses(post, wanted, there), there))
       return unchanged
-    const last = await this.#retried(() => lastImported(this.#blog.posts, post.id))
+    const last = await this.#lastImported(id)
     const message = 'a post with this id was not made by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
     const input = keepGuesses(post, wanted, last.fields)
     if (isSame(input, last.fields)) return unchanged
+    if (!(await this.#isBestMatch({ ...post, body: input.body }, last, number))) return 'unrelated'
     // A post whose import was taken back comes anew.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
     if (this.#isDryRun) return { outcome, isConflict: false }
@@ -163,13 +225,21 @@ export class ImportTarget {
     const fields = { tagNames: [], ...flagsOf({}), ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const how = { ifMatch: [last.revisionId], mode: 'replace', by } as const
-    const saved = await this.write(({ posts }) => posts.save(post.id, fields, how))
+    const saved = await this.write(({ posts }) => posts.save(id, fields, how))
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
     }
   }
 }
+
+/** The ids of unrelated posts that share a key, in the order in which they were imported. */
+const numberedId = (id: string, number: number): string =>
+  number === 0 ? id : derivedId('import', 'namesake', id, String(number))
+
+/** A log entry's id lets a later run recognise its own folder without the path being stored. */
+const runId = (folder: string | undefined, sinceMs: number): string | undefined =>
+  folder && derivedId('import', 'run', folder, String(sinceMs))
 
 /** The entry of one run in the list of imports. It is made before the first write, so a run without one has none. */
 export interface LogEntry {
@@ -180,11 +250,11 @@ export interface LogEntry {
   end(): Promise<void>
 }
 
-export function logEntry({ importLog }: Blog, clock: Clock, name = ''): LogEntry {
+export function logEntry({ importLog }: Blog, clock: Clock, name = '', folder?: string): LogEntry {
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs)))
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(folder, sinceMs))))
   return {
     sinceMs,
     begin,
@@ -248,6 +318,7 @@ function withFilesOf(there: string, wanted: string): string {
 
 export interface Imported {
   readonly revisionId: string
+  readonly savedMs: number
   readonly fields: PostFields
 }
 
@@ -256,10 +327,10 @@ const revisionsAtOnce = 100
 
 /** Finds the newest revision by an import, past authors' later saves. @returns undefined where there is none. */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
-  for await (const { id: revisionId, by: saver } of revisionsOf(posts, id)) {
+  for await (const { id: revisionId, by: saver, savedAt } of revisionsOf(posts, id)) {
     if (saver !== by) continue
     const fields = await posts.revision(id, revisionId)
-    return fields === undefined ? undefined : { revisionId, fields }
+    return fields === undefined ? undefined : { revisionId, savedMs: Date.parse(savedAt), fields }
   }
   return undefined
 }

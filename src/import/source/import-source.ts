@@ -37,6 +37,8 @@ export type DateSource = 'stated' | 'path' | 'mtime' | 'none'
 
 export interface SourcePost extends TextFields, Flags {
   readonly id: string
+  /** The path or number that `id` is derived from, if another source may use the same one (`run/post-identity.ts`). */
+  readonly localKey?: string
   /** How a person finds the post in the source: a path, or a title with a number. */
   readonly origin: string
   readonly title: string
@@ -97,7 +99,7 @@ export interface SourceItem {
    */
   resolveFiles(there?: string): Promise<TextWithFiles>
   /** Gives them in any order. Absent: the format has no comments. */
-  comments?(): AsyncIterable<SourceComment> | Iterable<SourceComment>
+  comments?(postId: string): AsyncIterable<SourceComment> | Iterable<SourceComment>
 }
 
 /** Kinds of notes that `/admin/import` counts, too. */
@@ -146,6 +148,8 @@ export interface TargetBlog {
 }
 
 export interface ImportSource {
+  /** Absolute path, if the source is a folder on disk. */
+  readonly folder?: string | undefined
   /** Files may be fetched from another server: the run passes the present text to `resolveFiles`. */
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */

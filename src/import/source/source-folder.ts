@@ -24,6 +24,8 @@ import { Sha256, sha256 } from '../../kernel/ids.ts'
 import { spawn } from 'node:child_process'
 
 export interface SourceFolder extends Listed {
+  /** Absolute path; absent for an archive or a single file. */
+  readonly root?: string
   readText(path: string): Promise<ReadText>
   /** A configuration or a file of data. @returns undefined where there is none, or it is no text. */
   readData(path: string): Promise<string | undefined>
@@ -94,6 +96,7 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
     (await (commits ??= commitTimes(root))).get(file)
   return {
     ...names,
+    ...(given.isDirectory() && { root }),
     async readText(file) {
       const read = readText(root, file, codePage)
       if (read.kind === 'odd' || !commitWords.test(read.text.slice(0, 4_096))) return read

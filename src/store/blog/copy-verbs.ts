@@ -110,8 +110,8 @@ export interface LoggedImport {
 
 /** The imports that can be taken back. */
 export interface ImportLog {
-  /** Before the first write. @returns what records its end. */
-  begin(name: string, sinceMs: number): Promise<() => Promise<void>>
+  /** Before the first write. @param id - of the entry; random by default. @returns what records its end. */
+  begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
   /** After `begin`. While nodes are away, nothing is noted as new: it may have been on them. */
   readonly note: NoteSteps
   /** What was noted in its time, the earliest first. */

@@ -55,7 +55,7 @@ export function openImportLog(
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
   return {
-    async begin(name, sinceMs) {
+    async begin(name, sinceMs, id = freshId(clock, random)) {
       const entries = await newest()
       const [last] = entries
       // The same file goes on where it was interrupted.
@@ -63,7 +63,6 @@ export function openImportLog(
       await endOpen(entries, sinceMs - 1)
       const oldest = entries[importsListed - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
-      const id = freshId(clock, random)
       const sort = sortKey(sinceMs, id)
       const data = { count: 0, name }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }

@@ -1,0 +1,86 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+
+import { idOfPath } from '../../../../src/import/markdown/markdown-post.ts'
+import { openImport } from '../../../../src/import/open-import.ts'
+import type { ImportOptions } from '../../../../src/import/run/import-run.ts'
+import type { Blog } from '../../../../src/store/blog/blog.ts'
+import { counts, emptyForEach, hears, importInto, writeInto } from '../../../support/import-into.ts'
+import { realClock } from '../../../support/real-clock.ts'
+
+let root: string
+let blog: Blog
+emptyForEach((folder, empty) => ([root, blog] = [folder, empty]))
+
+const created = 'created 1, updated 0, unchanged 0, failed 0'
+const updated = 'created 0, updated 1, unchanged 0, failed 0'
+const unchanged = 'created 0, updated 0, unchanged 1, failed 0'
+
+const post = (title: string, date: string, body: string): string =>
+  `---\ntitle: ${title}\n${date && `date: ${date}\n`}---\n${body}\n`
+const rye = post('Baking rye', '2020-02-03', 'Sour dough needs a warm night.')
+const kites = post('Flying kites', '2021-07-08', 'Wind from the west is best.')
+
+async function importFile(
+  folder: string,
+  name: string,
+  text: string,
+  more: Partial<ImportOptions> = {},
+): Promise<string> {
+  writeInto(join(root, folder), { [name]: text })
+  const options = { format: undefined, html: 'markdown', media: undefined } as const
+  const opened = await openImport(join(root, folder), options)
+  const report = await opened.run({ blog, clock: realClock(), listener: hears(), ...more })
+  await blog.settle()
+  return counts(report)
+}
+
+test.each([
+  ['index.md', rye, kites],
+  ['Untitled.md', 'Buy flour and salt.', 'Call the plumber.'],
+  ['2024-05-06.md', 'Buy flour and salt.', 'Call the plumber.'],
+  ['about.md', post('About', '', 'Ann bakes bread.'), post('About', '', 'Ben flies kites.')],
+  ['note.md', rye, kites.replace('2021-07-08', '2020-02-03')],
+  ['first.md', rye, kites.replace('Flying kites', 'Baking rye')],
+])('an unrelated %s from another folder becomes a second post', async (name, first, second) => {
+  await importFile('one', name, first)
+  const before = await blog.posts.read(idOfPath(name))
+  expect(await importFile('two', name, second, { isDryRun: true })).toBe(created)
+  expect(await importFile('two', name, second)).toBe(created)
+  expect(await importFile('two', name, second)).toBe(unchanged)
+  expect(await importFile('two', name, `${second}\n\nPostscript.`)).toBe(updated)
+  expect(await importFile('one', name, first)).toBe(unchanged)
+  expect((await blog.posts.read(idOfPath(name)))?.revision).toBe(before?.revision)
+})
+
+test.each([
+  ['title', rye.replace('Baking rye', 'Bread')],
+  ['date', rye.replace('2020', '2022')],
+  ['body', post('Baking rye', '2020-02-03', 'Rewritten entirely.')],
+  ['title and date', rye.replace('Baking rye', 'Bread').replace('2020', '2022')],
+])('a moved folder updates a post whose %s changed', async (_field, changed) => {
+  await importFile('one', 'index.md', rye)
+  expect(await importFile('moved', 'index.md', changed)).toBe(updated)
+})
+
+test('the same folder updates a post whose title and body were both rewritten', async () => {
+  await importFile('one', 'now.md', post('Spring', '', 'Sowing beans.'))
+  expect(await importFile('one', 'now.md', post('Autumn', '', 'Raking leaves.'))).toBe(updated)
+})
+
+test('the folder that all uploads share does not identify a source', async () => {
+  await importFile('upload', 'Untitled.md', 'Buy flour.', { isUpload: true })
+  expect(await importFile('upload', 'Untitled.md', 'Call Ben.', { isUpload: true })).toBe(created)
+})
+
+test('two feeds that both number their entries from 1 do not overwrite each other', async () => {
+  const feed = (title: string, year: number): string =>
+    `<rss><channel><item><guid>1</guid><title>${title}</title><pubDate>${year}-01-02</pubDate>` +
+    `<description>${title} explained.</description></item></channel></rss>`
+  writeInto(root, { 'a.xml': feed('Rye', 2020), 'b.xml': feed('Kites', 2021) })
+  await importInto(blog, join(root, 'a.xml'))
+  const notes: string[] = []
+  expect(await importInto(blog, join(root, 'b.xml'), notes)).toBe(created)
+  expect(notes.join()).toContain('imported as separate posts')
+  expect(await importInto(blog, join(root, 'b.xml'))).toBe(unchanged)
+})
