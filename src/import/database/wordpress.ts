@@ -8,7 +8,7 @@ import { parsedJson } from '../../kernel/json.ts'
 import { objectOf, stringOf } from '../text/json-values.ts'
 import { Tables, type Program } from './program.ts'
 import {
-  wantedMeta,
+  isWantedMeta,
   postColumns,
   commentColumns,
   recordsOfPost,
@@ -36,7 +36,7 @@ export const wordpress: Program = {
     (table !== 'posts' || !/^(?:revision|oembed_cache)$/.test(row.get('post_type') ?? '')) &&
     // As in its export, spam stays behind: there may be more of it than of all else.
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
-    (table !== 'postmeta' || wantedMeta.has(row.get('meta_key') ?? '')) &&
+    (table !== 'postmeta' || isWantedMeta(row.get('meta_key') ?? '')) &&
     settings.test(row.get('option_name') ?? 'home'),
   records: (rows) => records(new Tables(schema, rows)),
 }

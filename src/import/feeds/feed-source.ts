@@ -20,6 +20,7 @@ import { parsedJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
 import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
 import { counted, parseUrl } from '../../kernel/text.ts'
+import { mediaType, type Enclosure } from '../text/attachments.ts'
 import { isPicture } from '../text/links.ts'
 
 export async function openFeed(path: string, options: FormatOptions): Promise<ImportSource> {
@@ -70,12 +71,20 @@ const withWholeAddresses = (html: string, page: URL | undefined): string =>
     ),
   )
 
+/** Attached files that are added to one post. */
+const filesMax = 50
+
 function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
   const { address, summary, text } = entry
-  const isCut = text === '' && isBeginning(summary)
+  const enclosure = entry.files.find((file) => file.url !== '' && mediaType(file) !== undefined)
+  const otherFiles = entry.files.filter((file) => file !== enclosure).map(({ url }) => url)
+  // An episode is complete without show notes.
+  const isCut = text === '' && enclosure === undefined && isBeginning(summary)
   const page = parseUrl(entry.base ?? '', parseUrl(address, site))
   const html =
-    withFile(withWholeAddresses(withoutAdditions(text || summary, address), page), entry.file) +
+    otherFiles
+      .slice(0, filesMax)
+      .reduce(withFile, withWholeAddresses(withoutAdditions(text || summary, address), page)) +
     (isCut && address !== '' ? `<p>${linkHtml(address)}</p>` : '')
   const date = readDate(entry.date)
   // A feed in UTC says nothing of the blog's own time zone.
@@ -92,6 +101,7 @@ function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
     published: { utc: date?.iso.slice(0, 19) ?? '', local: isZoned ? date.written : '' },
     changed: { utc: readDate(entry.changed)?.iso.slice(0, 19) ?? '' },
     status: isCut ? 'cut off' : 'published',
+    enclosure,
     terms: entry.tags.map((name) => ({ name })),
   }
   return { kind: 'post', post }
@@ -127,7 +137,7 @@ function withoutAdditions(html: string, address: string): string {
   return isAdded ? own.slice(0, last?.index) : own
 }
 
-/** A picture above a text without one; a sound or film that the text does not name. */
+/** Adds an image above a body that has none, or a link to another file that the body does not mention. */
 function withFile(html: string, file: string): string {
   const isImage = isPicture(pathOf(file))
   if (file === '' || html.includes(file) || (isImage && /<img\b/i.test(html))) return html
@@ -168,8 +178,8 @@ export interface FeedEntry {
   /** The day of the last change. */
   readonly changed: string
   readonly tags: readonly string[]
-  /** The address of a picture, sound or film that belongs to it. */
-  readonly file: string
+  /** Attached images, audio, video and documents. */
+  readonly files: readonly Enclosure[]
 }
 
 /** A feed also names the address of its site, and of older entries. */
@@ -210,14 +220,20 @@ function rssEntry(item: XmlElement): FeedEntry {
   const guid = stated('guid')
   const address =
     stated('feedburner:origLink') || stated('link') || (/^https?:/.test(guid) ? guid : '')
-  const [file] = elementsIn(item, 'enclosure')
+  const files = (name: string): readonly Enclosure[] =>
+    elementsIn(item, name).map(({ attribs: { url = '', type, length, fileSize } }) => ({
+      url,
+      type,
+      bytes: length ?? fileSize,
+    }))
+  const enclosures = files('enclosure')
   return {
     kind: 'entry',
     id: guid || address,
     address,
     title: stated('title'),
     text: stated('content:encoded'),
-    summary: stated('description'),
+    summary: stated('description') || stated('itunes:summary'),
     // `ann@example.org (Ann)`
     author: stated('dc:creator') || stated('author').replace(/^\S+@\S+\s*\((.*)\)$/, '$1'),
     date: stated('pubDate') || stated('dc:date'),
@@ -225,7 +241,10 @@ function rssEntry(item: XmlElement): FeedEntry {
     tags: ['category', 'dc:subject']
       .flatMap((name) => elementsIn(item, name))
       .map(DomUtils.textContent),
-    file: file?.attribs['url'] ?? '',
+    files:
+      enclosures.length > 0
+        ? enclosures
+        : files('media:content').filter((file) => mediaType(file) !== undefined),
   }
 }
 
@@ -250,7 +269,9 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
     tags: elementsIn(entry, 'category').map(
       ({ attribs: { label = '', term = '' } }) => label || term,
     ),
-    file: leads('enclosure'),
+    files: links
+      .filter(({ rel }) => rel === 'enclosure')
+      .map(({ href = '', type, length }) => ({ url: href, type, bytes: length })),
   }
 }
 
@@ -288,10 +309,16 @@ function entriesOfJson(json: string, path: string): readonly FeedPart[] {
       date: stated('date_published') || stated('date_modified'),
       changed: stated('date_modified'),
       tags: listOf(item['tags']).map(stringOf),
-      file:
-        stated('image') ||
-        stated('banner_image') ||
-        textsOfJson(listOf(item['attachments'])[0])('url'),
+      files: [
+        { url: stated('image') || stated('banner_image') },
+        ...listOf(item['attachments'])
+          .map(textsOfJson)
+          .map((field) => ({
+            url: field('url'),
+            type: field('mime_type'),
+            bytes: field('size_in_bytes'),
+          })),
+      ],
     }
   })
   return [site, ...(older === '' ? [] : [{ kind: 'older', address: older } as const]), ...entries]

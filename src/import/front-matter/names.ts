@@ -2,6 +2,7 @@
 
 import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
 import { unique } from '../../kernel/text.ts'
+import type { SourceField } from '../text/attachments.ts'
 import { plainWords } from '../html/html-tree.ts'
 
 /** All authors as one byline. `author` or `authors` may be a text, a list, or tables with a name. */
@@ -93,4 +94,13 @@ export function isYes(value: HeadValue | undefined): boolean {
 /** Adds defaults for names that the front matter does not have. */
 export function withDefaults(head: HeadTable, defaults: HeadTable): HeadTable {
   return defaults.size === 0 ? head : new Map([...defaults, ...head])
+}
+
+/** Every string in front matter, with the path of its field. */
+export function flattenFields(value: HeadValue, path = ''): readonly SourceField[] {
+  if (typeof value === 'string') return [[path, value]]
+  if (!isTable(value)) return value.flatMap((item) => flattenFields(item, path))
+  return [...value].flatMap(([name, item]) =>
+    flattenFields(item, path === '' ? name : `${path}.${name}`),
+  )
 }

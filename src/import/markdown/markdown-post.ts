@@ -10,6 +10,7 @@ import { knownToFeeds, type SourcePost, type Undecoded } from '../source/import-
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { withShownInstead } from '../html/shown-instead.ts'
+import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
 import { isPicture } from '../text/links.ts'
 import { oneLine } from '../../kernel/text.ts'
 import { bylineOf, cut, postTitle, printable, titleLine, importTags } from '../text/plain-text.ts'
@@ -24,7 +25,7 @@ import { withAlerts } from './note-boxes.ts'
 import { withMarkdownInHtml } from '../text/whole-blocks.ts'
 import { leadPictureOf, type LeadPicture } from './pictures.ts'
 import { hasJsx, withoutComponents } from './mdx.ts'
-import { authorOf, tagsOf, isYes, headWith } from '../front-matter/names.ts'
+import { authorOf, flattenFields, tagsOf, isYes, headWith } from '../front-matter/names.ts'
 import { isRest, markdownOfRest } from '../rest/rest-to-markdown.ts'
 import { flagsInHead, statusOf } from '../front-matter/publication.ts'
 import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/site.ts'
@@ -118,6 +119,7 @@ function postOfText(
   // Programs that make Markdown of a blog write what its feeds called a post.
   const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(address, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
+  const fields = flattenFields(head)
   const ownTags = site?.isVault === true ? tagsInNote(text) : []
   return {
     kind: 'post',
@@ -125,7 +127,7 @@ function postOfText(
       id,
       origin: source.path,
       title,
-      body: titled.body,
+      body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
       summary: summaryOf(head, notes),
       ...importTags([...tagsOf(head), ...ownTags, language ?? ''], notes),
       slug: addresses.slug || slugify(title) || id.toLowerCase(),

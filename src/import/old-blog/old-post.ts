@@ -5,6 +5,7 @@
  */
 
 import { momentIn, wallMs } from '../../kernel/time-zone.ts'
+import type { Enclosure, SourceField } from '../text/attachments.ts'
 
 export type OldStatus =
   | 'published'
@@ -95,6 +96,9 @@ export interface OldPost {
   readonly pictureNumber?: string
   /** JSON of WordPress's editor. */
   readonly footnotes?: string
+  readonly customFields?: readonly SourceField[]
+  /** Absent: it is looked for in the custom fields. */
+  readonly enclosure?: Enclosure | undefined
 }
 
 /** An uploaded file, which has a page of its own in WordPress. */

@@ -17,6 +17,7 @@ import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
 import { hasPartForMembers } from './shortcodes.ts'
 import { plainWordsOf, readText } from './wordpress-text.ts'
+import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
 import { isPicture } from '../text/links.ts'
 
 /** @returns the reason why it is not imported; undefined for posts. */
@@ -86,13 +87,20 @@ export function readPost(
   const byline =
     bylineOfAll(post.authors ?? [], plan) ||
     printable(plainWords(plan.authors.get(author) ?? author), [])
+  const { customFields = [], enclosure = findEnclosure(customFields) } = post
+  const linked = withNewLinks(
+    withExternalLink(body, customFields),
+    plan,
+    notes,
+    plan.paths.get(aliases[0] ?? ''),
+  )
   const key = post.guid || post.address || ''
   return {
     id,
     ...(!globalKey.test(key) && { localKey: key }),
     origin: originOf(post),
     title: postTitle(plainLine(post.title), notes, () => plainWordsOf(text)),
-    body: withNewLinks(body, plan, notes, plan.paths.get(aliases[0] ?? '')),
+    body: withEnclosure(linked, enclosure),
     summary: cut(excerpt || teaser, limits.summaryCharsMax),
     ...tagsOf(post, notes),
     slug,

@@ -44,8 +44,8 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
         access: stated('audience') === 'everyone' ? '' : 'members only',
         kind: stated('type') === 'page' ? 'page' : 'post',
       })
-      const sound = stated('podcast_url')
-      const body = (sound === '' ? '' : `<p>${escapeText(sound)}</p>\n`) + withCards(html)
+      const audio = escapeAttribute(stated('podcast_url'))
+      const body = (audio === '' ? '' : `<audio src="${audio}"></audio>\n`) + withCards(html)
       return { kind: 'head', head, body }
     },
     place: ({ path, head }) =>

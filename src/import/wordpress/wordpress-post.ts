@@ -24,7 +24,7 @@ export interface WordPressPost {
   /** Its date with an offset, which only an export has. */
   readonly pubDate?: string
   readonly terms: readonly OldTerm[]
-  /** Only what `wantedMeta` names. */
+  /** Only what `isWantedMeta` accepts. */
   readonly meta: readonly (readonly [key: string, value: string])[]
   readonly comments: readonly WordPressComment[]
   /** How many more it has than are read. */
@@ -43,8 +43,8 @@ const accessMeta = [
 ]
 const forAll = /^(?:|0|none|all|everybody|a:0:\{\})$/i
 
-/** Plugins keep whole pages in a post's meta: only these are read. */
-export const wantedMeta: ReadonlySet<string> = new Set([
+/** Meta keys that the importer interprets. */
+const knownMeta: ReadonlySet<string> = new Set([
   ...accessMeta,
   'cap-display_name',
   '_edit_last',
@@ -56,6 +56,12 @@ export const wantedMeta: ReadonlySet<string> = new Set([
   '_tablepress_export_table_id',
   '_tablepress_table_options',
 ])
+
+/** A leading underscore marks a plugin's internal data, which can be whole pages. A few such keys hold content. */
+const isCustomField = (key: string): boolean =>
+  !knownMeta.has(key) && /^[^_]|:enclosure$|^_links_to$|^_format_/.test(key)
+
+export const isWantedMeta = (key: string): boolean => knownMeta.has(key) || isCustomField(key)
 
 const statuses: Readonly<Record<string, OldStatus>> = {
   '': 'published',
@@ -127,6 +133,7 @@ function oldPostOf(post: WordPressPost): OldPost {
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
     formerSlugs: metaOf(post, '_wp_old_slug'),
     pictureNumber: metaOf(post, '_thumbnail_id')[0] ?? '',
+    customFields: post.meta.filter(([key]) => isCustomField(key)),
     footnotes: metaOf(post, 'footnotes')[0] ?? '',
   }
 }

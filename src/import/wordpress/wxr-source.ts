@@ -5,7 +5,7 @@
  * Source: wordpress-develop src/wp-admin/includes/export.php (WXR 1.2); WXR 1.0 and 1.1 are subsets of it.
  */
 
-import { recordsOfPost, commentColumns, postColumns, wantedMeta } from './wordpress-post.ts'
+import { recordsOfPost, commentColumns, postColumns, isWantedMeta } from './wordpress-post.ts'
 import type { WordPressPost, WordPressComment } from './wordpress-post.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import type { ImportSource, SourceListener } from '../source/import-source.ts'
@@ -110,7 +110,7 @@ function itemOf(
     meta: named('wp:postmeta')
       .map(fieldsOf)
       .map((meta) => [meta('wp:meta_key').trim(), meta('wp:meta_value').trim()] as const)
-      .filter(([key]) => wantedMeta.has(key)),
+      .filter(([key]) => isWantedMeta(key)),
     comments,
     commentsLeftOut,
   }

@@ -685,7 +685,7 @@ test('an export of Substack: what its scripts would show is there', async () => 
       card({ mediaUploadId: 'x' }),
   })
   expect(posts['talk']?.body.split('\n\n')).toEqual([
-    'https://sounds.example/7.mp3',
+    '<audio src="https://sounds.example/7.mp3"></audio>',
     '![](https://a.example/a.png)',
     '$$x_1 < \\\\pi$$',
     '![](https://a.example/1.png) ![](https://a.example/2.png)',
