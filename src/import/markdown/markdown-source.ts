@@ -17,6 +17,7 @@ import {
   database,
   isHtmlName,
   isMarkdownName,
+  isTableName,
   withoutEnding,
   drawing,
   type SourceFile,
@@ -98,6 +99,12 @@ function nameForeign(folder: Folder): void {
     if (typeof site?.place({ path, head, body: 'any' }) === 'string') continue
     const text = `it is ${format}: save it as Markdown, as pandoc does`
     listener.noted(path, { kind: 'left out: texts in other formats', text, isLeftOut: true })
+  }
+  // Generators keep tables of their own in subfolders.
+  for (const path of [...files.dataFiles].filter(isTableName)) {
+    if (site !== undefined && (path === site.seen.origin || path.includes('/'))) continue
+    const text = 'if it lists posts or subscribers, import it separately'
+    listener.noted(path, { kind: 'CSV files that were not read', text })
   }
 }
 

@@ -11,6 +11,7 @@ import { openJekyll } from './jekyll.ts'
 import { openVault, openPartOfVault } from './obsidian.ts'
 import { openLogseq } from './logseq.ts'
 import { openMedium } from './medium.ts'
+import { openMetadataTable } from './metadata-table.ts'
 import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
 import { openNikola, openPelican } from './pelican.ts'
@@ -27,7 +28,8 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
     (await openJekyll(folder)) ??
     openContentFolder(folder) ??
     (await openOwnProgram(folder)) ??
-    (await openPartOfVault(folder))
+    (await openPartOfVault(folder)) ??
+    (await openMetadataTable(folder))
   // A plugin of that name exists for every program.
   const hasWikiLinks = /wiki-?link/i.test((await folder.readData('package.json')) ?? '')
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)

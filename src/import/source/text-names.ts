@@ -44,6 +44,10 @@ export function isHtmlName(path: string): boolean {
   return html.test(path)
 }
 
+export function isTableName(path: string): boolean {
+  return /\.[ct]sv$/i.test(path)
+}
+
 export function isTextName(path: string): boolean {
   return anyEnding.test(path) && !forPrograms.test(path)
 }
@@ -87,7 +91,7 @@ export function listed(names: Iterable<string>, odd: readonly SourceFile[] = [])
   for (const path of names) {
     const [, format] = foreignFormats.find(([pattern]) => pattern.test(path)) ?? []
     if (isTextName(path)) files.push({ path })
-    else if (/\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
+    else if (isTableName(path) || /\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
     else if (format !== undefined) foreign.set(path, format)
     else if (isPicture(path)) {
       const name = path.replace(/^.*\//, '')
