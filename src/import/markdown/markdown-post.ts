@@ -29,6 +29,7 @@ import { authorOf, flattenFields, tagsOf, isYes, headWith } from '../front-matte
 import { isRest, markdownOfRest } from '../rest/rest-to-markdown.ts'
 import { flagsInHead, statusOf } from '../front-matter/publication.ts'
 import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/site.ts'
+import { LiquidScope } from './liquid.ts'
 import { fromPandoc } from './pandoc.ts'
 import { withoutTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
 import { changeOf, dateOfText, type DateHabits } from '../front-matter/text-date.ts'
@@ -103,7 +104,8 @@ function postOfText(
   notes: Note[],
 ): MarkdownPost {
   const { head, path, language } = placed
-  const plain = markdownOf({ path: source.path, head, body: text }, notes, site)
+  const body = evaluateSource(source.path, head, text, notes, site)
+  const plain = markdownOf({ path: source.path, head, body }, notes, site)
   const titled = titleOf(head, plain) ?? untitled(path, plain, notes)
   const title = titleLine(titled.title, notes)
   const status = statusOf(head, source.path, source.nowMs, notes)
@@ -171,6 +173,23 @@ function headAndBody(read: FrontMatter, notes: Note[]): { head?: HeadTable; body
   }
 }
 
+const isPandocFile = (path: string, site: Site | undefined): boolean =>
+  /\.(?:qmd|rmd|rmarkdown)$/i.test(path) || site?.isPandoc === true
+
+/** The part of a source that reached readers: without template comments and hidden code cells, and with Liquid evaluated. */
+function evaluateSource(
+  path: string,
+  head: HeadTable,
+  body: string,
+  notes: Note[],
+  site: Site | undefined,
+): string {
+  const text = withoutRemarks(body, site?.isVault === true)
+  if (isPandocFile(path, site) && !isHtmlName(path)) return withoutCells(text, head, notes)
+  if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
+  return new LiquidScope({ page: head, site: site.values ?? noHead }).render(text)
+}
+
 function markdownOf(
   { path, head, body }: { path: string; head: HeadTable; body: string },
   notes: Note[],
@@ -184,14 +203,12 @@ function markdownOf(
     hasTags: isLiquid || site?.hasTags === true,
     values: { page: head, site: site?.values ?? noHead },
   }
-  const written = withoutRemarks(body, isVault)
-  const seen = withShownInstead(written, isHtmlName(path) ? [] : codeRanges(written))
+  const seen = withShownInstead(body, isHtmlName(path) ? [] : codeRanges(body))
   const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(seen))
   const content = withoutLeftShortcodes(seen, isHtml)
   if (isHtml) return markdownOfHtml(content, notes, tags)
-  const isRun = /\.(?:qmd|rmd|rmarkdown)$/i.test(path)
-  const isPandoc = isRun || site?.isPandoc === true
-  const shown = isPandoc ? fromPandoc(withoutCells(content, head, notes)) : content
+  const isPandoc = isPandocFile(path, site)
+  const shown = isPandoc ? fromPandoc(content) : content
   const isMdx = /\.mdx$/i.test(path) || hasJsx(shown)
   const bare = isMdx ? withoutComponents(shown, notes) : shown
   const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare

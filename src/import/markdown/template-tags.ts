@@ -10,25 +10,20 @@
  *
  * Linear in the length of the text. Tags within code stay.
  *
- * Not here: tags of Hexo and of themes (`theme-tags.ts`).
+ * Not here: what a single tag displays (`tag-content.ts`, `theme-tags.ts`), Liquid's logic (`liquid.ts`).
  *
  * Source: gohugo.io/content-management/shortcodes, jekyllrb.com/docs/liquid/tags,
  * getzola.org/documentation/content/shortcodes.
  */
 
-import type { Note } from '../text/notes.ts'
-import { fencedRanges, isInside, codeRanges } from '../text/fences.ts'
+import { templateNotes, type Note } from '../text/notes.ts'
+import { fencedRanges, isInside, codeRanges, type Range } from '../text/fences.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
-import { markdownLink, playerTag, filmPlaces, isPicture } from '../text/links.ts'
-import {
-  boxLine,
-  codeHead,
-  hexoWords,
-  quotation,
-  shownByInclude,
-  argumentValues,
-} from './theme-tags.ts'
-import { isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
+import { blockNames } from '../html/html-tree.ts'
+import { destinationsOf } from '../text/links.ts'
+import { LiquidScope, type LiquidValues } from './liquid.ts'
+import { argumentsOf, knownTagText, namedIn, unnamedPicture } from './tag-content.ts'
+import { boxLine, codeHead, quotation } from './theme-tags.ts'
 
 interface Tag {
   readonly start: number
@@ -43,7 +38,7 @@ interface Tag {
 
 /** The tags of Hugo, Liquid and its relatives, and values. */
 export const anyTag: RegExp =
-  /(?<!\{)\{\{[<%](?!\/\*)((?:(?!\{\{[<%])[^]){1,2000}?)[>%]\}\}|\{%([^{}%]{1,1000})%\}|\{\{([^{}]{1,1000})\}\}/g
+  /(?<!\{)\{\{[<%](?!\/\*)((?:(?!\{\{[<%])[^]){1,2000}?)[>%]\}\}|\{%((?:[^{}%]|%(?!\})){1,1000})%\}|\{\{([^{}]{1,1000})\}\}/g
 // Such a tag is shown, not run: `{{</* youtube x */>}}` in Hugo, `{{/* youtube(id="x") */}}` in Zola, `{{{< youtube x >}}}`
 // in Quarto.
 const shownTag =
@@ -70,7 +65,7 @@ export interface TemplateOptions {
   /** Boxes become lines that `note-boxes.ts` reads; otherwise only their words stay. */
   readonly hasBoxes?: boolean
   /** The front matter and the site's configuration, for `{{ page.title }}` of Liquid and `{{< param title >}}` of Hugo. */
-  readonly values?: { readonly page: HeadTable; readonly site: HeadTable }
+  readonly values?: LiquidValues
 }
 
 /** What the conversion of one tag needs to know of the others. */
@@ -78,6 +73,9 @@ interface Conversion extends TemplateOptions {
   readonly text: string
   /** Receives the tags that only their program can show. */
   readonly notes: Note[]
+  readonly liquid: LiquidScope
+  /** The captions of open wrappers by tag name, which are shown below their content. */
+  readonly captions: Map<string, string[]>
   /** Names with a closing tag somewhere in the text. */
   readonly closed: ReadonlySet<string>
   /** Boxes and buttons that are open, with what ends them. */
@@ -107,7 +105,17 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
   const tags = tagsOf(text)
   const closingNames = tags.map(({ name }) => name).filter((name) => closing.test(name))
   const closed = new Set(closingNames.map((name) => name.replace(closing, '')))
-  const conversion: Conversion = { ...options, text, notes, closed, boxes: [] }
+  const htmlBlocks = findHtmlBlocks(text)
+  const liquid = new LiquidScope(options.values)
+  const conversion: Conversion = {
+    ...options,
+    text,
+    notes,
+    closed,
+    liquid,
+    boxes: [],
+    captions: new Map(),
+  }
   const whole: string[] = []
   const open: Open[] = []
   const parts = (): string[] => open.at(-1)?.parts ?? whole
@@ -145,7 +153,12 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
       parts().push(quotation(kind, author, quoted.parts.join('')))
     } else {
       const shown = replacementOf(tag, conversion)
-      if (shown !== undefined) replace(start, end, shown)
+      if (shown === undefined) continue
+      const before = text.slice(at, start)
+      const isIndented = conversion.captions.size > 0 && /\n(?: {4}|\t)[ \t]*$/.test(before)
+      if (markdownSyntax.test(shown) && (isIndented || isInside(htmlBlocks, start)))
+        replace(at + before.trimEnd().length, ...asOwnBlock(shown, text, end))
+      else replace(start, end, shown)
     }
   }
   parts().push(text.slice(at))
@@ -156,59 +169,88 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
   return whole.join('')
 }
 
+const markdownSyntax = /^\s*(?:!?\[[^]*\]\(|<https?:|\*\*)/
+
+/** Markdown needs blank lines around it to be rendered within HTML, and no indentation, which would make it code. */
+function asOwnBlock(markdown: string, text: string, end: number): [end: number, markdown: string] {
+  const [spaces = '', closingTag] = /^\s*(?=(<\/div>)?)/.exec(text.slice(end, end + 200)) ?? []
+  return [end + spaces.length, `\n\n${markdown.trim()}\n${closingTag === undefined ? '\n' : ''}`]
+}
+
+/** Runs of lines that CommonMark treats as raw HTML: from a block element, or any tag alone on its line, to a blank line. */
+function findHtmlBlocks(text: string): readonly Range[] {
+  const opening = /^ {0,3}<(?:\/?([a-z][a-z\d]*)(?=[\s/>])([^<>\n]*>[ \t]*$)?)/gim
+  const blankLine = /\n[ \t]*\n/g
+  const blocks: Range[] = []
+  for (const { 1: name = '', 2: alone, index } of text.matchAll(opening)) {
+    if (
+      index < (blocks.at(-1)?.[1] ?? 0) ||
+      (alone === undefined && !blockNames.has(name.toLowerCase()))
+    )
+      continue
+    blankLine.lastIndex = index
+    blocks.push([index, blankLine.exec(text)?.index ?? text.length])
+  }
+  return blocks
+}
+
+/** Expressions that are recognisable as Liquid even without the site's configuration. */
+const urlExpression = /\bsite\.(?:base)?url\b|\|\s*(?:relative_url|absolute_url|url)\b/
+
+function evaluateOutput(
+  { rest }: Tag,
+  { isLiquid, liquid, notes }: Conversion,
+): string | undefined {
+  if (isLiquid !== true) return urlExpression.test(rest) ? liquid.evaluate(rest) : undefined
+  const value = liquid.evaluate(rest)
+  const [variable] = /^[a-z_][\w.-]*(?=\s*(?:\||$))/i.exec(rest) ?? []
+  if (value !== undefined || variable === undefined) return value
+  notes.push({ kind: templateNotes.unknownValues, text: variable.slice(0, 60) })
+  return ''
+}
+
 /** What stands in the place of a tag; undefined: it stays as written. */
 function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   const { text, notes, closed, isLiquid = false, hasTags = isLiquid, hasBoxes = false } = conversion
   const { name, start } = tag
+  if (name === '') return evaluateOutput(tag, conversion)
   const box = hasBoxes ? boxOf(tag, conversion) : undefined
   if (box !== undefined) return box
-  const words = knownTagText({ ...tag, canBeBlock: tag.canBeBlock && closed.has(name) })
+  const words = knownTagText(name, tag.rest, tag.canBeBlock && closed.has(name))
+  const isInUrl = /(?:\]\(|\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, start - 7), start))
+  if (isInUrl && words !== undefined)
+    return destinationsOf(words)[0]?.target ?? words.replace(/^<|>$/g, '')
   // Its caption stands between it and its end.
   if (words?.startsWith('![') === true && closed.has(name)) return `${words}\n\n`
   if (words !== undefined) return hasCaption.test(words) ? onOwnLines(tag, words, text) : words
-  if (name === '') {
-    const variable = isLiquid ? variableIn(tag.rest, conversion) : undefined
-    if (variable === undefined || variable.value !== undefined) return variable?.value
-    notes.push({
-      kind: 'values that only another program knows, left out',
-      text: variable.name.slice(0, 60),
-    })
-    return ''
-  }
-  const key = name === 'param' ? tag.rest.replace(/["']/g, '') : ''
-  const param = variableIn(key, conversion)?.value
+  const param =
+    name === 'param'
+      ? conversion.liquid.evaluate(tag.rest.replace(/["']/g, '').toLowerCase())
+      : undefined
   if (param !== undefined) return param
-  const title = titleOfBox(tag, closed)
+  const title = titleOfBox(tag, conversion)
   if (title !== undefined) {
     noteOnce(tag, 'boxes of another program around words', ': the words in it stay', notes)
     return title
   }
-  noteOnce(tag, 'tags that only another program can show', '', notes)
+  noteOnce(tag, templateNotes.unknownTags, '', notes)
   const isShortcode = text.startsWith('{{<', start) || text.startsWith('{{%', start)
   if (!hasTags && !isShortcode) return undefined
   return apart(text, tag, sentencesIn(tag)) || hidden(text, tag, isLiquid)
 }
 
-/** Reads `site.author.email` or `page.title | escape`. Without a `value`, only the other program knows it. */
-function variableIn(
-  inner: string,
-  { values }: Conversion,
-): { name: string; value?: string } | undefined {
-  const [, name] = /^([a-z_][\w-]*(?:\.[\w-]+)*)\s*(?:\|[^"']*)?$/i.exec(inner.trim()) ?? []
-  if (name === undefined || values === undefined) return undefined
-  const parts = name.toLowerCase().split('.')
-  let value: HeadValue | undefined = parts[0] === 'site' ? values.site : values.page
-  for (const part of /^(?:site|page)$/.test(parts[0] ?? '') ? parts.slice(1) : parts) {
-    value = isTable(value) ? value.get(part) : undefined
-  }
-  return typeof value === 'string' ? { name, value } : { name }
-}
-
 /** The title of an unknown block around text; undefined: the tag opens no block. */
-function titleOfBox({ name, rest }: Tag, closed: ReadonlySet<string>): string | undefined {
+function titleOfBox({ name, rest }: Tag, { closed, captions }: Conversion): string | undefined {
   const plain = name.replace(closing, '')
   if (!closed.has(plain) || control.test(plain)) return undefined
-  if (name !== plain) return ''
+  if (name !== plain) {
+    const caption = captions.get(plain)?.pop()
+    if (captions.get(plain)?.length === 0) captions.delete(plain)
+    return caption ? `\n\n${caption}\n\n` : ''
+  }
+  const open = captions.get(name) ?? []
+  open.push(namedIn(rest, 'caption').join(''))
+  captions.set(name, open)
   const [stated] = namedIn(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
   const title =
     stated ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? argumentsOf(rest).first : '') ?? ''
@@ -270,80 +312,7 @@ const isCall = /^\w+\s*\([^]*\)$/
 const isCallWithNames = /^\w+\s*\(\s*(?:\w+\s*=[^]*)?\)$/
 
 function outputName(inner: string, named: string): string {
-  if (isCallWithNames.test(inner)) return named
-  if (/^(["'])[^"']*\1\s*\|\s*(?:relative_url|absolute_url|url)$/.test(inner)) return 'address'
-  return /^site\.(?:base)?url$/.test(named) || /^(?:youtube|vimeo)\s*\(/.test(inner) ? named : ''
-}
-
-/** @returns undefined for an unknown tag. */
-function knownTagText({ name, rest, canBeBlock }: Tag): string | undefined {
-  const card = addressOfCard(name, rest)
-  if (card !== undefined) return `<${card}>`
-  const hexo = hexoWords(name, rest)
-  if (hexo !== undefined) return hexo
-  const { first, named } = argumentsOf(rest)
-  const id = named.get('id') ?? first
-  const isId = id !== undefined && /^[\w-]{1,40}$/.test(id)
-  switch (name) {
-    case 'figure':
-      return figure(named) ?? unnamedPicture(rest)
-    case 'youtube':
-    case 'vimeo':
-      return isId ? `<${filmPlaces[name] ?? ''}${id}>` : undefined
-    case 'instagram':
-      return isId ? `<https://www.instagram.com/p/${id}/>` : undefined
-    case 'gist': {
-      // `ann 12ab file.rb`, `ann/12ab`, `12ab file.rb`
-      const [user = '', number = ''] = rest.replace(/["']/g, '').split(/[\s/]+/)
-      const isNumber = /^[\da-f]{5,40}$/.test(user) && !/^[\da-f]{5,40}$/.test(number)
-      const path = isNumber ? user : `${user}/${number}`
-      return /^[\w/-]{5,100}$/.test(path) ? `<https://gist.github.com/${path}>` : undefined
-    }
-    case 'tweet':
-    case 'twitter':
-    case 'x': {
-      const status = /\b\d{5,20}\b/.exec(rest)?.[0]
-      return status === undefined ? undefined : `<https://twitter.com/i/status/${status}>`
-    }
-    case 'include':
-      return included(named) ?? shownByInclude(first ?? '', named)
-    case 'ref':
-    case 'relref':
-    case 'link':
-    case 'post_url':
-      return fileTarget(name, named.get('path') ?? first)
-    case 'address':
-      return first
-    case 'site.baseurl':
-    case 'site.url':
-    case 'endraw':
-      return ''
-    default:
-      return canBeBlock
-        ? undefined
-        : (included(named) ?? film(named, first) ?? unnamedPicture(rest))
-  }
-}
-
-/** On dev.to: `embed https://a.example/b`, `github ann/oven`, `post ann/my-oven`. */
-function addressOfCard(name: string, rest: string): string | undefined {
-  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) return isPicture(rest) ? undefined : rest
-  const [, shown] = /\b(?:url|src)=["']?(https?:\/\/[^\s<>"']+)/.exec(rest) ?? []
-  if (shown !== undefined && /^(?:media|o?embed)$/.test(name)) return shown
-  const host = { github: 'github.com', post: 'dev.to' }[name]
-  return host !== undefined && /^[\w.-]+\/[\w.-]+$/.test(rest)
-    ? `https://${host}/${rest}`
-    : undefined
-}
-
-/** `"a.png", "A map"`, and `a.png --alt A map` of Jekyll Picture Tag. */
-function unnamedPicture(rest: string): string | undefined {
-  const given = argumentValues(rest, /"([^"]*)"|'([^']*)'|([^\s"',]+)/g)
-  const at = given.findIndex(isPicture)
-  const next = given[at + 1] ?? ''
-  const [, stated] = / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
-  const alt = stated ?? (/^--|^\d+(?:px|%|em)?$/.test(next) ? '' : next)
-  return at < 0 ? undefined : `!${markdownLink(alt, given[at] ?? '')}`
+  return isCallWithNames.test(inner) || /^(?:youtube|vimeo)\s*\(/.test(inner) ? named : ''
 }
 
 /** A sentence among its arguments was shown somehow: `{% aside "Not so fast" %}`. */
@@ -383,78 +352,6 @@ function hidden(text: string, { start, end }: Tag, isLiquid: boolean): string {
   if (!isLiquid && /^(?: {4}|\t)/.test(before)) return text.slice(start, end)
   const isAlone = before.trim() === '' && /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 100))
   return isAlone ? `<!-- ${text.slice(start, end).replace(/-(?=-)/g, '- ')} -->` : ''
-}
-
-/** A video on YouTube or Vimeo, or the file of a film or sound, in a tag of any name. */
-function film(named: ReadonlyMap<string, string>, first = ''): string | undefined {
-  const address = named.get('url') ?? named.get('src') ?? first
-  const player = playerTag(address)
-  if (player !== undefined) return player
-  const [, id] =
-    /^https:\/\/www\.youtube(?:-nocookie)?\.com\/embed\/([\w-]{1,40})/.exec(address) ?? []
-  if (id !== undefined) return `<https://www.youtube.com/watch?v=${id}>`
-  const isFilm =
-    /^https:\/\/(?:www\.youtube\.com\/watch|youtu\.be\/|(?:player\.)?vimeo\.com\/)[^\s<>]+$/
-  return isFilm.test(address) ? `<${address}>` : undefined
-}
-
-/** The file for a link; Jekyll's paths begin at the site's root. */
-function fileTarget(name: string, path: string | undefined): string | undefined {
-  if (path === undefined) return undefined
-  const [file = '', fragment] = path.split('#', 2)
-  const full = file === '' || /\.(?:mdx?|markdown)$/i.test(file) ? file : `${file}.md`
-  const rooted = name === 'link' || name === 'post_url' ? `/${full.replace(/^\//, '')}` : full
-  return (fragment === undefined ? rooted : `${rooted}#${fragment}`).replaceAll(' ', '%20')
-}
-
-/** A tag of a theme with a picture among its arguments. */
-function included(named: ReadonlyMap<string, string>): string | undefined {
-  const source = ['src', 'image_path', 'image', 'url', 'file', 'path', 'filename']
-    .map((name) => named.get(name))
-    .find((value) => isPicture(value ?? ''))
-  return source === undefined ? undefined : figure(new Map([...named, ['src', source]]))
-}
-
-function figure(named: ReadonlyMap<string, string>): string | undefined {
-  const source = named.get('src')
-  if (source === undefined) return undefined
-  const lines = ['title', 'caption', 'credits', 'credit', 'attr'].map((name) =>
-    named.get(name)?.replace(/\s+/g, ' ').trim(),
-  )
-  const caption = [...new Set(lines)].filter(Boolean).join(' – ')
-  const alt =
-    named.get('alt') ??
-    (named.get('caption') ?? named.get('title') ?? '').replace(
-      /\[([^[\]]*)\]\([^()\s]*\)|[*_`]/g,
-      '$1',
-    )
-  // A caption with marks of Markdown stands below the picture.
-  const isPlain = !/\]\(|[*_`<]/.test(caption)
-  const picture = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
-  const link = named.get('link')
-  const shown = link === undefined ? picture : `[${picture}](<${link.replace(/[<>\n]/g, '')}>)`
-  return isPlain ? shown : `${shown}\n\n*${caption}*`
-}
-
-/** The values of those of these arguments that are given. */
-function namedIn(rest: string, ...names: readonly string[]): readonly string[] {
-  const { named } = argumentsOf(rest)
-  return names.flatMap((name) => named.get(name) ?? [])
-}
-
-/** Reads `"a b" id=x title='y'`: the first argument without a name, and all named ones. */
-function argumentsOf(rest: string): { first: string | undefined; named: Map<string, string> } {
-  const named = new Map<string, string>()
-  let first: string | undefined
-  const inner = rest.replace(/^\w*\s?\((.*)\)$/s, '$1')
-  for (const found of inner.matchAll(
-    /(?:\b([\w-]{1,40})(?:\s{0,9}=\s{0,9}|:[ \t]{1,9}))?(?:"([^"]*)"|'([^']*)'|`([^`]*)`|([^\s"'`,=|][^\s"'`,|]*))/g,
-  )) {
-    const value = found[2] ?? found[3] ?? found[4] ?? found[5] ?? ''
-    if (found[1] === undefined) first ??= value
-    else named.set(found[1].toLowerCase(), value)
-  }
-  return { first, named }
 }
 
 function fenced(open: Tag, text: string, close: Tag): string {

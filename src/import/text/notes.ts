@@ -10,6 +10,12 @@ export interface Note {
   readonly isLeftOut?: true
 }
 
+/** Kinds of notes about template syntax whose output is missing from the post. */
+export const templateNotes = {
+  unknownTags: 'tags that only another program can show',
+  unknownValues: 'values that only another program knows, left out',
+} as const
+
 export interface CountedKind {
   readonly kind: string
   readonly count: number

@@ -1,0 +1,203 @@
+/**
+ * Evaluates the Liquid of Jekyll and Eleventy posts with LiquidJS: variables, filters, assignments, conditions and loops.
+ *
+ * LiquidJS runs only the control tags. Everything else is an opaque fragment, so no `include` reads a file, and tags of
+ * plugins reach `template-tags.ts`. So does a block that needs data which only the generator has, or exceeds a limit.
+ * Code stays as written.
+ */
+
+import {
+  Context,
+  defaultOptions,
+  Drop,
+  Liquid,
+  Tokenizer,
+  TypeGuards,
+  toValueSync,
+  type Template,
+} from 'liquidjs'
+
+import { limits } from '../../kernel/limits.ts'
+import { isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
+import { codeRanges, isInside } from '../text/fences.ts'
+
+export interface LiquidValues {
+  readonly page: HeadTable
+  readonly site: HeadTable
+}
+
+const tagCharsMax = 2_000
+/** Tags read, and fragments rendered, for one post. */
+const tagsMax = 5_000
+const stepsMax = 50_000
+
+const controlTag =
+  /^(?:(?:end)?(?:if|unless|case|for|capture)|else|elsif|when|assign|cycle|break|continue)$/
+const codeTag = /^(?:raw|highlight|codeblock)$/
+/** These would differ between two imports, or loop outside the limit on steps. */
+const unsupported = /["'](?:now|today)["']|\|\s*(?:sample|\w+_exp)\b/
+/** Properties that the generator computes. They are unknown here, whereas other missing ones are nil. */
+const computed =
+  /^(?:data|posts|pages|tags|categories|collections|documents|static_files|related_posts|time|github|url|id|date|slug|fileslug|path|content|excerpt|next|previous)$/
+
+/** Front matter as a Liquid object. Its names were lower-cased when it was parsed. */
+class Fields extends Drop {
+  readonly #table: HeadTable
+
+  constructor(table: HeadTable) {
+    super()
+    this.#table = table
+  }
+
+  override liquidMethodMissing(key: string | number): unknown {
+    const name = String(key).toLowerCase()
+    const value = this.#table.get(name)
+    if (value !== undefined) return toLiquid(value)
+    return computed.test(name) ? undefined : null
+  }
+}
+
+function toLiquid(value: HeadValue): unknown {
+  if (typeof value !== 'string') return isTable(value) ? new Fields(value) : value.map(toLiquid)
+  if (/^(?:true|false)$/.test(value)) return value === 'true'
+  return /^(?:0|[1-9]\d{0,8})$/.test(value) ? Number(value) : value
+}
+
+interface Fragment {
+  readonly kind: 'text' | 'output' | 'control' | 'tag'
+  readonly source: string
+}
+
+/** The Liquid state of one post. */
+export class LiquidScope {
+  readonly #engine = new Liquid({
+    templates: {},
+    strictVariables: true,
+    preserveTimezones: true,
+    timezoneOffset: 0,
+    locale: 'en-US',
+    memoryLimit: limits.importTextCharsMax,
+  })
+  readonly #context: Context
+  #steps = 0
+
+  constructor({ page, site }: LiquidValues = { page: new Map(), site: new Map() }) {
+    const engine = this.#engine
+    for (const name of ['relative_url', 'absolute_url'])
+      engine.registerFilter(name, (url: unknown) => String(url).replace(/^(?![a-z]+:|\/)/i, '/'))
+    // The Markdown renderer escapes ampersands.
+    engine.registerFilter('escape', (text: unknown) =>
+      String(text).replace(/["<>]/g, (sign) => `&#${sign.charCodeAt(0)};`),
+    )
+    const variables = {
+      ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value)])),
+      page: new Fields(page),
+      // The site moves to the root of this blog.
+      site: new Fields(new Map([...site, ['url', ''], ['baseurl', '']])),
+    }
+    this.#context = new Context(variables, engine.options, { sync: true }, { liquid: engine })
+  }
+
+  /** @param expression - such as `page.title | upcase`. @returns undefined if it is invalid or has no printable value. */
+  evaluate(expression: string): string | undefined {
+    if (unsupported.test(expression) || ++this.#steps > stepsMax) return undefined
+    return attempt(() => {
+      const value: unknown = this.#engine.evalValueSync(expression, this.#context)
+      if (typeof value === 'number' || typeof value === 'boolean') return String(value)
+      if (typeof value !== 'string') return undefined
+      this.#context.memoryLimit.use(value.length)
+      return value
+    })
+  }
+
+  render(text: string): string {
+    const fragments = splitFragments(text)
+    const step = (number: number): string => {
+      if (++this.#steps > stepsMax) throw new RangeError('too many Liquid steps')
+      const expanded = this.#expand(fragments[number])
+      this.#context.memoryLimit.use(expanded.length)
+      return expanded
+    }
+    this.#engine.registerFilter('fragment', step)
+    const offsets = new Map<number, number>()
+    let template = ''
+    for (const [at, { kind, source }] of fragments.entries()) {
+      offsets.set(template.length, at)
+      template += kind === 'control' ? source : `{{ ${at} | fragment }}`
+    }
+    const unevaluated = (from?: number, to?: number): string =>
+      fragments
+        .slice(from, to)
+        .map((fragment) => this.#expand(fragment))
+        .join('')
+    const blocks = attempt(() => this.#engine.parse(template))
+    if (blocks === undefined) return unevaluated()
+    const starts = blocks.map(({ token }) => offsets.get(token.begin))
+    return blocks
+      .map((block, at) => this.#run(block) ?? unevaluated(starts[at], starts[at + 1]))
+      .join('')
+  }
+
+  #run(block: Template): string | undefined {
+    return attempt(() =>
+      String(toValueSync(this.#engine.renderer.renderTemplates([block], this.#context))),
+    )
+  }
+
+  #expand({ kind, source }: Fragment = { kind: 'text', source: '' }): string {
+    if (kind === 'output') return this.evaluate(source.replace(/^\{\{-?|-?\}\}$/g, '')) ?? source
+    if (kind !== 'tag') return source
+    const filled = source.replace(
+      /\{\{([^{}]*)\}\}/g,
+      (whole, inner: string) => this.evaluate(inner) ?? whole,
+    )
+    if (!/^\{%-?\s*include/.test(filled)) return filled
+    return filled.replace(/"[^"]*"|'[^']*'|(?<==)([a-z_][\w.-]*)/gi, (whole, variable?: string) => {
+      const value = variable && this.evaluate(variable)
+      return value === undefined ? whole : `"${value.replaceAll('"', '&quot;')}"`
+    })
+  }
+}
+
+/** LiquidJS throws for invalid syntax, unknown variables and exceeded limits; the caller then keeps the source. */
+function attempt<T>(run: () => T): T | undefined {
+  try {
+    return run()
+  } catch {
+    return undefined
+  }
+}
+
+/** Text and tags in turn, so that every loop body has a fragment and counts against the limit. */
+function splitFragments(text: string): readonly Fragment[] {
+  const code = codeRanges(text)
+  const fragments: Fragment[] = []
+  const opening = /\{%|\{\{(?![<%{])/g
+  let end = 0
+  for (let count = 0; count < tagsMax; count++) {
+    const start = opening.exec(text)?.index
+    if (start === undefined) break
+    const token = attempt(() =>
+      new Tokenizer(text.slice(start, start + tagCharsMax)).readTopLevelToken(defaultOptions),
+    )
+    if (token === undefined || !TypeGuards.isDelimitedToken(token)) continue
+    const name = TypeGuards.isTagToken(token) ? token.name : undefined
+    if (name !== 'raw' && isInside(code, start)) continue
+    if (codeTag.test(name ?? '')) {
+      opening.lastIndex = text.indexOf(`end${name}`, start)
+      if (opening.lastIndex < 0) break
+      continue
+    }
+    const source = token.getText()
+    const isControl = controlTag.test(name ?? '') && !unsupported.test(source)
+    const before = text.slice(end, start)
+    fragments.push(
+      { kind: 'text', source: isControl && token.trimLeft ? before.trimEnd() : before },
+      { kind: name === undefined ? 'output' : isControl ? 'control' : 'tag', source },
+    )
+    end = start + source.length
+    if (isControl && token.trimRight) while (/\s/.test(text.charAt(end))) end++
+    opening.lastIndex = end
+  }
+  return [...fragments, { kind: 'text', source: text.slice(end) }]
+}

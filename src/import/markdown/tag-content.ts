@@ -1,0 +1,156 @@
+/** Converts one template tag to the Markdown for what it displayed, judging by its name and arguments. */
+
+import { markdownLink, playerTag, filmPlaces, isPicture } from '../text/links.ts'
+import { hexoWords, shownByInclude, argumentValues } from './theme-tags.ts'
+
+/** @returns undefined for an unknown tag. */
+export function knownTagText(name: string, rest: string, canBeBlock: boolean): string | undefined {
+  const card = addressOfCard(name, rest)
+  if (card !== undefined) return `<${card}>`
+  const hexo = hexoWords(name, rest)
+  if (hexo !== undefined) return hexo
+  const { first, named } = argumentsOf(rest)
+  const id = named.get('id') ?? first
+  const isId = id !== undefined && /^[\w-]{1,40}$/.test(id)
+  switch (name) {
+    case 'figure':
+      return figure(named) ?? included(named) ?? unnamedPicture(rest)
+    case 'youtube':
+    case 'vimeo':
+      return isId ? `<${filmPlaces[name] ?? ''}${id}>` : undefined
+    case 'instagram':
+      return isId ? `<https://www.instagram.com/p/${id}/>` : undefined
+    case 'gist': {
+      // `ann 12ab file.rb`, `ann/12ab`, `12ab file.rb`
+      const [user = '', number = ''] = rest.replace(/["']/g, '').split(/[\s/]+/)
+      const isNumber = /^[\da-f]{5,40}$/.test(user) && !/^[\da-f]{5,40}$/.test(number)
+      const path = isNumber ? user : `${user}/${number}`
+      return /^[\w/-]{5,100}$/.test(path) ? `<https://gist.github.com/${path}>` : undefined
+    }
+    case 'tweet':
+    case 'twitter':
+    case 'x': {
+      const status = /\b\d{5,20}\b/.exec(rest)?.[0]
+      return status === undefined ? undefined : `<https://twitter.com/i/status/${status}>`
+    }
+    case 'include':
+    case 'include_cached':
+      return included(named) ?? shownByInclude(first ?? '', named) ?? film(named)
+    case 'ref':
+    case 'relref':
+    case 'link':
+    case 'post_url':
+      return fileTarget(name, named.get('path') ?? first)
+    case 'endraw':
+      return ''
+    default:
+      return canBeBlock
+        ? undefined
+        : (included(named) ?? film(named, first) ?? unnamedPicture(rest))
+  }
+}
+
+/** On dev.to: `embed https://a.example/b`, `github ann/oven`, `post ann/my-oven`. */
+function addressOfCard(name: string, rest: string): string | undefined {
+  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) return isPicture(rest) ? undefined : rest
+  const [, shown] = /\b(?:url|src)=["']?(https?:\/\/[^\s<>"']+)/.exec(rest) ?? []
+  if (shown !== undefined && /^(?:media|o?embed)$/.test(name)) return shown
+  const host = { github: 'github.com', post: 'dev.to' }[name]
+  return host !== undefined && /^[\w.-]+\/[\w.-]+$/.test(rest)
+    ? `https://${host}/${rest}`
+    : undefined
+}
+
+/** `"a.png", "A map"`, and `a.png --alt A map` of Jekyll Picture Tag. */
+export function unnamedPicture(rest: string): string | undefined {
+  const given = argumentValues(rest, /"([^"]*)"|'([^']*)'|([^\s"',]+)/g)
+  const at = given.findIndex(isPicture)
+  const next = given[at + 1] ?? ''
+  const [, stated] = / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
+  const alt = stated ?? (/^--|^\d+(?:px|%|em)?$/.test(next) ? '' : next)
+  return at < 0 ? undefined : `!${markdownLink(alt, given[at] ?? '')}`
+}
+
+/** A video on YouTube or Vimeo, or the file of a film or sound, in a tag of any name. */
+function film(named: ReadonlyMap<string, string>, first = ''): string | undefined {
+  const address = named.get('url') ?? named.get('src') ?? first
+  const player = [address, ...named.values()].map(playerTag).find((tag) => tag !== undefined)
+  if (player !== undefined) return player
+  const [, id] =
+    /^https:\/\/www\.youtube(?:-nocookie)?\.com\/embed\/([\w-]{1,40})/.exec(address) ?? []
+  if (id !== undefined) return `<https://www.youtube.com/watch?v=${id}>`
+  const isFilm =
+    /^https:\/\/(?:www\.youtube\.com\/watch|youtu\.be\/|(?:player\.)?vimeo\.com\/)[^\s<>]+$/
+  return isFilm.test(address) ? `<${address}>` : undefined
+}
+
+/** The file for a link; Jekyll's paths begin at the site's root. */
+function fileTarget(name: string, path: string | undefined): string | undefined {
+  if (path === undefined) return undefined
+  const [file = '', fragment] = path.split('#', 2)
+  const full = file === '' || /\.(?:mdx?|markdown)$/i.test(file) ? file : `${file}.md`
+  const rooted = name === 'link' || name === 'post_url' ? `/${full.replace(/^\//, '')}` : full
+  return (fragment === undefined ? rooted : `${rooted}#${fragment}`).replaceAll(' ', '%20')
+}
+
+/** Parameters whose image only stands in for the tag's real content. */
+const previewName = /poster|preview|thumb|placeholder|icon|^link$|^href$|^alt$|^title$|^caption$/
+
+/** The images among a tag's arguments: the one under a conventional name, else all of them. */
+function included(named: ReadonlyMap<string, string>): string | undefined {
+  const images = [...named].filter(
+    ([name, value]) => isPicture(value.replace(/[?#].*/s, '')) && !previewName.test(name),
+  )
+  const main = ['src', 'image_path', 'image', 'url', 'file', 'path', 'filename'].flatMap((usual) =>
+    images.filter(([name]) => name === usual),
+  )[0]
+  const figures = (main === undefined ? images : [main]).map(([, source], at, { length }) =>
+    figure(new Map([...(at === length - 1 ? named : []), ['src', source]])),
+  )
+  return figures.join('\n\n') || undefined
+}
+
+function figure(named: ReadonlyMap<string, string>): string | undefined {
+  const source = named.get('src')
+  if (source === undefined) return undefined
+  const lines = ['title', 'caption', 'description', 'credits', 'credit', 'attr'].map((name) =>
+    named.get(name)?.replace(/\s+/g, ' ').trim(),
+  )
+  const caption = [...new Set(lines)].filter(Boolean).join(' – ')
+  const alt =
+    named.get('alt') ??
+    (named.get('caption') ?? named.get('title') ?? '').replace(
+      /\[([^[\]]*)\]\([^()\s]*\)|[*_`]/g,
+      '$1',
+    )
+  // A caption with marks of Markdown stands below the picture.
+  const isPlain = !/\]\(|[*_`<]/.test(caption)
+  const picture = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
+  const link = named.get('link')
+  const shown = link === undefined ? picture : `[${picture}](<${link.replace(/[<>\n]/g, '')}>)`
+  return isPlain ? shown : `${shown}\n\n*${caption}*`
+}
+
+/** The values of those of these arguments that are given. */
+export function namedIn(rest: string, ...names: readonly string[]): readonly string[] {
+  const { named } = argumentsOf(rest)
+  return names.flatMap((name) => named.get(name) ?? [])
+}
+
+/** Reads `"a b" id=x title='y'`: the first argument without a name, and all named ones. */
+export function argumentsOf(rest: string): {
+  first: string | undefined
+  named: Map<string, string>
+} {
+  const named = new Map<string, string>()
+  let first: string | undefined
+  const inner = rest.replace(/^\w*\s?\((.*)\)$/s, '$1')
+  for (const found of inner.matchAll(
+    /(?:\b([\w-]{1,40})(?:\s{0,9}=\s{0,9}|:[ \t]{1,9}|:(?=["'])))?(?:"([^"]*)"|'([^']*)'|`([^`]*)`|([^\s"'`,=|][^\s"'`,|]*))/g,
+  )) {
+    const value = found[2] ?? found[3] ?? found[4] ?? found[5] ?? ''
+    if (found[1] === undefined) first ??= value
+    else named.set(found[1].toLowerCase(), value)
+  }
+  return { first, named }
+}
