@@ -46,6 +46,11 @@ const mayImport = {
     'buckets',
     'mapreduce',
   ],
+  // It assembles servers and nodes on its own ports. No layer imports it.
+  'src/simulator': [
+    ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
+    ...['src/mail', 'src/http', 'src/embedded', 'src/commands', 'buckets'],
+  ],
 }
 /** Folders within a layer, lowest first, and the only neighbours that each may import. */
 const folders = {
@@ -177,6 +182,11 @@ const folders = {
   'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
   'src/import/own': ['run'],
 
+  'src/simulator/world': [],
+  'src/simulator/model': ['world'],
+  'src/simulator/clients': ['world', 'model'],
+  'src/simulator/workloads': ['world', 'model', 'clients'],
+
   'src/commands/machine': [],
   'src/commands/store': ['machine'],
   'src/commands/server': ['machine'],
@@ -216,7 +226,7 @@ const packageHome = {
   marked: '^src/http/',
   'sanitize-html': '^src/http/',
   'image-size': '^src/http/',
-  commander: '^src/(commands/|terminal/run-program|embedded/(commands/|main))',
+  commander: '^src/(commands/|simulator/main|terminal/run-program|embedded/(commands/|main))',
   diff: '^buckets/',
   pino: '^src/runtime/',
   sharp: '^src/runtime/',
@@ -247,7 +257,7 @@ const neighbours = Object.entries(folders).map(([folder, allowed]) => {
 const entrances = Object.entries(doors).map(([layer, open]) => ({
   name: `others enter ${layer} by its doors`,
   severity: 'error',
-  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^${layer}/` },
+  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator)/` },
   to: { path: `^${layer}/`, pathNot: `^${layer}/(${open.join('|')})` },
 }))
 const homes = Object.entries(packageHome).map(([name, home]) => ({
@@ -298,6 +308,12 @@ module.exports = {
       severity: 'error',
       from: { path: '^src/http/' },
       to: { path: '^src/mail/(?!letters\\.ts)' },
+    },
+    {
+      name: "the simulator's model shares no code with the product",
+      severity: 'error',
+      from: { path: '^src/simulator/model/' },
+      to: { path: '^(buckets|mapreduce|src/(?!simulator/|kernel/))' },
     },
     { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'everything resolves', severity: 'error', from: {}, to: { couldNotResolve: true } },
