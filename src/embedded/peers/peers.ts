@@ -335,7 +335,8 @@ export class Peers implements LinkOwner {
     if (code === linkCodes.call) {
       const [id, name, request] = this.#codec.deserialize(body) as [number, string, unknown]
       const reply = (isRight: boolean, answer: unknown): void => {
-        if (id !== unanswered) link.send(linkCodes.answer, this.#codec.serialize([id, isRight, answer]))
+        if (id !== unanswered)
+          link.send(linkCodes.answer, this.#codec.serialize([id, isRight, answer]))
       }
       this.#answerTo(node, name, request).then(
         (answer) => reply(true, answer),

@@ -1,0 +1,114 @@
+/** Sends requests to one blog server, and checks what must hold for every response. */
+
+import type { z } from 'zod'
+
+import type { Blog } from '../../store/blog/blog.ts'
+import type { Report } from '../model/report.ts'
+import { blogUrl } from '../world/blog-process.ts'
+import type { BlogServer } from '../world/blog-server.ts'
+import type { CausalClock } from '../world/causality.ts'
+
+export type HeaderMap = Readonly<Record<string, string>>
+
+export interface HttpRequest {
+  /** Method and path, such as `GET /api/posts`. */
+  readonly to: string
+  readonly headers?: HeaderMap
+  readonly json?: unknown
+  readonly form?: Readonly<Record<string, string>>
+  readonly file?: string
+}
+
+export class UnexpectedResponse extends Error {}
+
+export class HttpResponse {
+  readonly status: number
+  readonly headers: Headers
+  readonly text: string
+  /** Covers every request that can have influenced this response. */
+  readonly clock: CausalClock
+  readonly #to: string
+
+  constructor(to: string, response: Response, text: string, clock: CausalClock) {
+    this.#to = to
+    this.status = response.status
+    this.headers = response.headers
+    this.text = text
+    this.clock = clock
+  }
+
+  get isSuccess(): boolean {
+    return this.status < 400
+  }
+
+  /** The header with which a browser returns the cookies that this response set. */
+  get cookies(): HeaderMap {
+    const pairs = this.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, ''))
+    return { cookie: pairs.join('; ') }
+  }
+
+  /** @throws UnexpectedResponse unless the request succeeded. */
+  assertSuccess(): this {
+    if (!this.isSuccess) throw new UnexpectedResponse(this.toString())
+    return this
+  }
+
+  /** @throws UnexpectedResponse unless the request succeeded. */
+  parse<T>(schema: z.ZodType<T>): T {
+    return schema.parse(JSON.parse(this.assertSuccess().text))
+  }
+
+  toString(): string {
+    const detail = this.isSuccess ? undefined : /"detail":"([^"]*)/.exec(this.text)?.[1]
+    const outcome = detail ?? this.headers.get('ringpost-merge') ?? ''
+    return `${this.#to.replace(/\?key=.*/, '')} → ${this.status} ${outcome}`.trim()
+  }
+}
+
+function encodeBody({ json, form, file }: HttpRequest): [type: string, body: string] | [] {
+  if (json !== undefined) return ['application/json', JSON.stringify(json)]
+  if (file !== undefined) return ['application/octet-stream', file]
+  if (form === undefined) return []
+  return ['application/x-www-form-urlencoded', new URLSearchParams(form).toString()]
+}
+
+export class Client {
+  readonly server: BlogServer
+  readonly report: Report
+
+  constructor(server: BlogServer, report: Report) {
+    this.server = server
+    this.report = report
+  }
+
+  get(path: string, headers: HeaderMap = {}): Promise<HttpResponse> {
+    return this.request({ to: `GET ${path}`, headers })
+  }
+
+  /** @throws ServerDown */
+  async request(request: HttpRequest, server: BlogServer = this.server): Promise<HttpResponse> {
+    const [method = '', path = ''] = request.to.split(' ')
+    const [type, body = null] = encodeBody(request)
+    const headers = {
+      'sec-fetch-site': 'same-origin',
+      // A different visitor each time, so that rate limits stay out of the way.
+      'x-forwarded-for': `192.0.2.${server.nextRequestId().sequence % 251}`,
+      ...(type && { 'content-type': type }),
+      ...request.headers,
+    }
+    const response = await server.run(async ({ app }) => {
+      const raw = await app.fetch(new Request(blogUrl + path, { method, headers, body }))
+      return new HttpResponse(request.to, raw, await raw.text(), server.host.causalClock)
+    })
+    const { status } = response
+    const hasRetryAfter = status !== 503 || response.headers.has('retry-after')
+    this.report.require(status !== 500, 'no-crash', 'no request fails with 500', String(response))
+    this.report.require(hasRetryAfter, 'availability', '503 has Retry-After', String(response))
+    return response
+  }
+
+  /** Calls the store directly, as a command does. @throws ServerDown */
+  store<T>(work: (blog: Blog) => Promise<T>): Promise<T> {
+    return this.server.run(({ blog }) => work(blog))
+  }
+}

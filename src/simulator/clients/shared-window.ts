@@ -1,0 +1,101 @@
+/** An open editor without a browser: a document of Yjs, and the reports that the editor's script would send. */
+
+import * as Y from 'yjs'
+
+import { asBase64, bodyIn, bytesIn, newDoc } from '../../../buckets/sites/shared-text.ts'
+import type {
+  Blog,
+  Meeting,
+  PostView,
+  SharedNews,
+  SharedReport,
+  WindowReport,
+} from '../../store/blog/blog.ts'
+
+export class SharedWindow {
+  readonly doc: Y.Doc = newDoc()
+  readonly text: Y.Text = bodyIn(this.doc)
+  readonly #account: string
+  readonly #post: PostView
+  #was: string
+  #count = 0
+  #stamp = ''
+  #stored = Y.emptySnapshot
+  readonly #typed: Uint8Array[] = []
+  #sent: Uint8Array | undefined
+
+  /** @param post - as it was when the shared text began. */
+  constructor(account: string, post: PostView) {
+    this.#account = account
+    this.#post = post
+    this.#was = post.revision
+    this.doc.on('update', (update, _origin, _doc, { local }) => {
+      if (local) this.#typed.push(update)
+    })
+  }
+
+  /** Sends one report and applies the response. */
+  async exchange({ together }: Blog): Promise<Meeting | undefined> {
+    const meeting = await together.meet(this.#post.id, this.report(), () => undefined)
+    this.take(meeting?.shared)
+    return meeting
+  }
+
+  report(): WindowReport & { readonly shared: SharedReport } {
+    const since = Y.encodeStateVector(this.#stored.sv)
+    const isInStep = this.#sent && Y.snapshotContainsUpdate(this.#stored, this.#sent)
+    const keys = this.#typed.splice(0)
+    const isShort = isInStep === true && keys.length > 0
+    const update = isShort ? Y.mergeUpdates(keys) : Y.encodeStateAsUpdate(this.doc, since)
+    const isStored = Y.snapshotContainsUpdate(this.#stored, update)
+    if (!isStored) this.#sent = update
+    const typed = isStored
+      ? undefined
+      : { update: asBase64(update), since: asBase64(since), client: this.doc.clientID }
+    const has = asBase64(Y.encodeStateVector(this.doc))
+    const seen = { has, stamp: this.#stamp, basis: this.#was, caret: '' }
+    return {
+      window: String(this.doc.clientID).padStart(16, '0'),
+      count: ++this.#count,
+      account: this.#account,
+      isClosed: false,
+      was: this.#was.split('.'),
+      shared: { text: this.#post.revision, ...seen, typed },
+    }
+  }
+
+  take(news: SharedNews | undefined): void {
+    const { change, stamp = '', basis } = news ?? {}
+    if (change !== undefined) {
+      Y.applyUpdate(this.doc, bytesIn(change.update))
+      this.#stored = Y.decodeSnapshot(bytesIn(change.snapshot))
+      this.#stamp = stamp
+    }
+    if (basis?.isIncluded === true) this.#was = basis.post.revision
+  }
+
+  mark(): string {
+    return `${this.#post.revision}.${asBase64(Y.encodeSnapshot(Y.snapshot(this.doc)))}`
+  }
+
+  typeBehind(words: string, typed: string): void {
+    this.text.insert(this.text.toJSON().indexOf(words) + words.length, typed)
+  }
+
+  async save({ posts, together }: Blog): Promise<PostView | undefined> {
+    const { id } = this.#post
+    const mark = this.mark()
+    const ifMatch = this.#was.split('.')
+    const { writers, resolves } = await together.aboutSave(id, mark, ifMatch)
+    const how = {
+      ifMatch,
+      mode: 'change',
+      by: this.#account,
+      together: { mark, writers },
+      resolves,
+    } as const
+    const saved = await posts.save(id, { body: this.text.toJSON() }, how)
+    this.#was = saved?.own.join('.') ?? this.#was
+    return saved?.post
+  }
+}

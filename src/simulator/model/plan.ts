@@ -1,0 +1,47 @@
+/** A plan describes one run completely. It is plain JSON, so a shrunk plan can be stored as a regression test. */
+
+import { z } from 'zod'
+
+import type { Topology } from '../world/world.ts'
+
+export interface Step {
+  /** Unchanged when other steps are removed. */
+  readonly id: number
+  /** `workload.operation`, such as `posts.unpublish` or `faults.partition`. */
+  readonly operation: string
+  /** From the end of the setup. */
+  readonly atMs: number
+  readonly server: number
+  /** For the operation's own choices, which are therefore independent of other steps. */
+  readonly seed: number
+  /** The write is sent a second time: a duplicate if the first is still in flight, otherwise a retry. */
+  readonly repeat?: { readonly afterMs: number; readonly server: number }
+}
+
+export interface Plan extends Topology {
+  readonly workloads: readonly string[]
+  /** Runs until the cluster is settled even if the first checks pass. Newsletters and index verification wait for that. */
+  readonly runsUntilSettled: boolean
+  readonly steps: readonly Step[]
+}
+
+const count = z.int().nonnegative()
+
+export const planSchema: z.ZodType<Plan> = z.object({
+  seed: count,
+  nodes: count,
+  servers: count,
+  ringSize: count,
+  workloads: z.array(z.string()),
+  runsUntilSettled: z.boolean(),
+  steps: z.array(
+    z.object({
+      id: count,
+      operation: z.string(),
+      atMs: count,
+      server: count,
+      seed: count,
+      repeat: z.object({ afterMs: count, server: count }).exactOptional(),
+    }),
+  ),
+})

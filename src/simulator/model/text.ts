@@ -1,0 +1,69 @@
+/** Tracks text through merges. Each step writes a unique marker word, so checks need no diff algorithm. */
+
+import type { Write } from './history.ts'
+import type { Report } from './report.ts'
+
+export const paragraphCount = 6
+export const initialBody: string = Array.from(
+  { length: paragraphCount },
+  (_, index) => `Paragraph ${index}.`,
+).join('\n\n')
+
+export const markerWord = (step: number): string => `w${step}x`
+
+export function findMarkers(text: string): readonly string[] {
+  return text.match(/\bw\d+x\b/g) ?? []
+}
+
+interface Marker {
+  /** More than one if a revert brought it back. */
+  readonly insertions: Write[]
+  readonly removals: Write[]
+  /** An author has resolved a conflict that showed it, so it may be in the text or not. */
+  isResolved: boolean
+}
+
+export class TextModel {
+  readonly #markers = new Map<string, Marker>()
+
+  edit(write: Write, before: string, after: string): void {
+    for (const word of findMarkers(after)) {
+      if (!before.includes(word)) this.#marker(word).insertions.push(write)
+    }
+    for (const word of findMarkers(before)) {
+      if (!after.includes(word)) this.#marker(word).removals.push(write)
+    }
+  }
+
+  resolve(conflictText: string): void {
+    for (const word of findMarkers(conflictText)) this.#marker(word).isResolved = true
+  }
+
+  /** The write that first inserted a marker. */
+  origin(word: string): Write | undefined {
+    return this.#markers.get(word)?.insertions[0]
+  }
+
+  check(report: Report, name: string, text: string, conflictText: string): void {
+    for (const [word, { insertions, removals, isResolved }] of this.#markers) {
+      const count = text.split(word).length - 1
+      const detail = `${word} in ${name}`
+      if (insertions.length === 1) {
+        report.require(count <= 1, 'durability', 'saved text appears once', detail)
+      }
+      if (isResolved || conflictText.includes(word)) continue
+      if (removals.length === 0 && insertions.some((write) => write.isAcknowledged)) {
+        report.require(count > 0, 'durability', 'saved text is in the post or a conflict', detail)
+      }
+      if (insertions.length === 1 && removals.some((write) => write.isAcknowledged)) {
+        report.require(count === 0, 'durability', 'removed text returns only in a conflict', detail)
+      }
+    }
+  }
+
+  #marker(word: string): Marker {
+    const marker = this.#markers.get(word) ?? { insertions: [], removals: [], isResolved: false }
+    this.#markers.set(word, marker)
+    return marker
+  }
+}

@@ -1,0 +1,281 @@
+/** Accounts are closed, demoted and secured on one server while they are used and changed on another. */
+
+import { z } from 'zod'
+
+import type { Actor } from '../clients/actor.ts'
+import { bearer, signInRequest } from '../clients/api.ts'
+import type { HeaderMap } from '../clients/client.ts'
+import type { Observer } from '../clients/observer.ts'
+import { History, Write, type Effect } from '../model/history.ts'
+import {
+  administrator,
+  defineWorkload,
+  initialPassword,
+  type Fixture,
+  type Workload,
+} from './workload.ts'
+
+const weights = {
+  signIn: 4,
+  signOut: 1,
+  changePassword: 2,
+  endSessions: 2,
+  changeProfile: 1,
+  promote: 2,
+  demote: 2,
+  close: 1,
+  usePasskey: 1,
+  removePasskey: 1,
+  createToken: 1,
+  useToken: 1,
+  revokeToken: 1,
+}
+
+type Aspect =
+  | 'account is open'
+  | 'account is an administrator'
+  | 'initial password works'
+  | 'initial session and app work'
+  | 'passkey exists'
+
+interface Credential {
+  readonly name: string
+  readonly headers: HeaderMap
+  readonly history: History<'credential works'>
+}
+
+interface Account {
+  readonly name: string
+  readonly history: History<Aspect>
+  readonly passwords: string[]
+  readonly initialSession: HeaderMap
+  readonly app: HeaderMap
+  /** Opened during the run, all with the initial password. */
+  readonly sessions: Credential[]
+}
+
+const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
+const tokenSchema = z.object({ id: z.string(), token: z.string() })
+
+async function addAccount({ client }: Fixture, name: string): Promise<Account> {
+  const grant = await client.store(async ({ authors, passkeys, apps }) => {
+    const account = await authors.add(
+      { name, role: 'admin', password: initialPassword },
+      administrator,
+    )
+    await passkeys.add(name, passkey)
+    return apps.grant(account, { client: 'https://app.example.org/', grants: ['create'] })
+  })
+  const { cookies } = (await client.request(signInRequest(name, initialPassword))).assertSuccess()
+  const app = bearer(grant?.token ?? '')
+  return {
+    name,
+    history: new History(),
+    passwords: [initialPassword],
+    initialSession: cookies,
+    app,
+    sessions: [],
+  }
+}
+
+async function checkAccount(observer: Observer, account: Account): Promise<void> {
+  const { report } = observer
+  const { name, history } = account
+  const works = async (path: string, headers: HeaderMap): Promise<boolean> =>
+    (await observer.find(path, headers)) !== undefined
+  const isSignedIn = (headers: HeaderMap): Promise<boolean> => works('/admin/account', headers)
+
+  // Trying every password in the form would run into the sign-in rate limit.
+  const valid: string[] = []
+  for (const password of account.passwords) {
+    if (await observer.store(({ authors }) => authors.verify(name, password))) valid.push(password)
+  }
+  observer.requireSameEverywhere('password', name, valid.join())
+  const [password] = valid
+  // After two concurrent changes neither password works, since either author may have been an intruder.
+  const mayBeLocked = history.retractions('initial password works').length > 1
+  const isOpen = mayBeLocked
+    ? (await observer.store(({ authors }) => authors.read(name)))?.role !== 'none'
+    : password !== undefined
+  report.requireAspect(account, 'account is open', isOpen)
+  if (password !== undefined) {
+    const { cookies } = (await observer.request(signInRequest(name, password))).assertSuccess()
+    report.require(await isSignedIn(cookies), 'convergence', 'a new session works', name)
+    report.requireAspect(account, 'initial password works', password === initialPassword)
+    report.requireAspect(
+      account,
+      'account is an administrator',
+      await works('/admin/settings', cookies),
+    )
+    const hasPasskey = (await observer.store(({ passkeys }) => passkeys.of(name))).length > 0
+    if (hasPasskey || history.writes.length === 0)
+      report.requireAspect(account, 'passkey exists', hasPasskey)
+  }
+
+  // A change of role may end sessions too, so only an unchanged account has to keep them.
+  for (const isValid of [
+    await isSignedIn(account.initialSession),
+    await works('/micropub?q=syndicate-to', account.app),
+  ]) {
+    if (isValid || history.writes.length === 0)
+      report.requireAspect(account, 'initial session and app work', isValid)
+  }
+  const lockout =
+    history.bindingRetraction('initial password works') ??
+    history.bindingRetraction('account is open')
+  for (const session of account.sessions) {
+    if (!(await isSignedIn(session.headers))) continue
+    report.requireAspect(session, 'credential works', true)
+    const detail = `${session.name} of ${name}, ended by ${lockout?.label ?? ''}`
+    report.require(
+      lockout === undefined,
+      'retraction',
+      'no session outlives its password or account',
+      detail,
+    )
+  }
+}
+
+export const accounts: Workload = defineWorkload(weights, async (fixture) => {
+  const all = [
+    await addAccount(fixture, 'user-a'),
+    await addAccount(fixture, 'user-b'),
+    await addAccount(fixture, 'user-c'),
+  ]
+  const tokens: (Credential & { readonly id: string })[] = []
+
+  const onAccount =
+    (operate: (actor: Actor, account: Account) => Promise<unknown>) =>
+    async (actor: Actor): Promise<void> => {
+      const account = actor.choose.one(all)
+      actor.trace(account.name)
+      await operate(actor, account)
+    }
+
+  const administer = (form: Record<string, string>, effect: Effect<Aspect>) =>
+    onAccount((actor, { name, history }) =>
+      actor.send(history.add(actor.label, effect), {
+        to: 'POST /admin/people',
+        headers: fixture.session,
+        form: { ...form, name },
+      }),
+    )
+
+  return {
+    operations: {
+      signIn: onAccount(async (actor, { name, sessions }) => {
+        const response = await actor.send(
+          new Write(actor.label),
+          signInRequest(name, initialPassword),
+        )
+        if (response)
+          sessions.push({
+            name: `session ${actor.label}`,
+            headers: response.cookies,
+            history: new History(),
+          })
+      }),
+      signOut: onAccount(async (actor, { sessions }) => {
+        if (sessions.length === 0) return
+        const { history, headers } = actor.choose.recent(sessions)
+        const write = history.add(actor.label, { retracts: ['credential works'] })
+        const response = await actor.request({ to: 'POST /admin/logout', headers, form: {} })
+        actor.trace(`${actor.server.host.name} → ${response.headers.get('location') ?? ''}`)
+        // The other redirect tells the user that only the cookie was removed.
+        write.isAcknowledged = response.headers.get('location') === '/admin/login?signed=out'
+      }),
+      changePassword: onAccount((actor, { name, history, passwords }) => {
+        const password = `the password of ${actor.word}`
+        passwords.push(password)
+        const write = history.add(actor.label, {
+          retracts: ['initial password works', 'initial session and app work'],
+        })
+        return actor.call(write, ({ authors }) =>
+          authors.setPassword(name, password, administrator),
+        )
+      }),
+      endSessions: administer({ do: 'end' }, { retracts: ['initial session and app work'] }),
+      changeProfile: onAccount((actor, { name }) =>
+        actor.call(new Write(actor.label), ({ authors }) =>
+          authors.change(name, { displayName: actor.word }, name),
+        ),
+      ),
+      promote: administer(
+        { do: 'role', role: 'admin' },
+        { restores: ['account is open', 'account is an administrator'] },
+      ),
+      demote: administer(
+        { do: 'role', role: 'author' },
+        { restores: ['account is open'], retracts: ['account is an administrator'] },
+      ),
+      close: administer(
+        { do: 'close' },
+        { retracts: ['account is open', 'initial session and app work'] },
+      ),
+      usePasskey: onAccount((actor, { name }) => {
+        const use = { id: passkey.id, counter: 0, usedAtMs: actor.world.scheduler.nowMs }
+        return actor.call(new Write(actor.label), ({ passkeys }) => passkeys.use(name, use))
+      }),
+      removePasskey: onAccount((actor, { name, history }) =>
+        actor.execute(history.add(actor.label, { retracts: ['passkey exists'] }), ({ passkeys }) =>
+          passkeys.remove(name, passkey.id),
+        ),
+      ),
+      async createToken(actor) {
+        const response = await actor.send(new Write(actor.label), {
+          to: 'POST /api/tokens',
+          headers: { ...fixture.token, 'idempotency-key': actor.word },
+          json: { name: actor.word, scope: 'read' },
+        })
+        if (response === undefined) return
+        const { id, token } = response.parse(tokenSchema)
+        tokens.push({
+          id,
+          name: `token ${actor.label}`,
+          headers: bearer(token),
+          history: new History(),
+        })
+      },
+      async useToken(actor) {
+        if (tokens.length === 0) return
+        const { name, headers, history } = actor.choose.recent(tokens)
+        const { status } = await actor.get('/api/settings', headers)
+        const isExplained = status !== 401 || history.mayBeRetracted('credential works')
+        actor.report.require(
+          isExplained,
+          'not-found',
+          'a valid token is never called unknown',
+          `${actor.label} ${name}`,
+        )
+      },
+      async revokeToken(actor) {
+        if (tokens.length === 0) return
+        const { id, history } = actor.choose.recent(tokens)
+        const write = history.add(actor.label, { retracts: ['credential works'] })
+        await actor.send(write, { to: `DELETE /api/tokens/${id}`, headers: fixture.token })
+      },
+    },
+    async check(observer) {
+      for (const account of all) await checkAccount(observer, account)
+      for (const token of tokens) {
+        const response = await observer.find('/api/settings', token.headers)
+        observer.report.requireAspect(token, 'credential works', response !== undefined)
+      }
+    },
+    async finish(observer) {
+      const password = 'the final password'
+      for (const { name } of all) {
+        await observer.store(({ authors }) => authors.setRole(name, 'admin', administrator))
+        await observer.store(({ authors }) => authors.setPassword(name, password, administrator))
+        const { cookies } = await observer.request(signInRequest(name, password))
+        const isRestored = (await observer.find('/admin/settings', cookies)) !== undefined
+        observer.report.require(
+          isRestored,
+          'retraction',
+          'an administrator can restore an account',
+          name,
+        )
+      }
+    },
+  }
+})

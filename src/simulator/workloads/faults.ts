@@ -1,0 +1,117 @@
+/** Faults of the network, of processes, disks and clocks, and changes of membership. */
+
+import type { Actor } from '../clients/actor.ts'
+import type { Host } from '../world/host.ts'
+import { defineWorkload, type Workload } from './workload.ts'
+
+const downtimeMsMax = 30_000
+export const skewMsMax = 90_000
+const messageLossMs = 3_000
+
+const weights = {
+  partition: 8,
+  partitionNodes: 2,
+  partitionOneWay: 2,
+  isolateServer: 2,
+  loseResponses: 2,
+  heal: 3,
+  crashNode: 3,
+  crashServer: 3,
+  wipeDisk: 1,
+  skewClock: 4,
+  join: 1,
+  leave: 1,
+}
+
+const names = (hosts: readonly Host[]): string[] => hosts.map(({ name }) => name)
+
+export const faults: Workload = defineWorkload(weights, ({ world }) => {
+  const { network, cluster, scheduler } = world
+  const nodes = (): string[] => cluster.members.map(({ host }) => host.name)
+  let hasNodeLeft = false
+
+  const heal = (): void => {
+    world.noteDisruption()
+    network.heal()
+  }
+
+  const split = ({ trace }: Actor, side: readonly string[], all: readonly string[]): void => {
+    const otherSide = all.filter((name) => !side.includes(name))
+    heal()
+    network.partition(side, otherSide)
+    trace(`${side.join(' ')} | ${otherSide.join(' ')}`)
+  }
+
+  const crash = ({ choose, trace }: Actor, host: Host, restart: () => Promise<void>): void => {
+    const downtimeMs = 1 + choose.below(choose.one([1_000, downtimeMsMax]))
+    world.noteDisruption()
+    host.crash()
+    trace(`${host.name} is down for ${downtimeMs} ms`)
+    scheduler.after(downtimeMs, () => {
+      world.noteDisruption()
+      void restart()
+    })
+  }
+
+  return {
+    operations: {
+      heal({ trace }) {
+        heal()
+        trace('all routes are open')
+      },
+      partition: (actor) =>
+        split(actor, [...actor.choose.some(nodes()), actor.server.host.name], names(world.hosts)),
+      partitionNodes: (actor) => split(actor, actor.choose.some(nodes()), nodes()),
+      partitionOneWay({ choose, trace }) {
+        const from = choose.some(nodes())
+        const to = choose.some(names(world.hosts).filter((name) => !from.includes(name)))
+        world.noteDisruption()
+        network.block(from, to)
+        trace(`nothing passes from ${from.join(' ')} to ${to.join(' ')}`)
+      },
+      isolateServer({ choose, server, trace }) {
+        const unreachable = choose.oneIn(3) ? nodes() : choose.some(nodes())
+        world.noteDisruption()
+        network.partition([server.host.name], unreachable)
+        trace(`${server.host.name} | ${unreachable.join(' ')}`)
+      },
+      async loseResponses({ choose, server, trace }) {
+        const percent = choose.one([10, 30, 60])
+        world.noteDisruption(messageLossMs)
+        network.loseMessagesTo(server.host.name, percent)
+        trace(`${server.host.name} loses ${percent} % of Riak's responses`)
+        await scheduler.sleep(messageLossMs)
+        network.loseMessagesTo(server.host.name, 0)
+      },
+      crashNode(actor) {
+        const node = actor.choose.one(cluster.members)
+        crash(actor, node.host, () => cluster.start(node))
+      },
+      crashServer: (actor) => crash(actor, actor.server.host, () => actor.server.start()),
+      async wipeDisk(actor) {
+        const node = actor.choose.one(cluster.members)
+        crash(actor, node.host, () => cluster.start(node))
+        actor.trace((await cluster.wipe(node)) ? 'wiped' : 'not wiped: it holds an only replica')
+      },
+      skewClock({ choose, server, trace }) {
+        const { host } = choose.oneIn(5) ? choose.one(cluster.members) : server
+        host.skewMs = choose.below(2 * skewMsMax) - skewMsMax
+        trace(`the clock of ${host.name} is off by ${host.skewMs} ms`)
+      },
+      join({ trace }) {
+        // A new host would bridge the current partition.
+        heal()
+        trace('a node joins')
+        // Not awaited: it never finishes if the node or the claimant crashes meanwhile.
+        void cluster.stageJoin().then(() => cluster.commit())
+      },
+      leave({ choose, trace }) {
+        if (hasNodeLeft || cluster.members.length <= 3) return
+        hasNodeLeft = true
+        const node = choose.one(cluster.members.slice(1))
+        trace(`${node.host.name} leaves`)
+        void cluster.stageLeave(node).then(() => cluster.commit())
+      },
+    },
+  }
+})

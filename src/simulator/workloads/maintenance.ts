@@ -1,0 +1,102 @@
+/** Index rebuilds, exports and imports of older exports. Its checks compare every index with the posts themselves. */
+
+import { z } from 'zod'
+
+import type { Blog, Copy } from '../../store/blog/blog.ts'
+import { listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
+import type { HeaderMap } from '../clients/client.ts'
+import type { Observer } from '../clients/observer.ts'
+import { Write } from '../model/history.ts'
+import { mergeClocks } from '../world/causality.ts'
+import { defineWorkload, type Workload } from './workload.ts'
+
+const weights = { rebuildIndexes: 2, export: 1, importExport: 1, readHomePage: 2 }
+const tags = ['t0', 't1', 't2']
+
+const postsSchema = z.object({ posts: z.array(postSchema) })
+const tagsSchema = z.object({ tags: z.array(z.object({ tag: z.string(), count: z.number() })) })
+
+const describeEntries = (entries: readonly PostEntry[]): string =>
+  entries
+    .map((entry) => `${entry.slug} ${entry.title} ${entry.tags.join()}`)
+    .sort()
+    .join('; ')
+
+async function exportBlog({ copies }: Blog): Promise<readonly Copy[]> {
+  const exported: Copy[] = []
+  for await (const step of copies.walk({ addresses: true })) {
+    if (step.kind === 'copy' && step.copy.type !== 'media') exported.push(step.copy)
+  }
+  return exported
+}
+
+async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void> {
+  const published = await observer.get('/api/posts?status=published&limit=100', token)
+  const listed = published.parse(postsSchema).posts.filter(({ unlisted }) => !unlisted)
+  const compare = async (rule: string, path: string, expected: readonly Post[]): Promise<void> => {
+    const entries = (await observer.find(`${path}&limit=100`))?.parse(listingSchema) ?? []
+    observer.requireEqual(rule, path, describeEntries(entries), describeEntries(expected))
+  }
+  await compare('the main listing matches the posts', '/api/posts?view=summary', listed)
+  const searchable = listed.filter(({ body }) => body.includes('Paragraph'))
+  await compare('search results match the posts', '/api/search?q=Paragraph', searchable)
+  const counts = (await observer.find('/api/tags'))?.parse(tagsSchema).tags ?? []
+  for (const tag of tags) {
+    const tagged = listed.filter((post) => post.tags.includes(tag))
+    await compare('a tag listing matches the posts', `/api/tags/${tag}?view=summary`, tagged)
+    const count = counts.find((each) => each.tag === tag)?.count ?? 0
+    observer.requireEqual(
+      'a tag count matches the posts',
+      tag,
+      String(count),
+      String(tagged.length),
+    )
+  }
+}
+
+export const maintenance: Workload = defineWorkload(weights, async ({ client, token }) => {
+  const exports = [
+    { objects: await client.store(exportBlog), clock: client.server.host.causalClock },
+  ]
+
+  return {
+    operations: {
+      rebuildIndexes: (actor) =>
+        actor.execute(new Write(actor.label), ({ jobs }) => jobs.rebuild()),
+      async export(actor) {
+        const write = new Write(actor.label)
+        const objects = await actor.call(write, exportBlog)
+        if (objects) exports.push({ objects, clock: write.serverClock })
+      },
+      importExport(actor) {
+        const { objects, clock } = actor.choose.one(exports)
+        // The file carries writes across a partition.
+        for (const { host } of actor.world.servers)
+          host.causalClock = mergeClocks(host.causalClock, clock)
+        return actor.execute(new Write(actor.label), async ({ copies }) => {
+          for (const copy of objects) await copies.bring(copy)
+          await copies.noteRestored()
+        })
+      },
+      async readHomePage(actor) {
+        actor.trace(`${actor.server.host.name} ${String(await actor.get('/'))}`)
+      },
+    },
+    async check(observer) {
+      await checkIndexes(observer, token)
+      const page = (await observer.find('/'))?.text ?? ''
+      observer.requireSameEverywhere('page', '/', page.replace(/<[^>]*>/g, ''))
+      if (observer.server !== client.server) return
+      const differences = await observer.store(({ jobs }) => jobs.verify())
+      const found = differences.map(
+        ({ kind, object, id, detail }) => `${kind} ${object} ${id} ${detail}`,
+      )
+      observer.report.require(
+        found.length === 0,
+        'convergence',
+        'index verify finds nothing',
+        found.join('; '),
+      )
+    },
+  }
+})

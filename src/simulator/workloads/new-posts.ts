@@ -1,0 +1,86 @@
+/** Drafts and published posts are created with competing slugs, and some are retracted while their creation is retried. */
+
+import type { Actor } from '../clients/actor.ts'
+import { createPostRequest, postSchema, savePostRequest, type PostFields } from '../clients/api.ts'
+import { Write } from '../model/history.ts'
+import { PostModel, signature } from './post-model.ts'
+import { defineWorkload, type Workload } from './workload.ts'
+
+const weights = { createDraft: 2, createPublished: 2, toggleStatus: 1 }
+const titles = ['alder', 'birch', 'cedar', 'elm', 'fir', 'hazel', 'larch', 'oak']
+
+interface NewPost {
+  readonly model: PostModel
+  readonly title: string
+  /** Its slug, if it was created as a published post. */
+  readonly publicSlug: string | undefined
+}
+
+export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
+  const created: NewPost[] = []
+  /** The title of each post that anybody tried to publish. */
+  const publishedTitles: string[] = []
+
+  async function create(actor: Actor, status: PostFields['status']): Promise<void> {
+    const { word, choose } = actor
+    const title = choose.one(titles)
+    const isDraft = status === 'draft'
+    if (!isDraft) publishedTitles.push(title)
+    const fields = { title, status, body: signature(word), tags: [`t${choose.below(3)}`] }
+    const write = new Write<'post is public'>(actor.label, {
+      retracts: isDraft ? ['post is public'] : [],
+    })
+    const response = await actor.send(write, createPostRequest(token, word, fields), {
+      what: 'a new post',
+    })
+    if (response === undefined) return
+    const { id, slug } = response.parse(postSchema)
+    const model = new PostModel(id, word)
+    model.history.writes.push(write)
+    model.observe(actor.server, response)
+    created.push({ model, title, publicSlug: isDraft ? undefined : slug })
+    actor.trace(`${word} (${id}) has the slug ${slug}`)
+  }
+
+  return {
+    operations: {
+      createDraft: (actor) => create(actor, 'draft'),
+      createPublished: (actor) => create(actor, 'published'),
+      async toggleStatus(actor) {
+        if (created.length === 0) return
+        const { model, title } = actor.choose.recent(created)
+        const base = model.chooseBase(actor)
+        const status = base.post.status === 'published' ? 'draft' : 'published'
+        if (status === 'published') publishedTitles.push(title)
+        actor.trace(`${model.name} becomes ${status}`)
+        const response = await actor.send(
+          model.recordSave(actor.label, base, { status }),
+          savePostRequest('PUT', token, base.post, { ...base.post, status }),
+          { what: 'a save by PUT' },
+        )
+        if (response !== undefined) model.observe(actor.server, response)
+      },
+    },
+    async check(observer) {
+      for (const { model, title, publicSlug } of created) {
+        await model.check(observer, token)
+        const isContested = publishedTitles.filter((each) => each === title).length > 1
+        if (
+          publicSlug === undefined ||
+          isContested ||
+          model.history.mayBeRetracted('post is public')
+        )
+          continue
+        const isThere =
+          (await observer.find(`/posts/${publicSlug}`))?.text.includes(model.signature) === true
+        const rule = 'a draft never takes the URL of a published post'
+        observer.report.require(
+          isThere,
+          'durability',
+          rule,
+          `${model.name} at /posts/${publicSlug}`,
+        )
+      }
+    },
+  }
+})

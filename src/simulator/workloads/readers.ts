@@ -1,0 +1,170 @@
+/** Readers subscribe, unsubscribe, comment and are erased, while imports and delivery records write to the same objects. */
+
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import { subscriptionLink } from '../../http/comments/mail-link.ts'
+import type { Actor } from '../clients/actor.ts'
+import { commentsSchema, createPost, eraseRequest } from '../clients/api.ts'
+import type { HttpRequest } from '../clients/client.ts'
+import { History, type Write, type Effect } from '../model/history.ts'
+import { sessionSecret } from '../world/blog-process.ts'
+import { administrator, defineWorkload, type Workload } from './workload.ts'
+
+const weights = {
+  requestSubscription: 1,
+  confirm: 3,
+  unsubscribe: 2,
+  importList: 2,
+  recordDelivery: 3,
+  enableReplyEmail: 1,
+  disableReplyEmail: 1,
+  comment: 3,
+  erase: 1,
+}
+
+/** Time for a healthy cluster to announce a post and send it. */
+const deliveryMs = 90_000
+
+type Aspect = 'reader is subscribed' | 'reader gets reply email' | 'email address is stored'
+
+interface Reader {
+  /** The email address. */
+  readonly name: string
+  readonly key: string
+  readonly history: History<Aspect>
+  /** By body. */
+  readonly comments: Map<string, Write>
+}
+
+export const readers: Workload = defineWorkload(
+  weights,
+  async ({ client, token, session, world }) => {
+    const post = await createPost(client, token, 'guestbook')
+    const commentsPath = `/api/posts/${post.id}/comments`
+    const all = ['a', 'b', 'c', 'd'].map((letter): Reader => {
+      const name = `reader-${letter}@example.org`
+      return { name, key: readerOf(name), history: new History(), comments: new Map() }
+    })
+    const row = (email: string) => ({ email, state: 'each', createdMs: undefined }) as const
+    for (const { name, key } of all) {
+      await client.store(({ subscribers }) => subscribers.bring(row(name)))
+      await client.store(({ answers }) => answers.choose(key, 'mail', post.id))
+    }
+    await client.store(({ newsletter }) => newsletter.turn(true, administrator))
+
+    const onReader =
+      (
+        effect: Effect<Aspect>,
+        operate: (actor: Actor, write: Write, reader: Reader) => Promise<unknown>,
+      ) =>
+      async (actor: Actor): Promise<void> => {
+        const reader = actor.choose.one(all)
+        actor.trace(reader.name)
+        await operate(actor, reader.history.add(actor.label, effect), reader)
+      }
+
+    const followLink = ({ key }: Reader, choice: string): HttpRequest => ({
+      to: `POST ${subscriptionLink(key, sessionSecret)}`,
+      form: { choice },
+    })
+
+    return {
+      operations: {
+        requestSubscription: onReader(
+          { restores: ['email address is stored'] },
+          (actor, write, { name }) =>
+            actor.send(write, { to: 'POST /subscribe', form: { email: name } }),
+        ),
+        confirm: onReader({ restores: ['reader is subscribed'] }, (actor, write, reader) =>
+          actor.send(write, followLink(reader, actor.choose.one(['each', 'weekly']))),
+        ),
+        unsubscribe: onReader({ retracts: ['reader is subscribed'] }, (actor, write, reader) =>
+          actor.send(write, followLink(reader, 'left')),
+        ),
+        importList: onReader({}, (actor, write, { name }) =>
+          actor.execute(write, ({ subscribers }) => subscribers.bring(row(name))),
+        ),
+        // What a server writes that was sending a post when the fault began.
+        recordDelivery: onReader({}, (actor, write, { key }) =>
+          actor.execute(write, ({ subscribers }) =>
+            subscribers.note(key, { delivery: { againMs: null, reply: '' } }),
+          ),
+        ),
+        enableReplyEmail: onReader(
+          { restores: ['reader gets reply email'] },
+          (actor, write, { key }) =>
+            actor.execute(write, ({ answers }) => answers.choose(key, 'mail', post.id)),
+        ),
+        disableReplyEmail: onReader(
+          { retracts: ['reader gets reply email'] },
+          (actor, write, { key }) =>
+            actor.execute(write, ({ answers }) => answers.choose(key, 'none', post.id)),
+        ),
+        comment: onReader({}, (actor, write, { name, comments }) => {
+          comments.set(actor.word, write)
+          const json = { author: 'A reader', email: name, body: actor.word }
+          return actor.send(write, { to: `POST ${commentsPath}`, headers: token, json })
+        }),
+        erase: onReader(
+          {
+            retracts: [
+              'reader is subscribed',
+              'reader gets reply email',
+              'email address is stored',
+            ],
+          },
+          (actor, write, { name }) => actor.send(write, eraseRequest(token, 'person', name)),
+        ),
+      },
+      async check(observer) {
+        const { report } = observer
+        const subscribed = (await observer.get('/admin/subscribers/csv', session)).assertSuccess()
+          .text
+        const stored = (await observer.get('/admin/subscribers/csv?all', session)).assertSuccess()
+          .text
+        const thread = (await observer.get(`${commentsPath}?limit=1000`, token)).parse(
+          commentsSchema,
+        )
+        observer.requireSameEverywhere('subscribers', 'the CSV export', stored)
+        for (const reader of all) {
+          report.requireAspect(reader, 'reader is subscribed', subscribed.includes(reader.name))
+          report.requireAspect(reader, 'email address is stored', stored.includes(reader.name))
+          const { wants } = await observer.store(({ answers }) => answers.choicesOf(reader.key))
+          report.requireAspect(reader, 'reader gets reply email', wants === true)
+          const erasures = reader.history.retractions('email address is stored')
+          for (const [word, write] of reader.comments) {
+            const isStored = thread.some(({ body }) => body === word)
+            const isErased = erasures.some(
+              (each) => each.isAcknowledged && !write.mayHaveSeen(each),
+            )
+            const isOwed = write.isAcknowledged && erasures.length === 0
+            const detail = `${word} by ${reader.name}`
+            report.require(
+              !isErased || !isStored,
+              'retraction',
+              'erasing a person removes their comments',
+              detail,
+            )
+            report.require(
+              !isOwed || isStored,
+              'durability',
+              'the comments of other people stay',
+              detail,
+            )
+          }
+        }
+      },
+      async finish(observer) {
+        if (!observer.isSettled) return
+        const title = 'after the recovery'
+        await createPost(observer, token, title)
+        await world.scheduler.sleep(deliveryMs)
+        for (const reader of all) {
+          const isSent = world.services.emails.some(
+            ({ to, text }) => to === reader.name && text.includes(title),
+          )
+          if (isSent) observer.report.requireAspect(reader, 'reader is subscribed', true)
+        }
+      },
+    }
+  },
+)

@@ -1,0 +1,28 @@
+/** All workloads by name, in the order in which they are set up. */
+
+import { accounts } from './accounts.ts'
+import { comments } from './comments.ts'
+import { deliveries } from './deliveries.ts'
+import { faults } from './faults.ts'
+import { maintenance } from './maintenance.ts'
+import { newPosts } from './new-posts.ts'
+import { posts } from './posts.ts'
+import { readers } from './readers.ts'
+import { site } from './site.ts'
+import type { Workload } from './workload.ts'
+import { writing } from './writing.ts'
+
+export const workloads: ReadonlyMap<string, Workload> = new Map(
+  Object.entries({
+    posts,
+    newPosts,
+    comments,
+    accounts,
+    writing,
+    site,
+    readers,
+    deliveries,
+    maintenance,
+    faults,
+  }),
+)

@@ -1,0 +1,151 @@
+/** Site-wide data: settings, the list of other sites, tag redirects, uploads and view counts. */
+
+import { z } from 'zod'
+
+import type { Actor } from '../clients/actor.ts'
+import { History, Write } from '../model/history.ts'
+import { administrator, defineWorkload, siteTitle, type Workload } from './workload.ts'
+
+const weights = {
+  changeTagline: 2,
+  closeComments: 1,
+  openComments: 2,
+  addSite: 2,
+  removeSite: 1,
+  redirectTag: 1,
+  upload: 1,
+  countView: 1,
+  readSettings: 2,
+}
+
+const settingsSchema = z.object({ title: z.string(), tagline: z.string(), comments: z.string() })
+const uploadSchema = z.object({ url: z.string() })
+const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
+  [...writes].filter(([, write]) => write.isAcknowledged).map(([word]) => word)
+
+export const site: Workload = defineWorkload(weights, async ({ client, token, settings }) => {
+  const other = { name: 'other', history: new History<'other site is served'>() }
+  await client.store(({ others }) =>
+    others.add({ name: other.name, url: 'https://other.example.org' }, administrator),
+  )
+  const taglines = new Map<string, Write>()
+  const redirects = new Map<string, Write>()
+  /** By URL. */
+  const uploads = new Map<string, string>()
+  let views = 0
+
+  const record = (writes: Map<string, Write>, { word, label }: Actor): Write => {
+    const write = new Write(label)
+    writes.set(word, write)
+    return write
+  }
+
+  async function changeSettings(actor: Actor, write: Write, json: object): Promise<void> {
+    await actor.send(write, { to: 'PATCH /api/settings', headers: token, json })
+  }
+
+  return {
+    operations: {
+      changeTagline: (actor) =>
+        changeSettings(actor, record(taglines, actor), { tagline: actor.word }),
+      closeComments: (actor) =>
+        changeSettings(actor, settings.add(actor.label, { retracts: ['site accepts comments'] }), {
+          comments: 'closed',
+        }),
+      openComments: (actor) =>
+        changeSettings(actor, settings.add(actor.label, { restores: ['site accepts comments'] }), {
+          comments: 'open',
+        }),
+      addSite: (actor) =>
+        actor.execute(
+          other.history.add(actor.label, { restores: ['other site is served'] }),
+          ({ others }) =>
+            others.add(
+              { name: other.name, url: `https://${actor.word}.example.org` },
+              administrator,
+            ),
+        ),
+      async removeSite(actor) {
+        const write = other.history.add(actor.label, { retracts: ['other site is served'] })
+        await actor.call(
+          write,
+          async ({ others }) => (await others.remove(other.name, administrator)) || undefined,
+        )
+      },
+      redirectTag: (actor) =>
+        actor.execute(record(redirects, actor), (blog) =>
+          blog.leadToTags(new Map([[actor.word, 't0']])),
+        ),
+      async upload(actor) {
+        const content = `%PDF-1.4\n${actor.word}\n%%EOF\n`
+        const request = {
+          to: `POST /api/media?name=${actor.word}.pdf`,
+          headers: token,
+          file: content,
+        }
+        const response = await actor.send(new Write(actor.label), request)
+        if (response) uploads.set(response.parse(uploadSchema).url, content)
+      },
+      countView: (actor) =>
+        actor.store((blog) => {
+          views++
+          blog.views.count('UTC')
+          return Promise.resolve()
+        }),
+      async readSettings(actor) {
+        const { title } = (await actor.get('/api/settings')).parse(settingsSchema)
+        actor.trace(`${actor.server.host.name} → ${title}`)
+        actor.report.require(
+          title === siteTitle,
+          'not-found',
+          'settings never fall back to defaults',
+          actor.label,
+        )
+      },
+    },
+    async check(observer) {
+      const { report } = observer
+      const response = await observer.get('/api/settings')
+      observer.requireSameEverywhere('settings', 'the site', response.text)
+      const { title, tagline, comments } = response.parse(settingsSchema)
+      const hasTagline = acknowledged(taglines).length === 0 || taglines.has(tagline)
+      report.require(
+        title === siteTitle && hasTagline,
+        'durability',
+        'settings do not revert',
+        `${title}: ${tagline}`,
+      )
+      report.requireAspect(
+        { name: 'the site', history: settings },
+        'site accepts comments',
+        comments === 'open',
+      )
+      report.requireAspect(
+        other,
+        'other site is served',
+        (await observer.store(({ others }) => others.list())).length > 0,
+      )
+      for (const word of acknowledged(redirects)) {
+        const isStored = (await observer.store((blog) => blog.tagAddresses())).has(word)
+        report.require(isStored, 'durability', 'a tag redirect is stored', word)
+      }
+      for (const [url, content] of uploads) {
+        report.require(
+          (await observer.find(url))?.text === content,
+          'durability',
+          'an upload is served',
+          url,
+        )
+      }
+      if (views === 0) return
+      const counted =
+        (await observer.store((blog) => blog.views.report('UTC', 1))).days[0]?.views ?? 0
+      report.require(
+        counted <= views,
+        'durability',
+        'no view is counted twice',
+        `${counted} of ${views}`,
+      )
+    },
+  }
+})

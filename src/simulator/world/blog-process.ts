@@ -1,0 +1,99 @@
+/** Assembles a blog server from the production modules, as `ringpost serve` does, on simulated ports. */
+
+import './synchronous-zlib.ts'
+// The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
+import '../../http/apps/micropub/micropub.ts'
+import '../../mail/mentions/tell.ts'
+import '../../store/together/open-text.ts'
+
+import { openMentions } from '../../commands/server/site-workers.ts'
+import { homeOf } from '../../commands/store/open-store.ts'
+import { createApp, createSubscriberLetters, rendererOf, type BlogApp } from '../../http/app.tsx'
+import { createAnswerLetters } from '../../http/comments/answer-letters.ts'
+import type { PeerNetwork, WholeFile } from '../../kernel/ports.ts'
+import { createAnswerMail } from '../../mail/answer-mail.ts'
+import { createCommentMail } from '../../mail/comment-mail.ts'
+import { createPostMail } from '../../mail/subscribers/post-mail.ts'
+import { createQuestionMail } from '../../mail/subscribers/question-mail.ts'
+import { connectRiak } from '../../riak/client/connect-riak.ts'
+import { openSearch } from '../../search/search.ts'
+import { createReportWorker } from '../../spam/report-worker.ts'
+import type { Blog } from '../../store/blog/blog.ts'
+import { openBlog } from '../../store/open-blog.ts'
+import { cheapPasswords } from './cheap-passwords.ts'
+import type { ExternalServices } from './external-services.ts'
+import type { Process } from './host.ts'
+import { riakConnections } from './riak-connection.ts'
+import { searchThreads } from './search-threads.ts'
+
+export const blogUrl = 'https://blog.example.org'
+export const sessionSecret = 'the session secret of a simulation'
+const site = 'blog'
+
+export interface BlogProcess {
+  readonly blog: Blog
+  readonly app: BlogApp
+}
+
+export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
+  readonly network: PeerNetwork
+  /** `RIAK_NODES`. */
+  readonly nodes: readonly string[]
+  readonly services: ExternalServices
+  readonly file: (name: string) => WholeFile
+}
+
+export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
+  const { clock, random, log, nodes, services, file } = ports
+  const machine = { clock, random, log }
+  const riak = await connectRiak({
+    ...machine,
+    nodes,
+    home: homeOf(site),
+    mayStartDown: true,
+    makeConnection: riakConnections(ports.network),
+  })
+  const blog = await openBlog({ ...machine, riak, site, url: blogUrl, passwords: cheapPasswords() })
+  await blog.ring.start()
+  const search = openSearch({
+    ...machine,
+    blog,
+    threads: searchThreads(clock),
+    file: file('search'),
+    program: new URL('about:blank'),
+  })
+  search.start()
+  const app = createApp({
+    ...machine,
+    blog,
+    search,
+    config: { publicUrl: blogUrl, trustProxy: 1, secret: sessionSecret, sendsMail: true },
+    spam: { check: services.spamCheck, mode: 'act' },
+    copies: { file: file('pages'), version: 'simulator' },
+    stateFile: file('state'),
+  })
+  await app.start()
+  startWorkers(ports, { blog, app })
+  return { blog, app }
+}
+
+function startWorkers(
+  { clock, random, log, services }: BlogPorts,
+  { blog, app }: BlogProcess,
+): void {
+  const source = { blog, url: blogUrl, secret: sessionSecret, rendered: rendererOf(app) }
+  const mailer = services.mailer(clock)
+  const shared = { clock, random, log, blog, mailer }
+  const bulk = { ...shared, letters: createSubscriberLetters(source), openMailer: () => mailer }
+  const workers = [
+    blog.sweeper,
+    blog.keeper,
+    createReportWorker({ ...shared, reports: blog.reports, check: services.spamCheck }),
+    createCommentMail({ ...shared, url: blogUrl }),
+    createAnswerMail({ ...shared, answers: blog.answers, letters: createAnswerLetters(source) }),
+    createQuestionMail(bulk),
+    createPostMail(bulk),
+    openMentions({ ...shared, downloads: services.web(clock) }, source),
+  ]
+  for (const worker of workers) worker?.start()
+}

@@ -1,0 +1,46 @@
+/** What a blog server talks to besides Riak: the SMTP server, Akismet, and sites that receive webmentions. */
+
+import { sleep } from '../../kernel/async.ts'
+import type { Clock, PublicWeb } from '../../kernel/ports.ts'
+import type { Letter } from '../../mail/letters.ts'
+import type { BulkMailer, Mailer } from '../../mail/mailer.ts'
+import { unsetCheck, type SpamCheck } from '../../spam/spam-check.ts'
+
+/** Long enough for a fault to strike between a delivery and its record. */
+const responseMs = 400
+
+export class ExternalServices {
+  readonly emails: (Letter & { readonly to: string; readonly atMs: number })[] = []
+  /** The target URL of each webmention. */
+  readonly webmentions: string[] = []
+
+  /** Accepts every comment and every report. */
+  readonly spamCheck: SpamCheck = {
+    ...unsetCheck,
+    check: () => Promise.resolve({ kind: 'ham' }),
+    report: () => Promise.resolve('accepted'),
+    state: () => 'well',
+  }
+
+  mailer(clock: Clock): Mailer & BulkMailer {
+    return {
+      send: async (email, to) => {
+        this.emails.push({ ...email, to, atMs: clock.monotonicMs() })
+        await sleep(clock, responseMs)
+      },
+      verify: () => Promise.resolve(),
+      close: () => undefined,
+    }
+  }
+
+  web(clock: Clock): PublicWeb {
+    return {
+      get: () => Promise.resolve(Buffer.from('<link rel="webmention" href="/webmention">')),
+      post: async (_endpoint, form) => {
+        this.webmentions.push(form.get('target') ?? '')
+        await sleep(clock, responseMs)
+        return undefined
+      },
+    }
+  }
+}

@@ -1,0 +1,76 @@
+/** A simulated machine, and the process that currently runs on it. */
+
+import type { Clock, Log, Random } from '../../kernel/ports.ts'
+import type { CausalClock } from './causality.ts'
+import type { Scheduler } from './scheduler.ts'
+import { seededRandom } from './seeded-random.ts'
+
+/** The ports of one process. After a crash none of its timers fires. */
+export interface Process {
+  readonly host: Host
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly isRunning: () => boolean
+  /** Called when the process crashes. */
+  readonly onCrash: Set<() => void>
+}
+
+export interface HostOptions {
+  readonly name: string
+  readonly scheduler: Scheduler
+  readonly seed: number
+  readonly log: Log
+  readonly causalClock: CausalClock
+}
+
+export class Host {
+  readonly name: string
+  skewMs = 0
+  /** Survives a crash, as the host's disk does. */
+  causalClock: CausalClock
+  readonly #options: HostOptions
+  readonly #seeds: Random
+  #process: Process | undefined
+
+  constructor(options: HostOptions) {
+    this.name = options.name
+    this.causalClock = options.causalClock
+    this.#options = options
+    this.#seeds = seededRandom(options.seed)
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined
+  }
+
+  spawn(): Process {
+    const { scheduler, log } = this.#options
+    const isRunning = (): boolean => this.#process === spawned
+    const after: Clock['after'] = (ms, task) =>
+      scheduler.after(ms, () => {
+        if (isRunning()) task()
+      })
+    const spawned: Process = {
+      host: this,
+      clock: {
+        nowMs: () => scheduler.epochMs + scheduler.nowMs + this.skewMs,
+        monotonicMs: () => scheduler.nowMs,
+        after,
+        afterTurn: (task) => void after(0, task),
+      },
+      random: seededRandom(this.#seeds.uint32()),
+      log,
+      isRunning,
+      onCrash: new Set(),
+    }
+    this.#process = spawned
+    return spawned
+  }
+
+  crash(): void {
+    const listeners = this.#process?.onCrash ?? []
+    this.#process = undefined
+    for (const listener of listeners) listener()
+  }
+}
