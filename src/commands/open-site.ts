@@ -26,6 +26,7 @@ import { siteSecret } from './machine/session-secret.ts'
 import { startImports } from './server/imports.ts'
 import { startSearch, Searches } from './server/start-search.ts'
 import type { OpenSite } from './server/sites/awake-sites.ts'
+import { pageCopiesPath } from './server/sites/page-copy-files.ts'
 import type { SiteOpener } from './server/sites/sites.ts'
 import { letterSender, openWorkers, openSpamCheck } from './server/site-workers.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
@@ -72,7 +73,7 @@ export function openSite(
   const spamCheck = openSpamCheck(environment, machine, url)
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
-  const file = wholeFile(join(environment.dataFolder, 'pages', `${environment.site}.json`))
+  const file = wholeFile(pageCopiesPath(environment.dataFolder, environment.site))
   blog.views.keepIn(journalsIn(join(environment.dataFolder, 'views', environment.site), log))
   const app = createApp({
     blog,

@@ -25,6 +25,7 @@ import { startPageServer } from './server/page-server.ts'
 import { sessionSecret } from './machine/session-secret.ts'
 import { tuneV8 } from './machine/tune-v8.ts'
 import { openLibrary } from './server/sites/library.ts'
+import { discardPageCopies } from './server/sites/page-copy-files.ts'
 import { openSiteList, Sites } from './server/sites/sites.ts'
 import { startSearch } from './server/start-search.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -128,7 +129,15 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
 
   const others = otherSites(server, site.app)
   const first = { first: site.app, firstUrl: url }
-  const sites = new Sites({ ...first, ...others, list, trustProxy, clock, log })
+  const sites = new Sites({
+    ...first,
+    ...others,
+    list,
+    trustProxy,
+    clock,
+    log,
+    discardPageCopies: (closed) => discardPageCopies(closed, { ...environment, blog, log }),
+  })
   stops.unshift(() => sites.close())
   await Promise.all([site.app.start(), sites.start()])
   if (ending.isAsked()) return

@@ -62,6 +62,12 @@ export interface PageCache {
   peek(key: string): PageHit | undefined
   /** Starts a rendering in the background where it is due. @throws what `make` throws, where no older copy can stand in. */
   get(key: string, make: MakePage): Promise<PageHit>
+  /** As `get`, but always renders, and does not count as a use of the page. */
+  revalidate(key: string, make: MakePage): Promise<PageHit>
+  /** The pages that can be served in an outage, the most used first. */
+  entries(): readonly (readonly [key: string, entry: KeptEntry])[]
+  /** Removes the entry, unless a newer one has replaced it. */
+  evict(key: string, entry: KeptEntry): void
   /** The last copy of a page, of any age: for a visitor whose own cannot be made, the store being away. */
   standIn(key: string): PageHit | undefined
   /** Makes a visitor's own page in a turn of its own kind; it is kept for nobody. @throws what `make` throws. */
@@ -72,7 +78,7 @@ export interface PageCache {
   outdate(): void
   clear(): void
   counts(): CacheCounts
-  /** Whether the page is kept, and nothing that it depends on was written here since. */
+  /** Whether the page is cached with status 200, and nothing that it depends on was written here since. */
   holds(key: string): boolean
   /** Whether the page is kept, of any age, or is being rendered. */
   knows(key: string): boolean
@@ -274,6 +280,11 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       misses += 1
       return renderings.get(key, make)
     },
+    revalidate: (key, make) => renderings.get(key, make),
+    entries: () => entries.entries(),
+    evict(key, entry) {
+      if (entries.peek(key) === entry) entries.delete(key)
+    },
     drop,
     outdate() {
       edition += 1
@@ -283,7 +294,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     knows: (key) => entries.peek(key) !== undefined || renderings.has(key),
     holds(key) {
       const entry = entries.peek(key)
-      return entry !== undefined && entry.isSuperseded !== true
+      return entry?.page.status === 200 && entry.isSuperseded !== true
     },
     copyOf(key) {
       const entry = entries.peek(key)

@@ -1,7 +1,7 @@
 /**
  * Copies of the most read pages on disk: shown by a server that was restarted while the store is away.
  *
- *     page cache ─ each minute, at the end ─▶ file ─ at the start ─▶ page cache: shown only while the store is away
+ *     page cache ─ every 15 s, at the end  ─▶ file ─ at the start ─▶ page cache: shown only while the store is away
  *          └ a post or a setting was changed: pages of it leave the file at once
  *
  * The front page is always among them; the others are those that people come back to.
@@ -27,7 +27,7 @@ const pageCopiesBytesMax = 4_194_304
 const pageCopyBytesMax = 16_777_216
 /** When they are first saved after a start. */
 const pageCopiesFirstMs = 5_000
-/** How often the copies of pages are saved. */
+/** How often the front page is requested, so that it is among the copies. */
 export const pageCopiesMs = 60_000
 /** Older copies are not shown: the post may have been deleted. */
 export const pageCopyAgeMsMax = 604_800_000
@@ -51,7 +51,7 @@ const fileSchema = z.object({
 })
 
 export interface PageCopiesOptions {
-  readonly cache: Pick<PageCache, 'copyOf' | 'holds' | 'regulars' | 'restore'>
+  readonly cache: Pick<PageCache, 'copyOf' | 'holds' | 'knows' | 'regulars' | 'restore'>
   readonly clock: Clock
   readonly log: Log
   readonly file: WholeFile
@@ -83,14 +83,18 @@ export class PageCopies {
   readonly #options: PageCopiesOptions
   /** What the file holds, or will hold once it is written. */
   #copies = new Map<string, PageCopy>()
+  /** Pages that were in the file and are still cached: they return to it once they are rendered again. */
+  #savedKeys: readonly string[] = []
   /** `tagsOf` what it holds. */
   #written = ''
   readonly #inTurn = atATime(1)
   readonly #turns: Recurring
+  readonly #startedAtMs: number
   #isStopped = false
 
   constructor(options: PageCopiesOptions) {
     this.#options = options
+    this.#startedAtMs = options.clock.nowMs()
     this.#turns = recurring(
       options.clock,
       () => pageCopiesMs,
@@ -110,6 +114,7 @@ export class PageCopies {
         this.#copies.set(copy.key, copy)
       }
       this.#written = tagsOf(this.#copies)
+      this.#savedKeys = [...this.#copies.keys()]
     } catch (error) {
       log.write('warn', 'kept copies of pages cannot be read, and are made anew', {
         error: String(error),
@@ -118,13 +123,12 @@ export class PageCopies {
     if (!this.#isStopped) this.#turns.start(pageCopiesFirstMs)
   }
 
-  /** Removes copies of pages that have left the cache because of a write. */
-  changed(): void {
+  /** Removes the copies of invalidated pages. @param write - `later`: with the next `collect`. */
+  changed(write: 'now' | 'later' = 'now'): void {
     const { cache } = this.#options
     const gone = [...this.#copies.keys()].filter((key) => !cache.holds(key))
-    if (gone.length === 0) return
     for (const key of gone) this.#copies.delete(key)
-    void this.#write()
+    if (write === 'now') void this.#write()
   }
 
   /** Writes the copies a last time. Idempotent. */
@@ -132,27 +136,32 @@ export class PageCopies {
     if (this.#isStopped) return
     this.#isStopped = true
     void this.#turns.stop()
-    await this.#collect()
+    await this.collect()
   }
 
   async #turn(): Promise<void> {
     await this.#options.askForFrontPage()
-    if (!this.#isStopped) await this.#collect()
+    if (!this.#isStopped) await this.collect()
   }
 
-  /** Where a page is not whole now, its last copy stays. */
-  async #collect(): Promise<void> {
+  /** Saves the most used pages. While a page is incomplete its last copy stays, unless that predates this process. */
+  async collect(): Promise<void> {
     const { cache } = this.#options
     const next = new Map<string, PageCopy>()
     let bytes = 0
-    for (const key of new Set(['/', ...cache.regulars(), ...this.#copies.keys()])) {
-      const copy = cache.copyOf(key) ?? (cache.holds(key) ? this.#copies.get(key) : undefined)
+    for (const key of new Set(['/', ...cache.regulars(), ...this.#savedKeys])) {
+      const last = this.#copies.get(key)
+      const isLastValid =
+        last !== undefined && last.madeAtMs >= this.#startedAtMs && cache.holds(key)
+      const copy = cache.copyOf(key) ?? (isLastValid ? last : undefined)
       if (copy === undefined || bytes + copy.gzip.length > pageCopiesBytesMax) continue
       bytes += copy.gzip.length
       next.set(key, copy)
       if (next.size >= pageCopiesMax) break
     }
     this.#copies = next
+    const cachedKeys = this.#savedKeys.filter((key) => cache.knows(key))
+    this.#savedKeys = [...new Set([...next.keys(), ...cachedKeys])].slice(0, pageCopiesMax)
     await this.#write()
   }
 

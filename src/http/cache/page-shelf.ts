@@ -77,6 +77,11 @@ export class PageShelf<V extends Shelved> {
     return this.#regulars.keys()
   }
 
+  /** The most used first. */
+  entries(): readonly (readonly [string, V])[] {
+    return [...this.#regulars.entries(), ...this.#newcomers.entries()]
+  }
+
   /** In the place of what was kept under this key, or as a newcomer. */
   set(key: string, value: V): void {
     const shelf = this.#regulars.has(key) ? this.#regulars : this.#newcomers
@@ -143,6 +148,10 @@ export class KeptPages {
 
   regulars(): IterableIterator<string> {
     return this.#pages.regulars()
+  }
+
+  entries(): readonly (readonly [string, KeptEntry])[] {
+    return this.#pages.entries()
   }
 
   put(key: string, entry: KeptEntry, isMissing: boolean): void {

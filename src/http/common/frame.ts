@@ -48,6 +48,8 @@ export interface Frames {
   ensureSettings(): Promise<boolean>
   /** What was read last, without asking the store. */
   known(): Frame
+  /** Whether a tag or a menu link has disappeared since the last call. Every cached page may still show it. */
+  takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
   months(): Promise<readonly string[]>
   /** Forgets what was read, so that it is read again. @param postId - a changed post: it leaves `newest` at once. */
@@ -90,6 +92,7 @@ export function createFrames(deps: {
   const hasSettings = (): boolean => last.settings !== first.settings
   let freshUntilMs = -Infinity
   let drops = 0
+  let hasRemoval = false
   let underway: Promise<Frame> | undefined
   let spamHere: number | undefined
   /** Read when a page asks for them, and let go with the frame. */
@@ -163,6 +166,7 @@ export function createFrames(deps: {
       hasSpamCheck,
       isWhole: settings !== first.settings && tags !== first.tags,
     }
+    hasRemoval ||= hasLostLink(last, read)
     // The same object where nothing differs: what was rendered for it is good.
     if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
     const freshMs = last.isWhole ? limits.pageFreshMs : limits.missingPageFreshMs
@@ -211,6 +215,11 @@ export function createFrames(deps: {
       return months
     },
     known: () => last,
+    takeRemoval() {
+      const hadRemoval = hasRemoval
+      hasRemoval = false
+      return hadRemoval
+    },
     drop(postId) {
       drops += 1
       if (postId !== undefined) {
@@ -221,6 +230,15 @@ export function createFrames(deps: {
       underway = undefined
     },
   }
+}
+
+function hasLostLink(before: Frame, after: Frame): boolean {
+  const listLinks = ({ tags, menu }: Frame) => [
+    ...tags.map(({ tag }) => tag),
+    ...menu.map(({ url }) => url),
+  ]
+  const remaining = new Set(listLinks(after))
+  return listLinks(before).some((link) => !remaining.has(link))
 }
 
 // The blog's own entries of the menu, as readers see them.

@@ -9,6 +9,8 @@ export interface NodeBindings {
   }
   /** Resolves when a request that the page cache cannot answer may go on. Absent: at once. */
   readonly uncachedTurn?: () => Promise<void>
+  /** The server requests one of its own pages to update the cache (`cache/page-revalidator.ts`). */
+  readonly isRevalidation?: true
 }
 
 // A type literal, because Hono wants an index signature and an interface has none.
@@ -17,3 +19,6 @@ export type Env = {
   /** `isDressed`: the answer is a page, made with the common headers (`cache/serve-page.ts`). The type is exported. */
   Variables: { isDressed?: true }
 }
+
+export const isRevalidation = (bindings: NodeBindings | undefined): boolean =>
+  bindings?.isRevalidation === true

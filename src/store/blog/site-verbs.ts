@@ -69,6 +69,8 @@ export interface ChangeFeed {
   isCurrent(isForReader?: boolean): boolean
   /** Resolves when that is so, or could not be found out. */
   caughtUp(): Promise<void>
+  /** Reports pending changes once, without keeping the feed going. @returns `isCurrent`. */
+  poll?(): Promise<boolean>
   /** Monotonic ms since when no post, or no comment, has changed as far as is known: for `ReadTuning`. */
   unchangedSinceMs(kind: 'post' | 'comment'): number
   /** Called in the place of `onChange` where too much has changed to tell each post. */

@@ -4,7 +4,7 @@
  *     a page or a search is asked for ─▶ for a minute, every 0.8 s: what changed since the last look?
  *       └─▶ not created here ─▶ `onChange`, `walk.onSeen`; once more after 5 s, when its listings are surely written
  *
- * Nobody asks: nothing is read. After a failed look, or while nodes are away and an index query may miss changes,
+ * Without readers, only `poll` queries the store. After a failed look, or while nodes are away and an index query may miss changes,
  * the feed is not current, and pages are kept for seconds only.
  */
 
@@ -97,22 +97,22 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
     currentUntilMs = cluster.isSettled() ? begunAtMs + currentMs : -Infinity
   }
 
+  let inFlight: Promise<void> | undefined
+  const pollOnce = (): Promise<void> =>
+    (inFlight ??= look()
+      .catch((error: unknown) => {
+        logStoreError(log, 'debug', 'the change feed could not be polled', error)
+      })
+      .finally(() => {
+        inFlight = undefined
+        looked.tell()
+      }))
+
   const looks = recurring(
     clock,
     () => lookEveryMs,
     async () => {
-      if (clock.monotonicMs() > followedUntilMs) return
-      try {
-        await look()
-      } catch (error) {
-        logStoreError(
-          log,
-          'debug',
-          'the store could not say what other servers have written',
-          error,
-        )
-      }
-      looked.tell()
+      if (clock.monotonicMs() <= followedUntilMs) await pollOnce()
     },
   )
 
@@ -147,6 +147,11 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
           resolve()
         })
       })
+    },
+
+    async poll() {
+      if (!isStopped) await pollOnce()
+      return clock.monotonicMs() < currentUntilMs
     },
 
     unchangedSinceMs(kind) {

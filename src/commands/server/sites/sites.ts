@@ -36,6 +36,8 @@ export interface SiteOpener {
 
 export interface SitesOptions extends SiteOpener {
   readonly list: SiteList
+  /** Called regularly with the sites that are not open. */
+  readonly discardPageCopies?: (closed: readonly OtherSite[]) => Promise<void>
   /** The app of the first site, and its address. */
   readonly first: Fetching
   readonly firstUrl: string
@@ -100,6 +102,7 @@ export class Sites implements Fetching {
     if (others.length === 0 || this.#isStopped) return
     const sleeping = others.filter(({ name }) => !this.#awake.has(name))
     this.#rounds.step(sleeping, others.length)
+    await this.#options.discardPageCopies?.(sleeping)
   }
 
   fetch(request: Request, bindings: object): Response | Promise<Response> {
