@@ -18,7 +18,7 @@
  * Source: RFC 5861 (stale-while-revalidate, stale-if-error).
  */
 
-import { atATime } from '../../kernel/async.ts'
+import { atATime, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { isStoreAway } from '../request/problem.ts'
@@ -37,6 +37,9 @@ export const pageStaleMs = 60_000
 export const pageUnrestFreshMs = 250
 /** Pause after an error in the background. */
 export const pageRetryMs = 1_000
+
+/** The reader who triggers a retry waits this long for it, so that the outage banner ends with the outage. */
+const retryWaitMs = 250
 
 export interface CacheCounts {
   readonly hits: number
@@ -202,6 +205,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
         if (isKept) await page.compressed()
         const isCurrent = isUnchanged(made.dependsOn)
         if (isCurrent && isKept) keep(key, page, made, madeIn)
+        else delete entries.peek(key)?.failedAtMs
         return { found: { page, isStale: false }, isCurrent }
       })
     } catch (error) {
@@ -216,12 +220,13 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const renderings = createRenderings(render, changes, (key) => entries.peek(key)?.dependsOn)
 
   /** In the background, while this visitor gets the older page. */
-  function refresh(key: string, make: MakePage): void {
-    renderings.get(key, make).catch((error: unknown) => {
-      if (isStoreAway(error)) return
+  function refresh(key: string, make: MakePage): Promise<PageHit | undefined> {
+    return renderings.get(key, make).catch((error: unknown) => {
+      if (isStoreAway(error)) return undefined
       // The fault is in the page: the next request must see the error, not an older copy.
       entries.delete(key)
       log.write('error', 'a page could not be rendered again', { key, error: String(error) })
+      return undefined
     })
   }
 
@@ -273,7 +278,11 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
         const latestMs = now + refreshesAtOnce * refreshEveryMs
         nextRefreshMs = Math.min(Math.max(nextRefreshMs, now), latestMs) + refreshEveryMs
         if (seen.due === 'afterwards') {
-          refresh(key, make)
+          const refreshed = refresh(key, make)
+          if (seen.found.isStale) {
+            const retry = await waitAtMost(clock, retryWaitMs, refreshed, () => undefined)
+            if (retry.kind === 'done' && retry.value !== undefined) return retry.value
+          }
           return counted(seen.found)
         }
       }

@@ -84,7 +84,10 @@ export class PageRevalidator {
     const startMs = clock.monotonicMs()
     const verifiedSinceMs = Math.min(this.#feedCompleteSinceMs, startMs - unverifiedMsMax)
     const isDue = (entry: KeptEntry): boolean =>
-      isInvalid(entry) || !entry.isWhole || entry.keptAtMs < verifiedSinceMs
+      isInvalid(entry) ||
+      !entry.isWhole ||
+      entry.failedAtMs !== undefined ||
+      entry.keptAtMs < verifiedSinceMs
     const due = cache.entries().filter(([, entry]) => isDue(entry))
     due.sort(([, a], [, b]) => queuePosition(a) - queuePosition(b))
     let hasFailed = false

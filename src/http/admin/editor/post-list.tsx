@@ -12,6 +12,7 @@ import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.
 import { postPath } from '../../common/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { editorPath, newPostPath, ownPreviewPath, postsPath } from '../common/addresses.ts'
+import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, ownLanguage, type AdminVisit } from '../common/admin-page.tsx'
 import { Field, Select } from '../common/field.tsx'
 import {
@@ -330,8 +331,15 @@ function PostList(props: PostListProps): Child {
 }
 
 export async function show(visit: AdminVisit): Promise<Response> {
+  const view = readListView((name) => visit.c.req.query(name))
+  const { title } = visit.speech.admin.posts
+  return showList(visit, view).catch((error: unknown) =>
+    showActionResult(visit, error, { title, result: <Done visit={visit} view={view} /> }),
+  )
+}
+
+async function showList(visit: AdminVisit, view: ListView): Promise<Response> {
   const { web, c, signedIn, speech } = visit
-  const view = readListView((name) => c.req.query(name))
   const cursor = c.req.query('unsaved')
   const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
     web.frames.load().then(() => findPosts(visit, view)),

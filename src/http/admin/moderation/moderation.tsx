@@ -17,6 +17,7 @@ import type {
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import { postPath, replyPath } from '../../common/links.ts'
+import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { namesOf, type Names } from '../common/names.ts'
 import {
@@ -71,6 +72,20 @@ export async function show(visit: AdminVisit): Promise<Response> {
   const view = readView((name) => c.req.query(name))
   const sealed = c.req.query('done')
   const outcome = sealed === undefined ? undefined : openOutcome(sealed, web.config.secret)
+  return showQueue(visit, view, outcome).catch((error: unknown) =>
+    showActionResult(visit, error, {
+      title: speech.admin.menu.comments.label,
+      result: <Outcome {...{ visit, view, outcome }} reply={undefined} />,
+    }),
+  )
+}
+
+async function showQueue(
+  visit: AdminVisit,
+  view: QueueView,
+  outcome: ModerationOutcome | undefined,
+): Promise<Response> {
+  const { web, speech } = visit
   const [page, counts, { isSettled }] = await Promise.all([
     web.blog.comments.queue({ ...view, limit: queuePageComments }),
     countAll(statuses, (status) => web.blog.comments.queueCount(status)),
@@ -234,7 +249,11 @@ function outcomeWords(outcome: ModerationOutcome): readonly string[] {
 }
 
 /** @param isWithin - it stands in the form of the list. */
-function Outcome(props: ModerationPageProps & { readonly isWithin?: boolean }): Child {
+function Outcome(
+  props: Pick<ModerationPageProps, 'visit' | 'view' | 'outcome' | 'reply'> & {
+    readonly isWithin?: boolean
+  },
+): Child {
   const { visit, view, outcome, reply, isWithin = false } = props
   const sealed = visit.c.req.query('done')
   const words = useAdminWords().moderation

@@ -1,0 +1,29 @@
+/** Shows the result of an action when the list that normally surrounds it cannot be loaded. */
+
+import type { Child } from 'hono/jsx'
+
+import { isStoreAway } from '../../request/problem.ts'
+import { adminPage, type AdminVisit } from './admin-page.tsx'
+import { Notice } from './parts.tsx'
+
+/**
+ * Writes need one node, but lists need an index query, so an action can succeed while its list is unavailable.
+ *
+ * @throws `error`, unless the store is unavailable and the request follows an action (`?done=`).
+ */
+export function showActionResult(
+  visit: AdminVisit,
+  error: unknown,
+  page: { readonly title: string; readonly result: Child },
+): Promise<Response> {
+  if (!isStoreAway(error) || visit.c.req.query('done') === undefined) throw error
+  return adminPage(visit, {
+    title: page.title,
+    children: (
+      <>
+        {page.result}
+        <Notice isNeutral>{visit.speech.admin.lists.unavailable}</Notice>
+      </>
+    ),
+  })
+}
