@@ -19,12 +19,18 @@ export interface Server {
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by all' }
 
+/** Each app has two workers with this interval: state sync and page revalidation. */
+const roundMs = 15_000
+
 export class ServerGroup {
   readonly clock: VirtualClock = createVirtualClock()
   /** Assign another store to simulate a restore from backup. */
   riak: MemoryRiakKv = memoryRiak(this.clock)
   /** Which requests fail. */
   outage: 'none' | 'queries' | 'all' = 'none'
+
+  /** For each running server, how many of its workers wait for their next round. */
+  readonly #servers = new Set<{ idleWorkers: number }>()
 
   /** Opens a blog without an HTTP app. @param skewMs - added to its wall clock. */
   openBlog(skewMs = 0): Promise<Blog> {
@@ -44,9 +50,28 @@ export class ServerGroup {
 
   async start(deps: Partial<AppDeps> = {}): Promise<Server> {
     const blog = deps.blog ?? (await this.openBlog())
-    const app = createApp({ blog, clock: this.clock, log: recordingLog(), config, ...deps })
+    const state = { idleWorkers: 0 }
+    this.#servers.add(state)
+    const after: VirtualClock['after'] = (delayMs, task) => {
+      const workers = Number(delayMs === roundMs)
+      state.idleWorkers += workers
+      return this.clock.after(delayMs, () => {
+        state.idleWorkers -= workers
+        task()
+      })
+    }
+    const app = createApp({
+      blog,
+      clock: { ...this.clock, after },
+      log: recordingLog(),
+      config,
+      ...deps,
+    })
     await app.start()
-    const stop = () => this.run(app.close().then(() => blog.stop()))
+    const stop = () => {
+      this.#servers.delete(state)
+      return this.run(app.close().then(() => blog.stop()))
+    }
     onTestFinished(stop)
     return { blog, app, stop, read: async (path) => (await app.request(path)).text() }
   }
@@ -56,6 +81,15 @@ export class ServerGroup {
     for (let left = ms; left > 0; left -= stepMs) {
       this.clock.advance(Math.min(left, stepMs))
       for (let turn = 0; turn < 30; turn++) await new Promise(setImmediate)
+    }
+  }
+
+  /** Advances the clock in steps of 15 s, and waits for the background work of each. */
+  async runWorkers(ms: number): Promise<void> {
+    for (let left = ms; left > 0; left -= roundMs) {
+      this.clock.advance(roundMs)
+      while ([...this.#servers].some(({ idleWorkers }) => idleWorkers < 2))
+        await new Promise(setImmediate)
     }
   }
 

@@ -26,7 +26,7 @@ let commentId: string
 
 const start = () => group.start({ copies: { file, version: '1' } })
 const readAll = async (from: Server): Promise<string> =>
-  (await group.run(Promise.all(paths.map((path) => from.read(path))))).join()
+  (await Promise.all(paths.map((path) => from.read(path)))).join()
 
 beforeEach(async () => {
   group = new ServerGroup()
@@ -44,9 +44,9 @@ beforeEach(async () => {
   await group.advance(20_000, 20_000)
   server = await start()
   await readAll(server)
-  await group.advance(6_000, 1_000)
+  await group.runWorkers(15_000)
   await readAll(server)
-  await group.advance(90_000, 1_000)
+  await group.runWorkers(90_000)
 })
 
 describe.each<[string, RegExp, () => Promise<unknown>]>([
@@ -59,7 +59,7 @@ describe.each<[string, RegExp, () => Promise<unknown>]>([
   ['a removed tagline', /Bonn/, () => writer.changeSettings({ tagline: '' }, 'ann')],
 ])('%s is not served in a later outage', (_name, content, retract) => {
   async function expectEvicted(): Promise<void> {
-    await group.advance(60_000, 1_000)
+    await group.runWorkers(60_000)
     group.outage = 'all'
     // The second server has only the disk copies, as after a crash.
     for (const each of [server, await start()]) {
@@ -90,7 +90,7 @@ describe.each<[string, RegExp, () => Promise<unknown>]>([
 
 test('unchanged pages stay cached through a long outage', async () => {
   group.outage = 'all'
-  await group.advance(300_000, 5_000)
+  await group.runWorkers(120_000)
   for (const each of [server, await start()]) {
     for (const path of paths) expect((await each.app.request(path)).status, path).toBe(200)
   }

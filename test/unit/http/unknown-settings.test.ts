@@ -100,7 +100,7 @@ test('saving one setting during a partition does not imply defaults for the othe
   const server = await group.start()
   expect((await server.app.request('/posts/boats')).status).toBe(503)
   group.riak.setHealth(3, 3)
-  await group.advance(330_000, 15_000)
+  await group.runWorkers(330_000)
   group.riak.setHealth(2, 3)
   expect(await (await group.start()).read('/')).toContain('at sea')
 })
