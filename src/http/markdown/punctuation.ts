@@ -40,14 +40,28 @@ const newParagraph = (): Paragraph => ({ last: ' ', isInDouble: false, isInSingl
 
 /** First what stays (an address, a formula), then the marks. */
 const signs =
-  /(?:https?:\/\/|www\.)(?:(?!&quot;)[^\s"])+|\$\$[^$]{1,2000}\$\$|\$[^\s$][^$\n]{0,200}(?<!\s)\$|(&quot;|&#39;|["']|-{2,}|\.{3,})/g
+  /(?:https?:\/\/|www\.)(?:(?!&quot;)[^\s"])+|\$\$[^$]{1,2000}\$\$|\$[^\s$][^$\n]{0,200}(?<!\s)\$|&lt;!--|(&quot;|&#39;|["']|-{2,}|\.{3,})/g
 /** An apostrophe at the beginning of a word: ’90s, ’tis, rock ’n’ roll, the Dutch ’s. */
-const elided = /^(?:\d\d|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
+const elided = /^(?:\d\d(?!\d)|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
 const isLetter = (sign: string): boolean => /[\p{L}\p{M}]/u.test(sign)
 /** Chinese and Japanese have no blanks around a quotation, and no apostrophes. */
 const withoutBlanks = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
 const isInWord = (sign: string): boolean => isLetter(sign) && !withoutBlanks.test(sign)
 const isDigit = (sign: string): boolean => /\d/.test(sign)
+
+/** How far to look ahead for a closing quotation mark. */
+const lookaheadChars = 200
+
+/** Distinguishes `'39 Steps'` from `'39 was the boys' year` by the next single quote outside a word. */
+function startsQuotedNumber(after: string): boolean {
+  const text = after.replaceAll('&#39;', "'").replace(/(?<=\p{L})'(?=\p{L})/gu, '')
+  const [, quoted, next] = /^(\d\d(?!s\b)[^']*)(?<!\s)'(?![\p{L}\d])(.?)/u.exec(text) ?? []
+  if (quoted === undefined) return false
+  const mayBeApostrophe = /(?:s|in)$/.test(quoted) && next === ' '
+  return !mayBeApostrophe || /^\d\d \p{Lu}/u.test(quoted)
+}
+
+const isElision = (after: string): boolean => elided.test(after) && !startsQuotedNumber(after)
 
 /** @param after - the text that follows; empty where an element does. @returns undefined: it stays. */
 function quoteOf(
@@ -65,7 +79,7 @@ function quoteOf(
   // Corner brackets do not suit an English sentence in a Japanese text.
   const isSuited = !withoutBlanks.test(marks) || withoutBlanks.test(last + next)
   const mayOpen = isGap && isSuited && !/\s/.test(next)
-  if (isSingle && (mayOpen ? elided.test(after) : isInWord(next) && /[\p{L}\d]/u.test(last))) {
+  if (isSingle && (mayOpen ? isElision(after) : isInWord(next) && /[\p{L}\d]/u.test(last))) {
     return '’'
   }
   const [open = '', close = ''] = isSingle ? marks.slice(2) : marks
@@ -83,10 +97,20 @@ function quoteOf(
 }
 
 /** Options such as `--force` stay, and so does `i--`. */
-function dashOf(hyphens: string, last: string, next: string, language: string): string | undefined {
+function dashOf(
+  hyphens: string,
+  after: string,
+  paragraph: Paragraph,
+  language: string,
+): string | undefined {
+  const { last, isInDouble, isInSingle } = paragraph
+  const next = after[0] ?? ''
+  const followsQuotation = /[”“’‘»«›‹]/.test(last) && !isInDouble && !isInSingle
+  const followsText = isLetter(last) || /[\d?!)]/.test(last) || followsQuotation
+  const precedesText = isLetter(next) || /^(?:["'“”„‘’«»]|&quot;|&#39;)/.test(after)
   const isApart = /\s/.test(last) && /\s/.test(next)
   if (isDigit(last) && isDigit(next) && hyphens === '--') return '–'
-  if (hyphens.length > 3 || !(isApart || (isLetter(last) && isLetter(next)))) return undefined
+  if (hyphens.length > 3 || !(isApart || (followsText && precedesText))) return undefined
   const isLong = hyphens === '---' || /^(?:ru|uk)\b/.test(language)
   return isLong || (!isApart && /^en\b/.test(language)) ? '—' : '–'
 }
@@ -96,7 +120,7 @@ function inText(text: string, paragraph: Paragraph, language: string): string {
   const set = text.replace(signs, (whole, sign: string | undefined, at: number) => {
     if (at > end) paragraph.last = text.charAt(at - 1)
     end = at + whole.length
-    const after = text.slice(end, end + 7)
+    const after = text.slice(end, end + lookaheadChars)
     const made = sign === undefined ? undefined : signOf(sign, after, paragraph, language)
     paragraph.last = (made ?? whole).trimEnd().slice(-1)
     return made ?? whole
@@ -108,7 +132,7 @@ function inText(text: string, paragraph: Paragraph, language: string): string {
 function signOf(sign: string, after: string, paragraph: Paragraph, language: string) {
   const { last } = paragraph
   const next = after[0] ?? ''
-  if (sign.startsWith('-')) return dashOf(sign, last, next, language)
+  if (sign.startsWith('-')) return dashOf(sign, after, paragraph, language)
   // `main...topic` is a range of Git.
   if (sign.startsWith('.'))
     return sign === '...' && !(isInWord(last) && isInWord(next)) ? '…' : undefined
