@@ -12,6 +12,7 @@ import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/parts.tsx'
 import { mayWrite } from '../common/signed-in.ts'
+import { groupReferrers } from './referrers.ts'
 
 /** Days that can be shown. */
 const periods = [7, 30, 365]
@@ -48,7 +49,7 @@ async function readReadership({ web, signedIn }: AdminVisit, period: number): Pr
     days: report.days,
     posts: posts.flat().slice(0, rowsMax),
     // Without links: anybody can make up a referrer.
-    referrers: report.referrers.slice(0, rowsMax).map(([name, views]) => ({ name, views })),
+    referrers: groupReferrers(report.referrers).slice(0, rowsMax),
   }
 }
 
