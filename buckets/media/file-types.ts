@@ -50,7 +50,34 @@ const brands: readonly (readonly [RegExp, string | undefined])[] = [
 function isoTypeOf(bytes: Uint8Array): string | undefined {
   const brand = latin1(bytes, 8, 12) + latin1(bytes, 16, 48)
   const known = brands.find(([pattern]) => pattern.test(brand))
-  return known === undefined ? 'video/mp4' : known[1]
+  if (known !== undefined) return known[1]
+  return isAudioOnly(bytes) ? 'audio/mp4' : 'video/mp4'
+}
+
+/** Sibling boxes that are examined. The movie box and its tracks are among the first few. */
+const boxesMax = 32
+
+/** The contents of the boxes of one type (ISO 14496-12 §4.2). Stops at a truncated box. */
+function findBoxes(bytes: Uint8Array, type: string): readonly Uint8Array[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  const found: Uint8Array[] = []
+  for (let at = 0, count = 0; at + 16 <= bytes.length && count < boxesMax; count++) {
+    const declared = view.getUint32(at)
+    const header = declared === 1 ? 16 : 8
+    const size = declared === 1 ? Number(view.getBigUint64(at + 8)) : declared || bytes.length - at
+    if (size < header || at + size > bytes.length) break
+    if (latin1(bytes, at + 4, at + 8) === type) found.push(bytes.subarray(at + header, at + size))
+    at += size
+  }
+  return found
+}
+
+/** Generic brands such as `mp42` are used for both audio and video, so the tracks decide. */
+function isAudioOnly(bytes: Uint8Array): boolean {
+  let boxes = findBoxes(bytes, 'moov').slice(0, 1)
+  for (const type of ['trak', 'mdia', 'hdlr']) boxes = boxes.flatMap((box) => findBoxes(box, type))
+  const handlers = boxes.map((box) => latin1(box, 8, 12))
+  return handlers.includes('soun') && !handlers.includes('vide')
 }
 
 /** A photo as iPhones take them; few browsers show it. */
