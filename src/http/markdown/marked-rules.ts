@@ -165,7 +165,37 @@ const phpCode: MarkedExtension = {
   },
 }
 
-export const postRules: readonly MarkedExtension[] = [rules, componentTags, phpCode]
+/** The first blank line at or after `from` that is outside a `<pre>` element. An unclosed one does not count. */
+function findHtmlBlockEnd(source: string, from: number): number {
+  let isInPre = false
+  for (const { 0: match, index } of source.matchAll(/<\/?pre(?=[\s>])|\n[ \t]*\n|$/gi)) {
+    if (match.startsWith('</')) isInPre = false
+    else if (match.startsWith('<')) {
+      if (isInPre) break
+      isInPre = true
+    } else if (!isInPre && index >= from) return index
+  }
+  return from
+}
+
+/**
+ * CommonMark allows blank lines in `<pre>` only if it starts the HTML block. HTML editors put it directly after other
+ * elements, and the rest of the code would be parsed as Markdown.
+ */
+const nestedPre: MarkedExtension = {
+  tokenizer: {
+    html(source) {
+      const token = Tokenizer.prototype.html.call(this, source)
+      if (token === undefined || /^\s*<(?:!|script|style|textarea)/i.test(token.raw)) return token
+      const lastTag = token.raw.match(/<\/?pre(?=[\s>])/gi)?.at(-1)
+      if (lastTag?.toLowerCase() !== '<pre') return token
+      const raw = source.slice(0, findHtmlBlockEnd(source, token.raw.length))
+      return { ...token, raw, text: raw }
+    },
+  },
+}
+
+export const postRules: readonly MarkedExtension[] = [nestedPre, rules, componentTags, phpCode]
 
 /** For one comment: no tables, pictures, headings or HTML; code is coloured until its budget is used up. */
 export function commentRules(): readonly MarkedExtension[] {
