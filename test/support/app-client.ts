@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 
+import { readCall, writeResult, type XmlValue } from '../../src/http/apps/metaweblog/xml-rpc.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { sentForm } from './sent-form.ts'
 import type { Server, Writer } from './writers.ts'
@@ -94,4 +95,28 @@ export function micropubClient(server: Server, token: string): MicropubClient {
     },
   }
   return client
+}
+
+export const xmlCall = (method: string, params: string): string =>
+  `<methodCall><methodName>${method}</methodName><params>${params}</params></methodCall>`
+
+export const xmlParams = (values: readonly XmlValue[]): string =>
+  values.map((value) => /<param>.*<\/param>/s.exec(writeResult(value))![0]).join('')
+
+/** @returns the value of the response, or of its fault. */
+export async function sendXml(server: Server, body: string): Promise<XmlValue> {
+  const xml = await (await server.request('/xmlrpc', { method: 'POST', body })).text()
+  const [value] = /<value>.*<\/value>/s.exec(xml)!
+  return readCall(Buffer.from(xmlCall('', `<param>${value}</param>`))).params[0]!
+}
+
+export type MetaWeblogClient = (
+  method: string,
+  id: string,
+  ...params: XmlValue[]
+) => Promise<XmlValue>
+
+export function metaWeblogClient(server: Server, token: string): MetaWeblogClient {
+  return (method, id, ...params) =>
+    sendXml(server, xmlCall(`metaWeblog.${method}`, xmlParams([id, 'anybody', token, ...params])))
 }

@@ -22,5 +22,6 @@ export function routeApps(app: Hono<Env>, web: Web): void {
 
   const metaWeblog = () => import('./metaweblog/metaweblog.ts')
   app.get(paths.rsd, async () => (await metaWeblog()).rsd(web))
+  app.get('/wlwmanifest.xml', async () => (await metaWeblog()).manifest())
   app.post(paths.xmlRpc, async (c) => (await metaWeblog()).call(web, c))
 }

@@ -28,7 +28,7 @@ export class AppError extends Error {
   }
 }
 
-/** A token came both in the header and in the body (RFC 6750 §2). */
+/** The header and the body hold different tokens. RFC 6750 §2 also forbids equal ones, but Quill sends those. */
 export class TwoTokensError extends AppError {
   constructor() {
     super('invalid_request', 'Send the token in the header or in the body, not in both.')

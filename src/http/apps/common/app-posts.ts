@@ -9,7 +9,6 @@
 
 import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { compareText, unique } from '../../../kernel/text.ts'
 import type { PostInput, PostView, Saved, TokenHolder } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
 import type { Web } from '../../common/web.ts'
@@ -28,9 +27,6 @@ const noteTitleCharsMax = 60
 const noteStartChars = 1_000
 /** Versions that are looked through for the status that a deleted post had. */
 const revisionsBack = 20
-/** A list of posts with their texts: how many, and how much text. */
-const latestPostsMax = 100
-const latestCharsMax = 8_000_000
 
 /** The title of a post that came without one: its first words. Empty where it has none. */
 export function firstWords(markdown: string): string {
@@ -152,29 +148,4 @@ export async function undeletePost(visit: AppVisit, post: PostView): Promise<Pos
   const saved = await save(visit, post.id, post.revision, { status })
   // An app that has read the deleted post would delete it again with its next change.
   return visit.holder.known.get(post.id) === post.revision ? noted(visit, saved) : saved.post
-}
-
-/** Posts of any status but deleted, last saved first. */
-export async function latestPosts(visit: AppVisit, count: number): Promise<readonly PostView[]> {
-  const { blog } = visit.web
-  const { name, app } = visit.holder
-  const by = app?.account.role === 'author' ? name : undefined
-  const limit = Math.min(Math.max(1, count), latestPostsMax)
-  const shelves = ['published', 'scheduled', 'draft'] as const
-  const pages = await Promise.all(
-    shelves.map((shelf) => blog.desk.page({ shelf, kind: 'post', by, limit })),
-  )
-  const entries = pages.flatMap(({ posts }) => posts).filter(({ carries }) => carries === undefined)
-  entries.sort((a, b) => compareText(b.savedAt, a.savedAt))
-  const posts: PostView[] = []
-  let chars = 0
-  for (const id of unique(entries.map((entry) => entry.id)).slice(0, limit)) {
-    const post = await blog.posts.read(id)
-    if (post === undefined || !isOwnPost(visit.holder, post)) continue
-    posts.push(post)
-    chars += post.body.length
-    if (chars > latestCharsMax) break
-  }
-  await handOut(visit, posts)
-  return posts
 }

@@ -20,6 +20,7 @@ import { AppError, checked, failureOf } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
 import type { AppVisit } from '../common/app-posts.ts'
 import { withBody } from '../common/body.ts'
+import { listPosts } from '../common/post-list.ts'
 import { demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
 import { changesOf, structOf } from './post-struct.ts'
 import { readCall, writeFault, writeResult, type XmlValue } from './xml-rpc.ts'
@@ -76,8 +77,8 @@ const getPost: Run = async (visit, _params, id) => {
 }
 
 const getRecentPosts: Run = async (visit, [count = 20]) => {
-  const latest = await posts.latestPosts(visit, checked(z.coerce.number().int(), count))
-  return latest.map((post) => structOf(visit.web, post))
+  const page = await listPosts(visit, { limit: checked(z.coerce.number().int(), count) })
+  return page.posts.map((post) => structOf(visit.web, post))
 }
 
 const deletePost: Run = async (visit, _params, id) => {
@@ -153,4 +154,14 @@ export function rsd({ blog, links }: Web): Response {
 <apis><api name="MetaWeblog" preferred="true" apiLink="${api}" blogID="${blog.site}"/></apis>
 </service></rsd>`
   return xmlResponse(xml, 'application/rsd+xml')
+}
+
+/** Open Live Writer looks for this at a fixed path. Without it, it HTML-escapes titles. */
+export function manifest(): Response {
+  const xml = `<manifest xmlns="http://schemas.microsoft.com/wlw/manifest/weblog"><options>
+<clientType>Metaweblog</clientType>
+<requiresHtmlTitles>No</requiresHtmlTitles>
+<supportsPassword>No</supportsPassword>
+</options></manifest>`
+  return xmlResponse(xml, 'application/wlwmanifest+xml')
 }

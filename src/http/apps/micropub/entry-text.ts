@@ -10,7 +10,7 @@
 
 import { htmlToMarkdown } from '../../../import/html/pasted.ts'
 import { isJsonObject } from '../../../kernel/json.ts'
-import { oneLine, ownAddress, parseUrl } from '../../../kernel/text.ts'
+import { decodeUri, oneLine, ownAddress, parseUrl, webAddress } from '../../../kernel/text.ts'
 import { linkSigns as signs } from '../../common/links.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
@@ -55,9 +55,31 @@ export function markdownIn(value: unknown): string {
   return markdown
 }
 
+/**
+ * Converts a `geo:` URI (RFC 5870) to a venue. IndiePass appends `;name=` and `;url=` without encoding them.
+ * Coordinates are shown only if the venue has no name and they are not marked as private.
+ */
+function parseVenue(value: unknown, entry: Properties): unknown {
+  const [point = '', ...parameters] = stringIn(value).split(/;(?=[a-z-]+=)/i, 20)
+  const [, latitude, longitude = ''] = /^geo:(-?[\d.]+), ?(-?[\d.]+)/i.exec(point) ?? []
+  if (latitude === undefined) return value
+  const parameter = (key: string): string =>
+    parameters.find((each) => each.startsWith(`${key}=`))?.slice(key.length + 1) ?? ''
+  const name = decodeUri(parameter('name'))
+  const link = parameter('url')
+  const url = link === '' ? '' : (webAddress(link.includes('/') ? link : decodeUri(link)) ?? '')
+  if (name !== '' || url !== '') return { name, url }
+  if (!['', 'public'].includes(stringIn(entry['location-visibility']?.[0]))) return { name: '…' }
+  return {
+    name: `${latitude}, ${longitude}`,
+    url: `https://www.openstreetmap.org/?mlat=${latitude}&mlon=${longitude}`,
+  }
+}
+
 export function joinText(entry: Properties): string {
   const links = Object.entries(signs).flatMap(([property, sign]) =>
-    (entry[property] ?? []).map((value) => {
+    (entry[property] ?? []).map((sent) => {
+      const value = property === 'checkin' ? parseVenue(sent, entry) : sent
       const name = stringIn(value, 'name')
       // A venue may have no page.
       if (name !== '' && stringIn(value, 'url') === '') return `${sign} ${escaped(name)}`

@@ -6,6 +6,7 @@
  */
 
 import type { Context } from 'hono'
+import { z } from 'zod'
 
 import { mediaPath } from '../../../../buckets/media/addresses.ts'
 import { limits } from '../../../kernel/limits.ts'
@@ -18,6 +19,7 @@ import { takeFile, type SentFile } from '../../files/uploads.ts'
 import type { Env } from '../../request/env.ts'
 import {
   AppError,
+  checked,
   reply,
   TwoTokensError,
   withJsonErrors,
@@ -26,12 +28,18 @@ import {
 import * as posts from '../common/app-posts.ts'
 import type { AppVisit } from '../common/app-posts.ts'
 import { withBody } from '../common/body.ts'
+import { listPosts } from '../common/post-list.ts'
 import { bearerToken, demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
 import { mediaProperties } from './entry-text.ts'
 import { entryOf, fieldsFrom, updated } from './entry.ts'
 import { readSubmission, type Properties, type Submission } from './request.ts'
 
-const listedPosts = 20
+const pagingSchema = z.object({
+  limit: z.coerce.number().int().min(1).catch(20),
+  // Skipped posts are read, so deeper pages need the cursor.
+  offset: z.coerce.number().int().min(0).max(10_000).default(0),
+  after: z.string().default(''),
+})
 
 /** By its page, a former one, or its editor. */
 async function postAt(visit: AppVisit, address: string): Promise<PostView> {
@@ -55,8 +63,9 @@ async function source(visit: AppVisit, asked: URLSearchParams): Promise<object> 
   demandGrant(visit.holder, toRead)
   const url = asked.get('url')
   if (url === null) {
-    const latest = await posts.latestPosts(visit, Number(asked.get('limit')) || listedPosts)
-    return { items: latest.map((post) => sourceOf(visit.web, post)) }
+    const page = await listPosts(visit, checked(pagingSchema, Object.fromEntries(asked)))
+    const items = page.posts.map((post) => sourceOf(visit.web, post))
+    return { items, ...(page.after !== undefined && { paging: { after: page.after } }) }
   }
   const post = await postAt(visit, url)
   const wanted = [...asked.getAll('properties[]'), ...asked.getAll('properties')]
@@ -104,7 +113,7 @@ async function receive(
   const bytesMax = boundaryOf(type) === undefined ? limits.requestBytesMax : withFiles
   return withBody(web, request, bytesMax, async (body) => {
     const submission = readSubmission(type, body)
-    if (byHeader !== undefined && submission.token !== undefined) throw new TwoTokensError()
+    if (token !== undefined && (submission.token ?? token) !== token) throw new TwoTokensError()
     return act({ web, holder: byHeader ?? (await demandHolder(web, submission.token)) }, submission)
   })
 }

@@ -1,9 +1,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { readCall, writeResult } from '../../../../src/http/apps/metaweblog/xml-rpc.ts'
+import { readCall } from '../../../../src/http/apps/metaweblog/xml-rpc.ts'
 import type { XmlStruct, XmlValue } from '../../../../src/http/apps/metaweblog/xml-rpc.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
-import { apiToken } from '../../../support/app-client.ts'
+import {
+  apiToken,
+  metaWeblogClient,
+  sendXml,
+  xmlCall,
+  xmlParams,
+  type MetaWeblogClient,
+} from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { serverOf, writerAt, type Server } from '../../../support/writers.ts'
 
@@ -17,19 +24,8 @@ beforeAll(async () => {
 })
 afterAll(() => blog.stop())
 
-/** @returns the value of the answer, or of its fault. */
-async function send(body: string | Uint8Array<ArrayBuffer>): Promise<XmlValue> {
-  const xml = await (await server.request('/xmlrpc', { method: 'POST', body })).text()
-  const [value] = /<value>.*<\/value>/s.exec(xml)!
-  return readCall(Buffer.from(callOf('', `<param>${value}</param>`))).params[0]!
-}
-
-const callOf = (method: string, params: string): string =>
-  `<methodCall><methodName>${method}</methodName><params>${params}</params></methodCall>`
-const paramsOf = (values: readonly XmlValue[]): string =>
-  values.map((value) => /<param>.*<\/param>/s.exec(writeResult(value))![0]).join('')
-const call = (method: string, id: string, ...others: XmlValue[]): Promise<XmlValue> =>
-  send(callOf(`metaWeblog.${method}`, paramsOf([id, 'anybody', token, ...others])))
+const send = (body: string): Promise<XmlValue> => sendXml(server, body)
+const call: MetaWeblogClient = (...args) => metaWeblogClient(server, token)(...args)
 
 test('an app finds the blog, publishes with a picture, lists and deletes', async () => {
   const [, rsd] = /rel="EditURI"[^>]* href="([^"]+)"/.exec(
@@ -66,9 +62,9 @@ test('an app finds the blog, publishes with a picture, lists and deletes', async
   expect(await call('getCategories', 'blog')).toContainEqual(
     expect.objectContaining({ title: 'Food' }),
   )
-  expect(await send(callOf('blogger.deletePost', paramsOf(['', id, 'anybody', token, true])))).toBe(
-    true,
-  )
+  expect(
+    await send(xmlCall('blogger.deletePost', xmlParams(['', id, 'anybody', token, true]))),
+  ).toBe(true)
   expect((await server.request('/posts/fish-chips')).status).toBe(410)
 })
 
@@ -119,27 +115,27 @@ test('an edit is merged with what somebody saved since', async () => {
 test('the password of an account opens nothing, and a token no more than its scope', async () => {
   await writerAt(server, blog, 'ann', 'admin')
   const newPost = (password: string): Promise<XmlValue> =>
-    send(callOf('metaWeblog.newPost', paramsOf(['blog', 'ann', password, { title: 'No' }, true])))
+    send(xmlCall('metaWeblog.newPost', xmlParams(['blog', 'ann', password, { title: 'No' }, true])))
   expect(await newPost('the words of ann')).toMatchObject({ faultCode: 403 })
   expect(await newPost(await apiToken(blog, 'read'))).toMatchObject({ faultCode: 401 })
 })
 
 test('entities, many calls in one, deep and broken documents are refused', async () => {
-  const whole = callOf('metaWeblog.getUsersBlogs', paramsOf(['', '', token]))
+  const whole = xmlCall('metaWeblog.getUsersBlogs', xmlParams(['', '', token]))
   for (const xml of [
     `<!DOCTYPE methodCall [<!ENTITY a "b">]>${whole}`,
     whole.slice(0, -30),
-    callOf('metaWeblog.getPost', '<value>'.repeat(1_000)),
-    callOf('metaWeblog.getPost', '<param><value><string>a <b>tag</b></string></value></param>'),
+    xmlCall('metaWeblog.getPost', '<value>'.repeat(1_000)),
+    xmlCall('metaWeblog.getPost', '<param><value><string>a <b>tag</b></string></value></param>'),
   ]) {
     expect(await send(xml)).toMatchObject({ faultCode: 400 })
   }
-  expect(await send(callOf('system.multicall', ''))).toMatchObject({ faultCode: -32_601 })
+  expect(await send(xmlCall('system.multicall', ''))).toMatchObject({ faultCode: -32_601 })
 })
 
 test('a call may be in another encoding, and leave out the type of a text', () => {
   const params =
     '<param><value>Gr\u00fc\u00df &#x1F41F; <![CDATA[<!DOCTYPE html>]]></value></param>'
-  const xml = `<?xml version="1.0" encoding="ISO-8859-1"?>${callOf('any', params)}`
+  const xml = `<?xml version="1.0" encoding="ISO-8859-1"?>${xmlCall('any', params)}`
   expect(readCall(Buffer.from(xml, 'latin1')).params).toEqual(['Grüß 🐟 <!DOCTYPE html>'])
 })

@@ -303,14 +303,14 @@ describe('tokens', () => {
     expect(JSON.stringify([await app.source(url), await stored(url)])).not.toContain(token)
   })
 
-  test('803 to 805 must be there, valid, sufficient, and sent once', async () => {
+  test('803 to 805 must be there, valid, sufficient, and unambiguous', async () => {
     const before = (await blog.desk.page({ shelf: 'published', limit: 1 })).posts
     const sendAs = async (other: string): Promise<string> =>
       refusal(await micropubClient(server, other).send('content=No'))
     expect(await sendAs('')).toBe('401 unauthorized')
     expect(await sendAs(`${token.slice(0, -4)}AAAA`)).toBe('401 invalid_token')
     expect(await sendAs(await apiToken(blog, 'read'))).toBe('401 insufficient_scope')
-    const twice = await app.send(`content=No&access_token=${token}`)
+    const twice = await app.send(`content=No&access_token=${await apiToken(blog)}`)
     expect([twice.status, await twice.text()]).toEqual([400, ''])
     expect((await blog.desk.page({ shelf: 'published', limit: 1 })).posts).toEqual(before)
   })
