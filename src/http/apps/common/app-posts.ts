@@ -15,7 +15,7 @@ import type { Web } from '../../common/web.ts'
 import { excerpt, plainText } from '../../markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../../markdown/markdown.ts'
 import { AppError } from './app-error.ts'
-import { demandGrant, grantsOf, isOwnPost } from './rights.ts'
+import { demandGrant, demandPublishGrant, grantsOf, isOwnPost } from './rights.ts'
 
 export interface AppVisit {
   readonly web: Web
@@ -123,9 +123,7 @@ export async function changePost(
   const older = isOlder ? await visit.web.blog.posts.revision(post.id, revision) : undefined
   const known = older ?? post
   const fields = change(known)
-  if (fields.status === 'published' && known.status !== 'published') {
-    demandGrant(visit.holder, ['create'])
-  }
+  demandPublishGrant(visit.holder, post, fields, visit.web.clock.nowMs())
   return noted(visit, await save(visit, post.id, revision, fields))
 }
 

@@ -1,6 +1,7 @@
 /** What the holder of a token may do: no more than its scope says, and no more than its account may. */
 
-import type { PostView, TokenHolder } from '../../../store/blog/blog.ts'
+import { isPublic } from '../../../../buckets/post-fields.ts'
+import type { PostInput, PostView, TokenHolder } from '../../../store/blog/blog.ts'
 import { allGrants, type Grant } from '../../admin/apps/authorization.ts'
 import { mayWrite } from '../../admin/common/signed-in.ts'
 import type { Web } from '../../common/web.ts'
@@ -39,4 +40,27 @@ export function demandGrant(holder: TokenHolder, anyOf: readonly Grant[]): void 
 export function isOwnPost({ app, name }: TokenHolder, post: PostView): boolean {
   const role = app?.account.role ?? 'editor'
   return role !== 'none' && mayWrite({ role, name }, post)
+}
+
+/** Publishing, listing an unlisted post and giving a scheduled post an earlier date all need the scope `create`. */
+export function demandPublishGrant(
+  holder: TokenHolder,
+  post: PostView,
+  change: PostInput,
+  nowMs: number,
+): void {
+  const next = { ...post, ...change }
+  if (next.status !== 'published') return
+  const isEarlier = !isPublic(post, nowMs) && (next.publishedAt ?? '') < (post.publishedAt ?? '')
+  const isNewlyListed = post.unlisted === true && next.unlisted !== true
+  if (post.status !== 'published' || isEarlier || isNewlyListed) demandGrant(holder, ['create'])
+}
+
+/** Ignoring a password like other unknown fields would publish a private post. @throws AppError */
+export function rejectPassword(passwords: readonly unknown[]): void {
+  if (passwords.every((password) => password === undefined || password === '')) return
+  throw new AppError(
+    'invalid_request',
+    'This blog has no password-protected posts, so nothing was saved. Remove the password and save the post as a draft.',
+  )
 }

@@ -16,6 +16,7 @@ import { postPath } from '../../common/links.ts'
 import type { Web } from '../../common/web.ts'
 import { checked } from '../common/app-error.ts'
 import { addressOf, withOwnPaths } from '../common/app-posts.ts'
+import { rejectPassword } from '../common/rights.ts'
 import { xmlText, type XmlStruct } from './xml-rpc.ts'
 
 const postStruct = z
@@ -27,6 +28,8 @@ const postStruct = z
     categories: z.array(z.string()),
     mt_keywords: z.union([z.string(), z.array(z.string())]),
     wp_slug: z.string(),
+    wp_password: z.unknown(),
+    post_password: z.unknown(),
     post_status: z.string(),
     mt_allow_comments: z.union([z.number(), z.string(), z.boolean()]),
     dateCreated: z.date(),
@@ -68,6 +71,7 @@ export function changesOf(
   givenTimes: readonly string[] = [],
 ): PostInput {
   const sent = checked(postStruct, struct)
+  rejectPassword([sent.wp_password, sent.post_password])
   const ifNew = (text: string | undefined, before: string): string | undefined =>
     text === undefined || linefeeds(text) === xmlText(before) ? undefined : text
   const { description, mt_text_more: more = '', mt_keywords: keywords = [] } = sent

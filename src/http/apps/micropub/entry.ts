@@ -7,6 +7,7 @@ import type { PostInput } from '../../../store/blog/blog.ts'
 import type { Web } from '../../common/web.ts'
 import { AppError } from '../common/app-error.ts'
 import { firstWords, withOwnPaths } from '../common/app-posts.ts'
+import { rejectPassword } from '../common/rights.ts'
 import { joinText, markdownIn, splitText, stringIn, textProperties } from './entry-text.ts'
 import type { MicropubRequest, Properties } from './request.ts'
 
@@ -53,6 +54,7 @@ function timeIn(text: string): string | null {
 export function fieldsFrom(web: Web, entry: Properties, before: Properties = {}): PostInput {
   const isNew = (name: string): boolean => !isSameData(entry[name] ?? [], before[name] ?? [])
   const text = (name: string): string => stringIn(entry[name]?.[0])
+  rejectPassword(['password', 'mp-password', 'post-password'].map(text))
   const isNewText = textProperties.some(isNew)
   const isNewTitle = isNew('name') || (isNewText && text('name') === '')
   const title = isNewTitle ? text('name').trim() || noteTitle(entry) : ''
