@@ -11,6 +11,7 @@ import { tokenType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeMsSchema, type Bucket, type BucketIndex } from '../bucket.ts'
 import { firstTime, largerJson, lastTime, later } from '../lattice.ts'
 import { textSet, unionBy, withUnknown } from '../lattice.ts'
+import { accessSchema, mergeAccesses, type StoredAccess } from './accesses.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -47,6 +48,8 @@ export interface TokenValue {
   readonly redemptions?: readonly string[]
   /** Newest first. */
   readonly known?: readonly KnownRevision[]
+  /** Newest first. Older versions use only `known`. */
+  readonly accesses?: readonly StoredAccess[]
 }
 
 const tokenSchema: z.ZodType<TokenValue> = z.looseObject({
@@ -63,6 +66,7 @@ const tokenSchema: z.ZodType<TokenValue> = z.looseObject({
   agent: z.exactOptional(z.string()),
   app: z.looseObject({ client: z.string(), grants: z.array(z.string()) }).exactOptional(),
   redemptions: z.array(z.string()).exactOptional(),
+  accesses: z.array(accessSchema).exactOptional(),
   known: z
     .array(z.looseObject({ post: z.string(), revision: z.string(), clock: clockSchema }))
     .exactOptional(),
@@ -111,10 +115,12 @@ function appPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
     later,
     (one, other) => other.clock - one.clock || compareText(one.post, other.post),
   ).slice(0, knownRevisionsMax)
+  const accesses = mergeAccesses(a.accesses, b.accesses)
   return {
     ...larger('app', a.app, b.app),
     ...(redemptions.length === 0 ? {} : { redemptions }),
     ...(known.length === 0 ? {} : { known }),
+    ...(accesses.length === 0 ? {} : { accesses }),
   }
 }
 

@@ -6,6 +6,7 @@
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
+import { accessKey } from '../../../buckets/tokens/accesses.ts'
 import { isLive, mergeTokens, tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Apps, AuthorView } from '../blog/blog.ts'
@@ -71,19 +72,36 @@ export function openApps(options: AppsOptions): Apps {
       if (app !== undefined && account === undefined) return undefined
       noteUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
       const known = new Map(value.known?.map(({ post, revision }) => [post, revision]))
-      return { id, name, scope, known, ...(app && account && { app: { ...app, account } }) }
+      return {
+        id,
+        name,
+        scope,
+        known,
+        accesses: value.accesses?.toReversed() ?? [],
+        mayMissAccesses: !options.cluster.isSettled(),
+        ...(app && account && { app: { ...app, account } }),
+      }
     },
 
-    async remember({ id, known: before }, revisions) {
+    async remember({ id, known: before, accesses: recorded = [] }, revisions, used = []) {
       const news = [...revisions].filter(([post, revision]) => before.get(post) !== revision)
-      if (news.length === 0) return
+      const stored = new Map(recorded.map((access) => [accessKey(access), access]))
+      const added = used.filter((access) => {
+        const old = stored.get(accessKey(access))
+        return old === undefined || old.isSuperseded !== access.isSuperseded
+      })
+      if (news.length === 0 && added.length === 0) return
       await queue.run(`tokens/${id}`, async () => {
         const found = await readStored(options, 'token', id)
         if (found?.value === undefined) return
         const { value } = found
-        const at = nextClock(clock.nowMs(), [value.known?.[0]?.clock ?? 0])
+        const at = nextClock(clock.nowMs(), [
+          value.known?.[0]?.clock ?? 0,
+          value.accesses?.[0]?.clock ?? 0,
+        ])
         const known = news.map(([post, revision]) => ({ post, revision, clock: at }))
-        await objects.putUnion(tokens, id, mergeTokens(value, { ...value, known }), found)
+        const accesses = added.map((access) => ({ ...access, clock: at }))
+        await objects.putUnion(tokens, id, mergeTokens(value, { ...value, known, accesses }), found)
       })
     },
   }

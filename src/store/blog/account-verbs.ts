@@ -1,6 +1,7 @@
 /** API tokens, accounts, sessions, apps and passkeys: a part of `Blog` (`blog.ts`). */
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
+import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -159,6 +160,10 @@ export interface TokenHolder {
   readonly app?: AppGrant & { readonly account: AuthorView }
   /** The revision that it last read or wrote, by the id of the post. */
   readonly known: ReadonlyMap<string, string>
+  /** Its recent reads and saves, oldest first. */
+  readonly accesses?: readonly RevisionAccess[]
+  /** Nodes are down or recovering, so `accesses` may lack what other servers have recorded. */
+  readonly mayMissAccesses?: boolean
 }
 
 export interface Apps {
@@ -179,8 +184,12 @@ export interface Apps {
   ): Promise<{ readonly id: string; readonly token: string } | undefined>
   /** @returns undefined for a token that is not valid. */
   holder(token: string): Promise<TokenHolder | undefined>
-  /** Remembers what the holder has of these posts, for the 500 latest posts. */
-  remember(holder: TokenHolder, revisions: ReadonlyMap<string, string>): Promise<void>
+  /** Remembers what the holder has of these posts, for the 500 latest posts, and adds to its `accesses`. */
+  remember(
+    holder: TokenHolder,
+    revisions: ReadonlyMap<string, string>,
+    accesses?: readonly RevisionAccess[],
+  ): Promise<void>
 }
 
 /** Passkeys of accounts. Signatures are checked by the caller. */

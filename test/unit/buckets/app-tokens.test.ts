@@ -16,8 +16,18 @@ const token: TokenValue = {
 describe('tokens of apps', () => {
   const word = fc.constantFrom('a', 'b', 'c')
   const known = fc.array(fc.record({ post: word, revision: word, clock: fc.nat(3) }))
+  const access = fc.record(
+    {
+      post: fc.constantFrom('a', 'b'),
+      use: fc.constant('read'),
+      revision: fc.nat(9).map(String),
+      clock: fc.nat(3),
+      isSuperseded: fc.constant(true as const),
+    },
+    { requiredKeys: ['post', 'use', 'revision', 'clock'], noNullPrototype: true },
+  )
   const values = fc
-    .record({ redemptions: fc.array(word), known })
+    .record({ redemptions: fc.array(word), known, accesses: fc.array(access) })
     .map((part) => mergeTokens(token, { ...token, ...part }))
   mergeLaws(mergeTokens, values)
 
@@ -25,6 +35,21 @@ describe('tokens of apps', () => {
     const one = { ...token, redemptions: ['a'] }
     expect(isLive(mergeTokens(one, one), 2)).toBe(true)
     expect(isLive(mergeTokens(one, { ...token, redemptions: ['b'] }), 2)).toBe(false)
+  })
+
+  test.each([
+    [1, 4],
+    [600, 1_000],
+  ])('accesses to %i posts are bounded at %i', (posts, length) => {
+    const accesses = Array.from({ length: 1_200 }, (_, at) => ({
+      post: `${at % posts}`,
+      revision: `${at}`,
+      use: 'read',
+      clock: at,
+    }))
+    expect(mergeTokens(token, { ...token, accesses }).accesses).toEqual(
+      accesses.slice(-length).reverse(),
+    )
   })
 
   test('the revisions of the latest 500 posts are kept', () => {

@@ -16,6 +16,7 @@ const statuses = {
   invalid_token: 401,
   insufficient_scope: 401,
   forbidden: 403,
+  conflict: 409,
 } as const
 
 export class AppError extends Error {

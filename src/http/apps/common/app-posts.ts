@@ -1,32 +1,18 @@
-/**
- * Reads and saves posts for an app.
- *
- *     the app reads or writes a post ─▶ its token remembers the revision ─▶ its next change is based on that one
- *
- * Neither protocol lets an app say which text it has edited. So the store merges its change with what others saved since,
- * as it does for an editor that was open for long.
- */
+/** Reads, creates and deletes posts for an app. Edits are in `../editing`. */
 
-import type { PostFields } from '../../../../buckets/post-fields.ts'
-import { ignoreStoreError } from '../../../kernel/errors.ts'
-import type { PostInput, PostView, Saved, TokenHolder } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
 import type { Web } from '../../common/web.ts'
 import { excerpt, plainText } from '../../markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../../markdown/markdown.ts'
+import { recordAccesses, type AppVisit } from './accesses.ts'
 import { AppError } from './app-error.ts'
-import { demandGrant, demandPublishGrant, grantsOf, isOwnPost } from './rights.ts'
-
-export interface AppVisit {
-  readonly web: Web
-  readonly holder: TokenHolder
-}
+import { walkHistory } from './history.ts'
+import { demandGrant, grantsOf, isOwnPost } from './rights.ts'
 
 const noteTitleCharsMax = 60
 /** So much of a note is rendered to find its first words. */
 const noteStartChars = 1_000
-/** Versions that are looked through for the status that a deleted post had. */
-const revisionsBack = 20
 
 /** The title of a post that came without one: its first words. Empty where it has none. */
 export function firstWords(markdown: string): string {
@@ -59,24 +45,8 @@ export async function demandPost({ web, holder }: AppVisit, id: string): Promise
   )
 }
 
-/** Where this fails, the next change is based on an older revision, or on the latest. */
-async function remember(
-  { web, holder }: AppVisit,
-  revisions: readonly (readonly [post: string, revision: string])[],
-): Promise<void> {
-  await web.blog.apps.remember(holder, new Map(revisions)).catch(ignoreStoreError)
-}
-
-/** Call it for all posts whose text the app gets. */
-export function handOut(visit: AppVisit, posts: readonly PostView[]): Promise<void> {
-  return remember(
-    visit,
-    posts.map(({ id, revision }) => [id, revision]),
-  )
-}
-
-async function noted(visit: AppVisit, { post, own }: Saved): Promise<PostView> {
-  await remember(visit, [[post.id, own.join('.')]])
+async function recordSaved(visit: AppVisit, { post, own }: Saved): Promise<PostView> {
+  await recordAccesses(visit, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
   return post
 }
 
@@ -96,10 +66,10 @@ export async function createPost(visit: AppVisit, input: PostInput): Promise<Pos
     title: title.trim() || firstWords(body) || dates.longDate(day),
     status: grantsOf(holder).includes('create') ? (input.status ?? 'published') : 'draft',
   }
-  return noted(visit, await web.blog.posts.create(fields, { by: holder.name }))
+  return recordSaved(visit, await web.blog.posts.create(fields, { by: holder.name }))
 }
 
-async function save(
+export async function savePost(
   { web, holder }: AppVisit,
   id: string,
   revision: string,
@@ -111,39 +81,22 @@ async function save(
   return saved
 }
 
-/** @param change - is given the post as the app knows it, and returns the fields that are to be others. */
-export async function changePost(
-  visit: AppVisit,
-  post: PostView,
-  change: (known: PostFields) => PostInput,
-): Promise<PostView> {
-  if (post.status === 'deleted') throw new AppError('invalid_request', 'This post is deleted.')
-  const revision = visit.holder.known.get(post.id) ?? post.revision
-  const isOlder = revision !== post.revision
-  const older = isOlder ? await visit.web.blog.posts.revision(post.id, revision) : undefined
-  const known = older ?? post
-  const fields = change(known)
-  demandPublishGrant(visit.holder, post, fields, visit.web.clock.nowMs())
-  return noted(visit, await save(visit, post.id, revision, fields))
-}
-
 export async function deletePost(visit: AppVisit, post: PostView): Promise<void> {
-  await save(visit, post.id, post.revision, { status: 'deleted' })
+  await savePost(visit, post.id, post.revision, { status: 'deleted' })
 }
 
 /** Gives it the status that it had; a draft where that is not known. */
 export async function undeletePost(visit: AppVisit, post: PostView): Promise<PostView> {
   if (post.status !== 'deleted') return post
-  const { posts } = visit.web.blog
-  let status: PostFields['status'] = 'draft'
-  for (const { id } of (await posts.revisions(post.id, { limit: revisionsBack }))?.revisions ??
-    []) {
-    const before = (await posts.revision(post.id, id))?.status
-    if (before === 'deleted') continue
-    status = before ?? status
-    break
-  }
-  const saved = await save(visit, post.id, post.revision, { status })
+  const history = await walkHistory(visit.web.blog.posts, post.id, [post.revision], {
+    descends: ({ fields }) => fields.status === 'deleted',
+  })
+  const before = [...history.values()]
+    .map((each) => each?.fields.status)
+    .filter((each) => each !== 'deleted')
+  const status =
+    before.length > 0 && before.every((each) => each === 'published') ? 'published' : 'draft'
+  const saved = await savePost(visit, post.id, post.revision, { status })
   // An app that has read the deleted post would delete it again with its next change.
-  return visit.holder.known.get(post.id) === post.revision ? noted(visit, saved) : saved.post
+  return visit.holder.known.get(post.id) === post.revision ? recordSaved(visit, saved) : saved.post
 }

@@ -6,7 +6,7 @@ import { parsedJson } from '../../../kernel/json.ts'
 import { compareText } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { AppError } from './app-error.ts'
-import { handOut, type AppVisit } from './app-posts.ts'
+import { recordServed, type AppVisit } from './accesses.ts'
 import { isOwnPost } from './rights.ts'
 
 const pagePostsMax = 100
@@ -86,7 +86,7 @@ export async function listPosts(
     }
     return chars <= pageCharsMax
   })
-  await handOut(visit, posts)
+  await recordServed(visit, posts, 'listed')
   if (!hasMore(position)) return { posts }
   return { posts, after: Buffer.from(JSON.stringify(position)).toString('base64url') }
 }

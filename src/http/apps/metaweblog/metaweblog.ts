@@ -18,10 +18,11 @@ import { escapeHtml } from '../../../kernel/text.ts'
 import type { Env } from '../../request/env.ts'
 import { AppError, checked, failureOf } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
-import type { AppVisit } from '../common/app-posts.ts'
+import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
 import { demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
+import { changePost } from '../editing/change-post.ts'
 import { changesOf, structOf } from './post-struct.ts'
 import { readCall, writeFault, writeResult, type XmlValue } from './xml-rpc.ts'
 
@@ -63,16 +64,22 @@ const editPost: Run = async (visit, [struct, publish], id) => {
   const post = await posts.demandPost(visit, id)
   const history = await visit.web.blog.posts.revisions(id, { limit: savesBack })
   const times = [post.savedAt, ...(history?.revisions.map(({ savedAt }) => savedAt) ?? [])]
-  await posts.changePost(visit, post, (known) =>
-    changesOf(visit.web, struct, isSet(publish), known, times),
-  )
+  await changePost(visit, post, {
+    change: (base) => changesOf(visit.web, struct, isSet(publish), base, times),
+    isForm: true,
+    hasExplicitTags: false,
+  })
   return true
 }
 
 const getPost: Run = async (visit, _params, id) => {
   const post = await posts.demandPost(visit, id)
   if (post.status === 'deleted') throw new AppError('invalid_request', 'This post is deleted.')
-  await posts.handOut(visit, [post])
+  // Open Live Writer also calls this after each save, for the permalink, without updating its editor.
+  const followsSave = listAccesses(visit.holder, id).some(
+    ({ use, revision }) => use === 'blocked' && revision === post.revision,
+  )
+  await recordServed(visit, [post], followsSave ? 'read' : 'opened')
   return structOf(visit.web, post)
 }
 

@@ -50,9 +50,15 @@ function timeIn(text: string): string | null {
   throw new AppError('invalid_request', 'published must be a time such as 2026-05-31T12:00:00Z.')
 }
 
-/** The fields in which a post of this entry differs from one of the entry `before`. */
-export function fieldsFrom(web: Web, entry: Properties, before: Properties = {}): PostInput {
-  const isNew = (name: string): boolean => !isSameData(entry[name] ?? [], before[name] ?? [])
+/** The fields in which a post of this entry differs from one of the entry `before`, and those of the `stated` properties. */
+export function fieldsFrom(
+  web: Web,
+  entry: Properties,
+  before: Properties = {},
+  stated: readonly string[] = [],
+): PostInput {
+  const isNew = (name: string): boolean =>
+    stated.includes(name) || !isSameData(entry[name] ?? [], before[name] ?? [])
   const text = (name: string): string => stringIn(entry[name]?.[0])
   rejectPassword(['password', 'mp-password', 'post-password'].map(text))
   const isNewText = textProperties.some(isNew)
@@ -68,18 +74,28 @@ export function fieldsFrom(web: Web, entry: Properties, before: Properties = {})
     ...(isNew('summary') && { summary: text('summary') }),
     ...(isNew('category') && { tags }),
     ...(isNew('published') && { publishedAt: timeIn(text('published')) }),
-    ...(isNew('post-status') && { status: status() }),
+    ...(isNew('post-status') && text('post-status') !== '' && { status: status() }),
     ...(isNew('visibility') && { unlisted }),
     ...(isNew('mp-slug') && { slug: text('mp-slug').replaceAll('/', ' ') }),
   }
 }
+
+/** A post has only one value of these, so adding one replaces it. */
+const singleValued = new Set([
+  'name',
+  'summary',
+  'published',
+  'post-status',
+  'visibility',
+  'mp-slug',
+])
 
 /** The entry after an update (§3.4). */
 export function updated(entry: Properties, request: MicropubRequest): Properties {
   const { replace = {}, add = {}, delete: remove = {} } = request
   const next = new Map(Object.entries({ ...entry, ...replace }))
   for (const [name, values] of Object.entries(add)) {
-    next.set(name, [...(next.get(name) ?? []), ...values])
+    next.set(name, singleValued.has(name) ? values : [...(next.get(name) ?? []), ...values])
   }
   if (Array.isArray(remove)) {
     for (const name of remove) next.delete(name)

@@ -26,13 +26,19 @@ import {
   type Handler,
 } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
-import type { AppVisit } from '../common/app-posts.ts'
+import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
 import { bearerToken, demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
+import { changePost, type AppEdit } from '../editing/change-post.ts'
 import { mediaProperties } from './entry-text.ts'
 import { entryOf, fieldsFrom, updated } from './entry.ts'
-import { readSubmission, type Properties, type Submission } from './request.ts'
+import {
+  readSubmission,
+  type MicropubRequest,
+  type Properties,
+  type Submission,
+} from './request.ts'
 
 const pagingSchema = z.object({
   limit: z.coerce.number().int().min(1).catch(20),
@@ -69,8 +75,7 @@ async function source(visit: AppVisit, asked: URLSearchParams): Promise<object> 
   }
   const post = await postAt(visit, url)
   const wanted = [...asked.getAll('properties[]'), ...asked.getAll('properties')]
-  // An app that asks for the status alone still has its older text.
-  if (wanted.length === 0 || wanted.includes('content')) await posts.handOut(visit, [post])
+  await recordServed(visit, [post], 'read')
   return sourceOf(visit.web, post, wanted)
 }
 
@@ -133,6 +138,23 @@ async function create(visit: AppVisit, sent: Properties, { files }: Submission):
   return posts.createPost(visit, fieldsFrom(visit.web, entry))
 }
 
+function toEdit({ web, holder }: AppVisit, post: PostView, request: MicropubRequest): AppEdit {
+  const { replace = {}, add = {} } = request
+  const isForm = 'content' in replace
+  const wasServed = listAccesses(holder, post.id).some(({ revision }) => revision === post.revision)
+  return {
+    isForm,
+    // The tag list of a stale form must not remove tags that the app was never served.
+    hasExplicitTags: wasServed || !isForm || !('category' in replace),
+    change(base) {
+      const entry = entryOf(web, base)
+      // A stated status counts even if this server already has it: the post may be public elsewhere.
+      const stated = ['post-status', 'visibility'].filter((name) => name in replace || name in add)
+      return fieldsFrom(web, updated(entry, request), entry, stated)
+    },
+  }
+}
+
 async function carryOut(visit: AppVisit, submission: Submission): Promise<Response> {
   const { web, holder } = visit
   const request = submission.request()
@@ -155,10 +177,7 @@ async function carryOut(visit: AppVisit, submission: Submission): Promise<Respon
   }
   const post = await (action === 'undelete'
     ? posts.undeletePost(visit, before)
-    : posts.changePost(visit, before, (known) => {
-        const entry = entryOf(web, known)
-        return fieldsFrom(web, updated(entry, request), entry)
-      }))
+    : changePost(visit, before, toEdit(visit, before, request)))
   const location = posts.addressOf(web, post)
   return location === request.url ? reply(undefined, 204) : reply(undefined, 201, { location })
 }

@@ -1,0 +1,127 @@
+/**
+ * Infers the revision that an app's edit is based on.
+ *
+ * A base that is too new would silently remove another author's edit; one that is too old preserves it, at worst in a
+ * conflict. So the search starts at the app's last save, or else its oldest read, and moves only on evidence in the text.
+ */
+
+import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
+import { accessesPerUseMax } from '../../../../buckets/tokens/accesses.ts'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
+import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import { isEditable, listAccesses, type Access, type AppVisit } from '../common/accesses.ts'
+import { walkHistory } from '../common/history.ts'
+import { derivesFrom } from './text-evidence.ts'
+
+/** Revisions that are searched when the token's record may be incomplete. */
+const ancestorsMax = 20
+const textNames = ['title', 'summary', 'body'] as const
+
+/** Returns the fields that a request sets, given the revision it is applied to. */
+export type Change = (base: PostFields) => PostInput
+
+interface Candidate {
+  readonly revision: string
+  /** Undefined: the revision is unavailable. */
+  readonly fields: PostFields | undefined
+  /** Absent: it comes from the post's history, not from the token's record. */
+  readonly access?: Access
+}
+
+export interface Base extends Candidate {
+  /** Recorded revisions with the same text, which the edit could equally be based on. */
+  readonly equivalents: readonly Candidate[]
+}
+
+const hasSameText = ({ fields: a }: Candidate, { fields: b }: Candidate): boolean =>
+  a !== undefined && textNames.every((name) => a[name] === b?.[name])
+
+function isBetterBase(
+  change: Change,
+  { fields }: Candidate,
+  { fields: other }: Candidate,
+): boolean {
+  if (fields === undefined || other === undefined) return false
+  const changed = change(other)
+  const sent = { ...change(fields), ...changed }
+  const names = textNames.filter((name) => name in sent)
+  const text = (post: PostFields): string => names.map((name) => post[name]).join('\n')
+  return derivesFrom(linefeeds(text({ ...other, ...changed })), text(fields), text(other))
+}
+
+/** A view of several heads has no stored text, so each head is a candidate. */
+async function loadCandidates(
+  { web }: AppVisit,
+  post: PostView,
+  access: Access,
+): Promise<readonly Candidate[]> {
+  if (access.revision === post.revision) return [{ revision: post.revision, fields: post, access }]
+  const candidates: Candidate[] = []
+  for (const revision of access.revision.split('.')) {
+    try {
+      const fields = await web.blog.posts.revision(post.id, revision)
+      if (fields !== undefined) candidates.push({ revision, fields, access })
+    } catch (error) {
+      ignoreStoreError(error)
+      candidates.push({ revision, fields: undefined, access })
+    }
+  }
+  return candidates
+}
+
+/** The revision itself and its nearest ancestors. */
+async function loadHistory(
+  { web }: AppVisit,
+  post: PostView,
+  { revision }: Candidate,
+  limit: number,
+): Promise<readonly Candidate[]> {
+  const history = await walkHistory(web.blog.posts, post.id, [revision], { limit })
+  return Array.from(history, ([id, found]) => ({ revision: id, fields: found?.fields }))
+}
+
+export async function inferBase(visit: AppVisit, post: PostView, change: Change): Promise<Base> {
+  const accesses = listAccesses(visit.holder, post.id)
+  const loaded = await Promise.all(
+    accesses.filter(isEditable).map((access) => loadCandidates(visit, post, access)),
+  )
+  const candidates = loaded.flat()
+  const start = Math.max(
+    0,
+    candidates.findLastIndex(({ access }) => access?.use === 'saved'),
+  )
+  const first: Candidate = candidates[start] ?? { revision: post.revision, fields: post }
+  let base = first
+  for (const next of candidates.slice(start + 1)) {
+    const isReopened = next.access?.use === 'opened' && hasSameText(next, base)
+    if (isReopened || isBetterBase(change, next, base)) base = next
+  }
+  let older: readonly Candidate[] = []
+  if (base === first && start > 0) {
+    // Another window of the app may hold an older text. Comparing with the parent tells that from reverting the save.
+    const [, parent = first] = await loadHistory(visit, post, first, 2)
+    older = candidates
+      .slice(0, start)
+      .filter((each) => isBetterBase(change, each, parent))
+      .reverse()
+  } else if (hasSameText(base, first) && mayLackBase(visit, accesses, first)) {
+    older = await loadHistory(visit, post, first, ancestorsMax)
+  }
+  for (const next of older) if (isBetterBase(change, next, base)) base = next
+  return {
+    ...base,
+    equivalents: candidates.filter((each) => each === base || hasSameText(each, base)),
+  }
+}
+
+/** Whether the read that the edit began with may be unrecorded, unreachable or evicted. */
+function mayLackBase(
+  { holder }: AppVisit,
+  accesses: readonly Access[],
+  { access }: Candidate,
+): boolean {
+  if (access === undefined) return true
+  if (access.use === 'saved') return false
+  const isFull = accesses.filter(({ use }) => use === access.use).length >= accessesPerUseMax
+  return isFull || holder.mayMissAccesses === true
+}
