@@ -3,12 +3,13 @@
 import './world/synchronous-zlib.ts'
 
 import { readFileSync, writeFileSync } from 'node:fs'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 
 import { generatePlan } from './generate-plan.ts'
 import { planSchema, type Plan } from './model/plan.ts'
 import { shrink } from './shrink.ts'
 import { simulate, type Outcome, type RunOptions } from './simulation.ts'
+import { workloads } from './workloads/registry.ts'
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`)
 
@@ -57,6 +58,7 @@ async function shrinkFailure(plan: Plan, rule: string): Promise<Plan> {
 
 interface Options extends RunOptions {
   readonly trace?: boolean
+  readonly only?: string
   readonly bail?: boolean
   readonly shrink?: string
 }
@@ -64,6 +66,7 @@ interface Options extends RunOptions {
 async function main(sources: readonly string[], options: Options): Promise<void> {
   for (const source of sources) {
     for (const [name, plan] of readPlans(source)) {
+      if (options.only !== undefined && !plan.workloads.includes(options.only)) continue
       const [violation] = (await runAndReport(name, plan, options)).violations
       if (violation === undefined) continue
       if (options.shrink !== undefined) {
@@ -85,6 +88,11 @@ const program: Command = new Command('npm run simulate --')
   .option('--trace', 'print every request and fault')
   .option('--logs <hosts>', 'also print the logs of these hosts, such as s0,n2', (list) =>
     list.split(','),
+  )
+  .addOption(
+    new Option('--only <workload>', 'skip seeds without this workload').choices([
+      ...workloads.keys(),
+    ]),
   )
   .option('--bail', 'stop at the first failure')
   .option(
