@@ -105,6 +105,8 @@ export function createRelated(deps: {
     readonly entries: readonly PostEntry[]
     readonly untilMs: number
   }>(relatedRemembered)
+  // An erasure or a bulk change on another server is announced without post ids.
+  blog.changes.onMany(() => kept.clear())
 
   /** Reads all posts of a rare tag, and those of a frequent tag that were published before this post. */
   async function ofTag(post: PostView, tag: string, count: number): Promise<readonly PostEntry[]> {

@@ -12,6 +12,8 @@ import {
 import type { PostView } from '../../../../src/store/blog/blog.ts'
 import { openWatchedBlog, type WatchedBlog } from '../../../support/watched-blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
+import { realClock } from '../../../support/real-clock.ts'
 import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
 
 describe('related posts', () => {
@@ -101,4 +103,20 @@ describe('related posts', () => {
     expect(page).toMatch(/class="related".*Third/)
     expect(page).not.toContain('Second')
   })
+})
+
+test('a post that another server erased is removed from cached related posts', async () => {
+  const riak = memoryRiak()
+  const [eraser, blog] = [await blogOn(riak), await blogOn(riak, { clock: realClock() })]
+  const create = async (title: string): Promise<PostView> =>
+    (await eraser.posts.create({ title, tags: ['t'], body: 'x', status: 'published' }, { by: 'x' }))
+      .post
+  const [first, second] = [await create('First'), await create('Second')]
+  await eraser.settle()
+  const related = createRelated({ blog, clock: createVirtualClock(), log: recordingLog() })
+  const frame = { tags: await blog.listings.tags(), nextPublicationMs: undefined }
+  expect(await related.of(first, frame, [])).toHaveLength(1)
+  await eraser.erasures.erase({ kind: 'post', id: second.id }, 'x')
+  await blog.changes.caughtUp()
+  expect(await related.of(first, frame, [])).toEqual([])
 })
