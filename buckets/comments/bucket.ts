@@ -213,6 +213,12 @@ export function notePublished(
 
 /** For a copy of the blog: it must write to nobody. */
 export function withoutMail(value: CommentValue): CommentValue {
-  const { wantsAnswers: _wish, tellAtMs: _time, mailed: _letter, ...rest } = value
+  const {
+    wantsAnswers: _wish,
+    seenOptOut: _optOut,
+    tellAtMs: _time,
+    mailed: _letter,
+    ...rest
+  } = value
   return rest
 }

@@ -126,6 +126,10 @@ export interface CommentValue {
   readonly account?: string
   /** Its writer wants mail when somebody answers it. */
   readonly wantsAnswers?: true
+  /** Clock of its author's notification choice for this post when it was written, or 0. Only a later opt-out applies. */
+  readonly seenOptOut?: number
+  /** Ids of the erasures of its author that it was written after, and that therefore do not apply to it. */
+  readonly seenErasures?: readonly string[]
   /** From when on readers are to be told of it by mail, ms; null: it is done (`notePublished`). */
   readonly tellAtMs?: number | null
   /** The letter about it that needs not be sent any more, while the other one waits. */
@@ -192,6 +196,8 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
   report: reportSchema.optional(),
   account: z.string().optional(),
   wantsAnswers: z.literal(true).exactOptional(),
+  seenOptOut: clockSchema.exactOptional(),
+  seenErasures: z.array(z.string()).exactOptional(),
   tellAtMs: timeMsSchema.nullable().exactOptional(),
   mailed: z.enum(['question', 'answer']).exactOptional(),
   erased: clockSchema.optional(),

@@ -28,6 +28,8 @@ export interface SharedTextValue {
   readonly atMs: number
   /** What `update` leaves out, because the older value has it. */
   readonly older?: Older | undefined
+  /** One of its writers was erased: the document accepts no more updates. A merge preserves the flag. */
+  readonly isClosed?: true
 }
 
 export interface Older {
@@ -82,6 +84,7 @@ const schema: z.ZodType<SharedTextValue> = z.looseObject({
   writers: z.record(clientId, z.string()),
   atMs: timeMsSchema,
   older: z.object({ clocks: z.record(clientId, z.int().min(0)), bytes: z.int().min(0) }).optional(),
+  isClosed: z.literal(true).exactOptional(),
 })
 
 export function mergeOlder(a: Older | undefined, b: Older): Older {

@@ -57,10 +57,16 @@ async function erase(
     .erase(target, ownNames.operator, progress.reached)
     .finally(progress.end)
   if (done === undefined) throw new CommandError(nothingFound(target))
-  terminal.print(`Erased: ${listed(done.counts)}.`)
+  terminal.print(
+    `${done.isPending === true ? 'Erasure pending' : 'Erased'}: ${listed(done.counts)}.`,
+  )
   if (found.postsLeft > 0) terminal.tell(`${counted(found.postsLeft, 'post')} of theirs stayed.`)
   terminal.tell('Exports and backups still have it: see docs/erasing.md.')
-  await tellIfUnsettled(blog, terminal)
+  if (done.isPending === true) {
+    terminal.tell(
+      'Some nodes are unreachable. A running server completes the erasure when they are back.',
+    )
+  }
 }
 
 /** @throws CommandError (2) where nobody is there to be asked. */
@@ -94,8 +100,9 @@ export async function listErasures({ blog, terminal }: BlogCommand): Promise<voi
   if (erasures.length === 0) terminal.tell('Nothing was erased yet.')
 }
 
-function lineOf({ at, by, kind, counts }: ErasureRecord): string {
-  return [at.slice(0, 16).replace('T', ' '), by, kind, listed(counts)].join('\t')
+function lineOf({ at, by, kind, counts, isPending }: ErasureRecord): string {
+  const status = isPending === true ? ['pending'] : []
+  return [at.slice(0, 16).replace('T', ' '), by, kind, listed(counts), ...status].join('\t')
 }
 
 function described(found: ErasurePreview): string {
@@ -104,6 +111,7 @@ function described(found: ErasurePreview): string {
     isRepeated ? `This ${kind} was erased before. What has come back of it:` : `${kind}: ${title}`,
     `This erases ${listed(counts)}.`,
   ]
+  if (found.isPartial === true) lines.push('Some nodes are unreachable, so there may be more.')
   if (accounts.length > 0) lines.push(`Accounts: ${accounts.join(', ')}`)
   if (postsLeft > 0) {
     lines.push(

@@ -56,7 +56,8 @@ export function mustTell(
   const isOwn = comment.reader === answered.reader
   // Whoever comments again after that, and asks for mail again, gets it.
   const stoppedMs = stopped.get(comment.postId) ?? -Infinity
-  return wants === true && !isRemoved && !isOwn && stoppedMs < Date.parse(answered.createdAt)
+  const { seenOptOut = Date.parse(answered.createdAt) - 1 } = answered
+  return wants === true && !isRemoved && !isOwn && stoppedMs <= seenOptOut
 }
 
 export function createAnswerMail(options: AnswerMailOptions): MailRounds {

@@ -17,7 +17,8 @@ export async function* pageIndex(
   of: Pick<IndexQuery, 'type' | 'bucket' | 'field'> &
     ({ readonly equals: string } | { readonly from: string; readonly to: string }),
 ): AsyncGenerator<readonly string[]> {
-  for await (const entries of pagesOf(riak, of)) yield [...new Set(entries.map(({ key }) => key))]
+  for await (const entries of pageEntries(riak, of))
+    yield [...new Set(entries.map(({ key }) => key))]
 }
 
 /** Keys that changed since, with the term that says when: a sibling each may name one key twice. */
@@ -29,12 +30,12 @@ export async function* pageChanges(
   // A clock that ran ahead is still met.
   const range = { from: String(Math.max(0, sinceMs)), to: String(Number.MAX_SAFE_INTEGER) }
   const query = { ...of, field: 'changed_int', ...range, returnTerms: true }
-  for await (const entries of pagesOf(riak, query)) {
+  for await (const entries of pageEntries(riak, query)) {
     yield entries.map(({ key, term }) => ({ key, changedMs: Number(term) }))
   }
 }
 
-async function* pagesOf(
+export async function* pageEntries(
   riak: Pick<RiakKv, 'queryIndex'>,
   query: IndexQuery,
 ): AsyncGenerator<IndexPage['entries']> {

@@ -180,6 +180,9 @@ export function assembleBlog(options: BlogOptions): Blog {
     settle,
     settingsText: async () => JSON.stringify(await settings.settings()),
     listeners: erasedListeners,
+    eraseWriters: (isErased) => together.eraseWriters(isErased),
+    isReplicationBehind: () =>
+      centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
 
   const { jobs, sweeper, keeper, mailing, answering } = openUpkeep({
@@ -227,12 +230,13 @@ export function assembleBlog(options: BlogOptions): Blog {
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
   const newsletter = openNewsletter({ ...core, listings: pages, source, history, emit })
   const onErased = erasedListeners.add
-  const together = openTogether({ ...core, source, history, absence, onChange, onErased })
+  const drafts = openDrafts({ ...core, source })
+  const together = openTogether({ ...core, drafts, source, history, absence, onChange, onErased })
   const blog: Blog = {
     site,
     posts,
     desk,
-    drafts: openDrafts({ ...core, source }),
+    drafts,
     listings: pages,
     relations: openRelations({ reader: listings.reader, clock, posts }),
     comments: openComments({
@@ -283,7 +287,16 @@ export function assembleBlog(options: BlogOptions): Blog {
     importLog: openImportLog(core, catalogs),
     importRuns: openImportRuns({ ...core, deriver, listMany, isAlone }),
     jobs,
-    sweeper,
+    sweeper: {
+      ...sweeper,
+      start() {
+        sweeper.start()
+        erasures.scheduler.start()
+      },
+      async stop() {
+        await Promise.all([sweeper.stop(), erasures.scheduler.stop()])
+      },
+    },
     keeper,
     mailing,
     answers,
@@ -310,7 +323,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     settle,
     async stop() {
       ring.stop()
-      await Promise.all([changes.stop(), sweeper.stop(), keeper.stop(), views.stop()])
+      await Promise.all([changes.stop(), blog.sweeper.stop(), keeper.stop(), views.stop()])
       await together.stop()
       await settle()
     },

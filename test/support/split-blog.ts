@@ -12,12 +12,12 @@ export interface OtherSide {
   readonly heal: () => Promise<void>
 }
 
-/** Starts a server on a copy of `riak`, with a clock that is an hour ahead. */
-export async function splitOff(riak: MemoryRiakKv): Promise<OtherSide> {
+/** Starts a server on a copy of `riak`, with a clock that is ahead. */
+export async function splitOff(riak: MemoryRiakKv, aheadMs = 3_600_000): Promise<OtherSide> {
   const base = patientClock()
   const copy = memoryRiak()
   await handOver(riak, copy)
-  const other = await blogOn(copy, { clock: { ...base, nowMs: () => base.nowMs() + 3_600_000 } })
+  const other = await blogOn(copy, { clock: { ...base, nowMs: () => base.nowMs() + aheadMs } })
   return { other, heal: () => other.settle().then(() => handOver(copy, riak)) }
 }
 

@@ -48,6 +48,10 @@ const previewSchema = answers('ErasurePreview', 'What an erasure would remove.',
   isRepeated: z
     .boolean()
     .describe('It was erased before: only what has come back since is counted.'),
+  isPartial: z
+    .boolean()
+    .describe('Some nodes are unreachable: there may be more than was counted.')
+    .exactOptional(),
 })
 
 const record = {
@@ -56,6 +60,10 @@ const record = {
   by: z.string(),
   kind: target.kind,
   counts,
+  isPending: z
+    .boolean()
+    .describe('It has not reached all nodes yet, and is completed automatically.')
+    .exactOptional(),
 }
 
 const recordSchema = answers(
@@ -71,7 +79,7 @@ const recordsSchema = answers('Erasures', 'All erasures, newest first.', {
       z.object({
         ...record,
         commentsErased: count.describe('How many of its comments are gone.'),
-        hasFailed: z.boolean().describe('It ended early: send it again.'),
+        hasFailed: z.boolean().describe('The first attempt failed. It is retried automatically.'),
       }),
     )
     .describe('Those that this server has not ended yet.'),
@@ -122,7 +130,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     answer: recordSchema,
     statuses: {
       201: 'It is gone. This is what is written down of it.',
-      202: 'It takes longer than a few seconds, and goes on: `GET /api/erasures` has it under `running`, and among `erasures` once it is gone.',
+      202: 'It is recorded, but takes more than a few seconds or waits for unreachable nodes. `GET /api/erasures` lists it with `isPending` until it is complete.',
     },
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, caller, body }) {

@@ -308,6 +308,8 @@ export interface MailedComment extends CommentView {
   readonly wantsAnswers: boolean
   /** Stands for the mail address where that must not be shown, as in a link; empty where there is none. */
   readonly reader: string
+  /** The entry of `ReaderChoices.stopped` for its post when it was written, or 0. Absent on older comments. */
+  readonly seenOptOut?: number | undefined
 }
 
 /** A published comment that somebody may have to be told of. */

@@ -35,6 +35,8 @@ export interface ErasurePreview extends ErasureTarget {
   readonly postsLeft: number
   /** It was erased before: only what has come back since is counted. */
   readonly isRepeated: boolean
+  /** Some nodes are unreachable, so there may be more to erase than was counted. */
+  readonly isPartial?: true
 }
 
 /** What is written down of an erasure: nothing of what was erased. */
@@ -46,25 +48,27 @@ export interface ErasureRecord {
   readonly by: string
   readonly kind: ErasureKind
   readonly counts: ErasureCounts
+  /** It has not reached all nodes yet. Running servers complete it automatically. */
+  readonly isPending?: true
 }
 
 /** An erasure that is under way. */
 export interface RunningErasure extends ErasureRecord {
   /** How many of `counts.comments` are gone: they take the time. */
   readonly commentsErased: number
-  /** It has ended early, and is to be repeated. */
+  /** The first attempt failed for a reason other than an outage. It is retried automatically. */
   readonly hasFailed: boolean
 }
 
 export interface Erasures {
-  /** Changes nothing. @returns undefined where nothing is found. */
+  /** Changes nothing. @returns undefined if the target is known not to exist. */
   look(target: ErasureTarget): Promise<ErasurePreview | undefined>
   /**
    * Removes text, names, addresses and every revision from the store, for good. May be repeated.
    *
    * @param progress - called with the number of comments that are gone.
-   * @returns undefined where nothing is found.
-   * @throws StoreError: some of it may be erased. Repeat it.
+   * @returns undefined if the target is known not to exist. During an outage, a record with `isPending`.
+   * @throws StoreError: the erasure may not have been recorded. Repeat it.
    */
   erase(
     target: ErasureTarget,
@@ -74,7 +78,7 @@ export interface Erasures {
   /**
    * As `erase`, but answers after a few seconds: what takes longer goes on, and is in `running` until it has ended.
    *
-   * @returns what is written down of it once it has ended.
+   * @returns the record, which is already stored.
    */
   begin(
     target: ErasureTarget,
@@ -88,7 +92,7 @@ export interface Erasures {
    * @returns how many objects had to be written or deleted.
    */
   again(): Promise<number>
-  /** Newest first. */
+  /** Newest first, including pending ones. While secondary index queries fail, the latest 100. */
   list(): Promise<readonly ErasureRecord[]>
   /** Called when this server erases something, or learns that another did: all pages must be made again. */
   onErased(listener: (postId: string) => void): () => void

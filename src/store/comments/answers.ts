@@ -158,7 +158,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
 function showMailed(value: CommentValue): MailedComment {
   const { wantsAnswers = false, text } = value
   const reader = text.email === '' ? '' : readerOf(text.email)
-  return { ...showComment(value), wantsAnswers, reader }
+  return { ...showComment(value), wantsAnswers, reader, seenOptOut: value.seenOptOut }
 }
 
 function showChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {

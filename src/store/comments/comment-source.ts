@@ -97,8 +97,12 @@ export class CommentSource {
     return this.read(`${postId}/${id}`, 'edit').catch(ignoreStoreError)
   }
 
-  /** Stores a comment, unless it exists. */
-  create(key: string, first: CommentValue, options: CreateOptions): Promise<WrittenComment> {
+  /** Stores a comment, unless it exists. @param first - may be a promise, so that its reads overlap with those here. */
+  create(
+    key: string,
+    first: CommentValue | Promise<CommentValue>,
+    options: CreateOptions,
+  ): Promise<WrittenComment> {
     const { tuning, isNew = false, findEarlier } = options
     return this.#core.queue.run(`comments/${key}`, async () => {
       // These reads only look for an earlier try. If the first misses the comment, the put is merged with it.
@@ -107,7 +111,7 @@ export class CommentSource {
         : await Promise.all([this.#read(key, 'expectAbsent'), findEarlier?.()])
       const stored = earlier ?? found?.value
       if (stored !== undefined) return { value: stored, isWritten: false }
-      return this.#put(key, first, found, tuning)
+      return this.#put(key, await first, found, tuning)
     })
   }
 

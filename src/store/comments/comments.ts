@@ -43,6 +43,7 @@ import type { CommentQueue } from './comment-queue.ts'
 import { seenOf, showComment, type CommentSource, type WrittenComment } from './comment-source.ts'
 import { cursorOf } from './comment-threads.ts'
 import { contentId, findOriginal } from './duplicates.ts'
+import { withSeenRetractions } from './seen-retractions.ts'
 import type { SpamCounter } from './spam-counter.ts'
 
 export interface CommentsOptions extends StoreCore {
@@ -242,9 +243,10 @@ async function addOnce(
     ...(add.account === undefined ? {} : { account: add.account }),
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
-  const noted = notePublished(first, add.verdict, now)
+  const noted = withSeenRetractions(options, notePublished(first, add.verdict, now))
   const findEarlier = isKeyed ? undefined : () => findOriginal(options, submission)
-  const made = await source.create(`${postId}/${id}`, noted, { tuning: add, findEarlier })
+  const creating = source.create(`${postId}/${id}`, noted, { tuning: add, findEarlier })
+  const [made] = await Promise.all([creating, noted])
   if (!made.isWritten && isKeyed) assertSame(made.value, input)
   return made
 }

@@ -12,9 +12,10 @@
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import type { Directory, Entry, Listing } from '../../../buckets/listing-schema.ts'
-import { countPresent, noteCount } from '../../../buckets/listing.ts'
+import { countPresent, noteCount, segmentKey } from '../../../buckets/listing.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
 import { eachBounded } from '../../kernel/async.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { tagCatalog } from '../listings/listings.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -38,8 +39,7 @@ export async function stripListing<D>(
   isErased: IsErased,
 ): Promise<{ written: number; isEmpty: boolean; keys: readonly string[] }> {
   const { objects, clock } = core
-  const under = await keysUnder(core, bucket.type, name)
-  const segments = under.filter((key) => /^\/S-[0-9a-f]+$/.test(key.slice(name.length)))
+  const segments = await findSegments(core, bucket, name)
   const read = await eachBounded([name, ...segments], limits.storeConcurrency, async (key) => {
     const found = await objects.read(bucket, key, 'edit')
     return { key, found, value: found?.value }
@@ -86,6 +86,23 @@ export async function stripListing<D>(
   return { written, isEmpty: entries.every(({ id }) => isErased(id)), keys }
 }
 
+/** Keys of the segments in the directory and, if the index is available, of those that an interrupted split left behind. */
+async function findSegments<D>(
+  core: StoreCore,
+  bucket: Bucket<Listing<D>>,
+  name: string,
+): Promise<ReadonlySet<string>> {
+  const directory = (await core.objects.read(bucket, name, 'edit'))?.value
+  const listed = directory?.kind === 'directory' ? directory.segments : []
+  const indexed = core.cluster.isSettled()
+    ? await keysUnder(core, bucket.type, name).catch(ignoreStoreError)
+    : []
+  return new Set([
+    ...listed.map(({ id }) => segmentKey(name, id)),
+    ...(indexed ?? []).filter((key) => /^\/S-[0-9a-f]+$/.test(key.slice(name.length))),
+  ])
+}
+
 function absent<D>({ id, sort, clock }: Entry<D>, nowMs: number): Entry<D> {
   return { id, sort, clock: Math.max(clock + 1, nowMs), version: '', present: false, data: null }
 }
@@ -102,14 +119,14 @@ export async function leaveListings(
     const stripped = await stripListing(options, postListings, name, isErased)
     written += stripped.written
     options.listings.writer.forgetCached()
-    // The name of an author's listing is that of a person.
-    if (/^(?:tag|author)\//.test(name) && stripped.isEmpty) {
+    // The name of an author's listing is that of a person. During an outage, a listing may only appear to be empty.
+    if (/^(?:tag|author)\//.test(name) && stripped.isEmpty && options.cluster.isSettled()) {
       await removeObjects(options, postListings.type, stripped.keys)
       written += stripped.keys.length
       if (name.startsWith('tag/')) gone.add(name.slice('tag/'.length))
-    } else if (stripped.written > 0) await options.counts.recount(name)
+    } else if (stripped.written > 0) await options.counts.recount(name).catch(ignoreUnsettled)
   }
-  return written + (await forgetTags(options, gone))
+  return written + (options.cluster.isSettled() ? await forgetTags(options, gone) : 0)
 }
 
 /** Removes the lines of tags whose listing is gone from the catalog. */

@@ -2,7 +2,7 @@
  * Erases comments, and posts with everything that is made of them or belongs to them alone.
  *
  *     read what the posts left where ──▶ put their marks ──▶ revisions, drafts, comments
- *                                                       └──▶ addresses, listings, files, quarantine
+ *                                                       └──▶ slugs, listings, quarantine
  *
  * Where it is interrupted, `eraseAgain` completes it: it looks everywhere.
  */
@@ -28,8 +28,9 @@ import { quarantine as quarantineBucket } from '../../../buckets/quarantine/buck
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
 import { aliasKey, heldOf, threadOf } from '../../../mapreduce/rows.ts'
-import { batchesOf, eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { batchesOf, eachBounded, retryWhileBusy, type Listeners } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageIndex, pageKeys } from '../../riak/index-pages.ts'
@@ -44,7 +45,8 @@ import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
 import { leaveListings, releaseAddresses, stripListing, type IsErased } from './erased-entries.ts'
-import { filesOf, ownFiles, removeFiles } from './own-files.ts'
+import type { Lookups } from './lookups.ts'
+import { filesOf, ownFiles } from './own-files.ts'
 
 export interface PostEraserOptions extends StoreCore, Lists {
   readonly writer: PostWriter
@@ -52,22 +54,26 @@ export interface PostEraserOptions extends StoreCore, Lists {
   /** Resolves when this server has derived what it wrote. */
   readonly settle: () => Promise<void>
   readonly settingsText: () => Promise<string>
+  /** Notified when cached pages of a post may show something that was erased. */
+  readonly listeners: Listeners<[postId: string]>
 }
 
 /** Where posts have left something, besides the keys that begin with their ids. */
 export interface Traces {
-  readonly counts: Omit<ErasureCounts, 'accounts'>
+  readonly ids: readonly string[]
+  readonly counts: Pick<ErasureCounts, 'posts' | 'revisions' | 'drafts' | 'comments'>
   /** Keys of `<post>/<comment>`. */
   readonly comments: readonly string[]
   /** Keys in `slugs`. */
   readonly addresses: ReadonlySet<string>
   readonly listings: ReadonlySet<string>
-  readonly files: readonly string[]
+  readonly fileReferences: readonly string[]
 }
 
 /** Reads every revision and unsaved text of the posts. Changes nothing. */
 export async function tracesOf(
   options: PostEraserOptions,
+  lookups: Lookups,
   ids: readonly string[],
 ): Promise<Traces> {
   const { objects } = options
@@ -90,24 +96,33 @@ export async function tracesOf(
     for (const { slug } of value?.slugs ?? []) addresses.add(slug)
     for (const { index } of value?.places ?? []) listings.add(index)
     for (const head of value?.heads ?? []) if (!isReference(head)) note(head.fields)
-    const saved = await keysUnder(options, revisionBucket.type, id)
+    const saved = (await lookups.attempt(() => keysUnder(options, revisionBucket.type, id))) ?? []
     revisions += saved.length
     await eachBounded(saved, limits.storeConcurrency, async (key) => {
       const revision = (await objects.read(revisionBucket, key, 'edit'))?.value
       if (revision !== undefined) note(revision.fields)
     })
-    const typed = await keysUnder(options, draftBucket.type, id)
+    const typed = (await lookups.attempt(() => keysUnder(options, draftBucket.type, id))) ?? []
     drafts += typed.length
     await eachBounded(typed, limits.storeConcurrency, async (key) => {
       const draft = (await objects.read(draftBucket, key, 'edit'))?.value
       for (const { fields } of draft?.heads ?? [])
         for (const hash of filesOf(fields)) files.add(hash)
     })
-    comments.push(...(await writtenComments(options, id)))
+    comments.push(...((await lookups.attempt(() => writtenComments(options, id))) ?? []))
   }
-  const own = await ownFiles(options, files, isAmong(ids), await options.settingsText())
-  const counts = { posts, revisions, drafts, comments: comments.length, files: own.length }
-  return { counts, comments, addresses, listings, files: own }
+  const counts = { posts, revisions, drafts, comments: comments.length }
+  return { ids, counts, comments, addresses, listings, fileReferences: [...files] }
+}
+
+/** @returns hashes of the referenced files that only the posts `ids` use. */
+export async function findOwnFiles(
+  options: PostEraserOptions,
+  references: readonly string[],
+  ids: readonly string[],
+): Promise<readonly string[]> {
+  if (references.length === 0) return []
+  return ownFiles(options, references, isAmong(ids), await options.settingsText())
 }
 
 /** Comments of a post that are not erased yet, by the indexes alone: there may be 100,000. */
@@ -120,40 +135,45 @@ async function writtenComments(core: StoreCore, postId: string): Promise<readonl
 
 /**
  * @param onComment - called after each comment.
- * @returns hashes of files that only they showed.
+ * @returns how many objects were written or deleted.
  */
 export async function erasePosts(
   options: PostEraserOptions,
-  ids: readonly string[],
+  lookups: Lookups,
+  traces: Traces,
   onComment?: () => void,
-): Promise<readonly string[]> {
-  const traces = await tracesOf(options, ids)
-  await eachBounded(ids, limits.storeConcurrency, (id) => markPost(options, id))
-  // Entries that are being derived from the posts are written first, so that they are removed, too.
-  await options.settle()
-  for (const id of ids) await options.erasedPosts.clean(id)
-  await eraseComments(options, traces.comments, onComment)
+): Promise<number> {
+  const { ids } = traces
+  if (ids.length === 0) return 0
   const isErased = isAmong(ids)
-  await releaseAddresses(options, [...traces.addresses], isErased)
-  await leaveListings(options, [...traces.listings], isErased)
-  await removeFiles(options, traces.files)
-  await emptyQuarantine(options, isErased)
-  return traces.files
+  let written = 0
+  try {
+    await eachBounded(ids, limits.storeConcurrency, (id) => markPost(options, id))
+    // Entries that are being derived from the posts are written first, so that they are removed, too.
+    await options.settle()
+    written += await releaseAddresses(options, [...traces.addresses], isErased)
+    written += await leaveListings(options, [...traces.listings], isErased)
+  } finally {
+    if (traces.counts.posts > 0) for (const id of ids) options.listeners.tell(id)
+  }
+  await lookups.attempt(async () => {
+    for (const id of ids) written += await options.erasedPosts.clean(id)
+    written += await eraseComments(options, traces.comments, onComment)
+    written += await emptyQuarantine(options, isErased)
+  })
+  return written
 }
 
-function markPost(
-  { objects, queue, clock, erasedPosts }: PostEraserOptions,
-  id: string,
-): Promise<void> {
+function markPost({ objects, queue, clock }: PostEraserOptions, id: string): Promise<void> {
   return queue.run(`posts/${id}`, async () => {
     const found = await objects.read(postBucket, id, 'edit')
+    if (found?.value?.erased !== undefined && isAsFound(postBucket, found.value, found)) return
     const heads = found?.value?.heads ?? []
     const seen = heads.map((head) => head.clock)
     const clockOf = found?.value?.erased ?? nextClock(clock.nowMs(), seen)
     // Unreadable siblings would be copied to quarantine before they are replaced.
     const before = found && { ...found, unreadable: [] }
     await objects.putUnion(postBucket, id, erasedPost(id, clockOf), before)
-    await erasedPosts.clean(id)
   })
 }
 
@@ -211,14 +231,14 @@ function markComment(core: StoreCore, key: string): Promise<boolean> {
   const { objects, queue, clock } = core
   return queue.run(`comments/${key}`, async () => {
     const found = await objects.read(commentBucket, key, 'edit')
-    if (found === undefined) return false
-    const { value } = found
+    if (found === undefined && core.cluster.isSettled()) return false
+    const value = found?.value
     const of = { id: idOfKey(key), postId: postOfKey(key), createdAtMs: value?.createdAtMs ?? 0 }
     const seen = value === undefined ? [] : [commentClock(value), value.report?.clock ?? 0]
     const next = erasedComment(of, value?.erased ?? nextClock(clock.nowMs(), seen))
-    if (isAsFound(commentBucket, next, found)) return false
+    if (found !== undefined && isAsFound(commentBucket, next, found)) return false
     // Unreadable siblings would be copied to quarantine before they are replaced.
-    await objects.putUnion(commentBucket, key, next, { ...found, unreadable: [] })
+    await objects.putUnion(commentBucket, key, next, found && { ...found, unreadable: [] })
     return true
   })
 }
@@ -270,8 +290,10 @@ export async function eraseAgain(
   for (const keys of batchesOf([...comments], limits.sweepPageKeys)) {
     written += await pace(() => markComments(options, keys))
   }
-  for (const [, keys] of groupBy([...comments], postOfKey)) {
-    written += await pace(() => leaveThreads(options, keys))
+  for (const [postId, keys] of groupBy([...comments], postOfKey)) {
+    const stripped = await pace(() => leaveThreads(options, keys))
+    if (stripped > 0) options.listeners.tell(postId)
+    written += stripped
   }
   if (posts.length === 0) return written
   const isErased = isAmong(posts)
@@ -279,7 +301,8 @@ export async function eraseAgain(
     written += await pace(() => releaseAddresses(options, keys, isErased))
   }
   // A count that another server wrote during the erasure may have outlived the listing of its tag.
-  const names = (await options.catalogs.reader.all(tagCatalog, 'edit')).map(({ id }) => `tag/${id}`)
+  const tags = await options.catalogs.reader.all(tagCatalog, 'edit').catch(ignoreUnsettled)
+  const names = (tags ?? []).map(({ id }) => `tag/${id}`)
   for await (const keys of pageKeys(riak, { type: postListings.type, bucket: site })) {
     names.push(...keys.filter(isPostListing))
   }

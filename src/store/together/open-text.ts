@@ -76,6 +76,7 @@ interface Summary {
 
 export class OpenText {
   readonly #core: Core
+  readonly #first: Revision
   readonly #key: string
   readonly #olderKey: string
   readonly #doc: Y.Doc
@@ -94,12 +95,14 @@ export class OpenText {
   #readAtMs = -Infinity
   #putAtMs = -Infinity
   #movedAtMs = -Infinity
+  #isClosed = false
   #isBusy = false
   #waiters: Waiter[] = []
 
   constructor(core: Core, post: MergedPost, first: Revision) {
     this.#core = core
     this.#post = post
+    this.#first = first
     this.#key = `${togetherPrefix(post.value.id)}/${first.id}`
     this.#olderKey = `${this.#key}-older`
     this.#doc = seedOf(first.fields.body)
@@ -149,7 +152,24 @@ export class OpenText {
     if (!isSaved && atMs - found.value.atMs < sharedUnsavedMs) return
     const empty = { schema: 1, update: noUpdate, stamp: '', writers: {}, atMs } as const
     if (older !== undefined) await objects.put(sharedTexts, this.#olderKey, empty, older)
-    await objects.put(sharedTexts, this.#key, empty, found)
+    const { isClosed } = found.value
+    await objects.put(sharedTexts, this.#key, { ...empty, ...(isClosed && { isClosed }) }, found)
+  }
+
+  /** The text of the stored `values` without the unsaved input of erased accounts, and the accounts that it is unsaved for. */
+  async unsavedWithout(
+    values: readonly SharedTextValue[],
+    isErased: (account: string) => boolean,
+  ): Promise<{ accounts: ReadonlySet<string>; body: string; basedOn: readonly string[] }> {
+    for (const { update } of values) Y.applyUpdate(this.#doc, bytesIn(update))
+    await this.#follow()
+    const { heads, fields } = this.#post.view
+    const basedOn = this.#saves.includes(heads) ? heads : [this.#first.id]
+    const writers = values.flatMap((value) => Object.entries(value.writers))
+    const erased = writers.filter(([, account]) => isErased(account)).map(([id]) => Number(id))
+    const body = this.#saves.textWithout(basedOn, new Set(erased))
+    const others = writers.map(([, account]) => account).filter((account) => !isErased(account))
+    return { accounts: new Set(this.#isSaved || body === fields.body ? [] : others), body, basedOn }
   }
 
   #ask<T>(post: MergedPost, report: Report | undefined, make: () => T): Promise<T> {
@@ -191,6 +211,11 @@ export class OpenText {
     const { objects, clock } = this.#core
     const found = await objects.readSource(sharedTexts, this.#key, 'merge')
     const stored = found?.value
+    if (stored?.isClosed === true) {
+      this.#isClosed = true
+      this.#writers = {}
+      return
+    }
     this.#noteOlder(stored?.older)
     if (!this.#hasOlder()) await this.#readOlder()
     if (!this.#hasOlder()) this.#movedAtMs = -Infinity
@@ -294,8 +319,9 @@ export class OpenText {
     return (this.#older?.bytes ?? 0) + this.#summarise().update.length
   }
 
+  /** Editors leave a full document and continue with their own copy, which also suits a closed one. */
   #isFull(): boolean {
-    return this.#bytes() > sharedTextBytesMax
+    return this.#isClosed || this.#bytes() > sharedTextBytesMax
   }
 
   #newsFor({ shared, was }: Report): SharedNews {

@@ -208,10 +208,30 @@ export class SavedStates {
     })
   }
 
+  /** The current text, without what these clients have typed since the revisions `was`. */
+  textWithout(was: readonly string[], clients: ReadonlySet<number>): string {
+    const saved = this.#vectorAt(was)
+    const { ds, sv } = Y.snapshot(this.#doc)
+    const unsaved = Y.createDeleteSet()
+    for (const client of clients) {
+      const clock = saved.get(client) ?? 0
+      const len = (sv.get(client) ?? 0) - clock
+      if (len > 0) unsaved.clients.set(client, [{ clock, len }])
+    }
+    const state = Y.encodeSnapshot(Y.createSnapshot(Y.mergeDeleteSets([ds, unsaved]), sv))
+    return bodyIn(this.#at(state)).toJSON()
+  }
+
+  #vectorAt(revisions: readonly string[]): ReadonlyMap<number, number> {
+    const states = revisions
+      .map((id) => this.#known.get(id))
+      .filter((each) => each instanceof Uint8Array)
+    return Y.decodeSnapshot(union(states)).sv
+  }
+
   /** Client ids under which something was typed between these revisions and a mark. */
   clientsSince(was: readonly string[], mark: string): readonly number[] {
-    const states = was.map((id) => this.#known.get(id)).filter((each) => each instanceof Uint8Array)
-    const { sv: before } = Y.decodeSnapshot(union(states))
+    const before = this.#vectorAt(was)
     return [...(snapshotIn(mark)?.sv ?? [])].flatMap(([client, clock]) =>
       clock > (before.get(client) ?? 0) ? [client] : [],
     )

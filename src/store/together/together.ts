@@ -57,12 +57,18 @@ interface Room {
 export interface TogetherOptions extends StoreCore {
   readonly source: PostSource
   readonly history: History
+  readonly drafts: Blog['drafts']
   readonly absence: PostAbsence
   readonly onChange: Blog['onChange']
   readonly onErased: (listener: (postId: string) => void) => unknown
 }
 
-export function openTogether(options: TogetherOptions): Together & Pick<Recurring, 'stop'> {
+interface StoredTogether extends Together, Pick<Recurring, 'stop'> {
+  /** Removes the names and unsaved input of erased accounts from all posts. */
+  eraseWriters(isErased: (account: string) => boolean): Promise<void>
+}
+
+export function openTogether(options: TogetherOptions): StoredTogether {
   const { clock, objects, source, history, log } = options
   const rooms = latestEntries<Room>(openPostsMax)
   /** By `<post>/<first revision>`. */
@@ -225,6 +231,15 @@ export function openTogether(options: TogetherOptions): Together & Pick<Recurrin
       const { post } = await enter(postId)
       if (post === undefined) return { writers: [], resolves: [] }
       return (await openText(post, mark.split('.')[0] ?? '')).aboutSave(post, mark, was)
+    },
+
+    async eraseWriters(isErased) {
+      const keys = await keysUnder(options, presence.type, 'together')
+      if (keys.length === 0) return
+      const { eraseWritersAt } = await import('./erase-writers.ts')
+      for (const key of keys) {
+        if (await eraseWritersAt(options, key, isErased)) forget(key.split('/')[1] ?? '')
+      }
     },
 
     async stop() {

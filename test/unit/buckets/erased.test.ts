@@ -19,6 +19,11 @@ import {
 import { addRevision, mergePosts, newPost, posts } from '../../../buckets/posts/bucket.ts'
 import { view } from '../../../buckets/posts/view.ts'
 import { histories, revisionOf } from '../../support/histories.ts'
+import {
+  erasures as erasureRecords,
+  erasureStages,
+  type ErasureValue,
+} from '../../../buckets/sites/erasure.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const stored = (value: unknown): string => Buffer.from(canonicalBytes(value)).toString()
@@ -124,5 +129,26 @@ describe('an erased comment', () => {
   test('is on no list of the moderation queue', () => {
     const terms = comments.indexes(erasedComment(of, 9)).map(({ field, value }) => field + value)
     expect(terms).toContainEqual(expect.stringMatching(/^queue_binerased\//))
+  })
+})
+
+describe('erasure records', () => {
+  const ids = fc.subarray(['a', 'b', 'c'])
+  const fixed = { schema: 1, id: 'E', atMs: 1, by: 'ana', kind: 'person' } as const
+  const records = fc
+    .record({
+      stage: fc.nat(2),
+      counts: fc.record({ comments: fc.nat(3) }),
+      accounts: ids,
+      identities: ids,
+      files: ids,
+      fileReferences: ids,
+    })
+    .map((progress): ErasureValue => ({ ...fixed, target: 'a', withPosts: false, ...progress }))
+  mergeLaws((a, b) => erasureRecords.merge(a, b), records)
+
+  test('a record from an older version counts as verified', () => {
+    const stored = Buffer.from(JSON.stringify({ ...fixed, counts: {}, accounts: [] }))
+    expect(erasureRecords.parse(stored)).toMatchObject({ value: { stage: erasureStages.verified } })
   })
 })

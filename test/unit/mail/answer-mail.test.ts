@@ -236,6 +236,17 @@ describe('an answer', () => {
     expect(await nextMails()).toHaveLength(1)
   })
 
+  test('stops for a post even if the opt-out is stored by a server with a slow clock', async () => {
+    const parent = await confirmed()
+    const { reader } = (await blog.answers.read(await keyOfLatest()))!.comment
+    clock.advance(60_000)
+    const second = await comment({ email: ana, parent, wantsAnswers: true })
+    const slow = await blogOn(riak, { clock: { ...clock, nowMs: () => clock.nowMs() - 3_600_000 } })
+    await slow.answers.choose(reader, 'post', postId)
+    await comment({ email: ben, parent: second })
+    expect(await nextMails()).toEqual([])
+  })
+
   test('comes no more after “No mail at all”', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent })

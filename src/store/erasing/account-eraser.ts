@@ -1,0 +1,84 @@
+/** Erases accounts with their sessions, tokens and unsaved text. */
+
+import { authors as authorBucket, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
+import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
+import {
+  erasedToken,
+  isErasedToken,
+  tokens as tokenBucket,
+} from '../../../buckets/tokens/bucket.ts'
+import type { TokenValue } from '../../../buckets/tokens/bucket.ts'
+import { eachBounded } from '../../kernel/async.ts'
+import { limits } from '../../kernel/limits.ts'
+import { pageKeys } from '../../riak/index-pages.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { isAsFound } from '../objects/merged-object.ts'
+import { removeObjects } from '../objects/remove.ts'
+import { findDrafts, type NameFilter, type PersonOptions } from './find-person.ts'
+
+export interface AccountEraserOptions extends PersonOptions {
+  /** Removes the accounts from collaborative documents. */
+  readonly eraseWriters: (isErased: NameFilter) => Promise<void>
+}
+
+/** Closes an account and clears its profile and credentials. Needs no secondary index. */
+export async function closeAccount(
+  options: PersonOptions,
+  name: string,
+  by: string,
+): Promise<void> {
+  const { accountSource } = options
+  await accountSource.update(name, (account, clock) => {
+    const empty = { value: '', clock, by }
+    const nobody = { password: empty, displayName: empty, email: empty, url: empty }
+    return {
+      ...account,
+      ...nobody,
+      ...withoutPasskeys(account.passkeys),
+      role: writeRetractable<AuthorValue['role']>(
+        account.role,
+        { value: 'none', clock, by },
+        options.random.uint32().toString(36),
+      ),
+      sessions: empty,
+    }
+  })
+}
+
+/** Deletes the accounts in `names`, and everything stored under a name that `isTheirs` accepts. */
+export async function deleteAccounts(
+  options: AccountEraserOptions,
+  names: readonly string[],
+  isTheirs: NameFilter,
+): Promise<void> {
+  await eraseTokens(options, ({ name }) => isTheirs(name))
+  await removeObjects(options, draftBucket.type, await findDrafts(options, isTheirs))
+  await options.eraseWriters(isTheirs)
+  await removeObjects(options, authorBucket.type, names)
+}
+
+/** Ends API tokens and deletes sessions, also those that an old disk brought back. @returns how many it changed. */
+export async function eraseTokens(
+  core: StoreCore,
+  isTheirs: (value: TokenValue) => boolean,
+): Promise<number> {
+  const { riak, site, objects, queue } = core
+  let written = 0
+  for await (const keys of pageKeys(riak, { type: tokenBucket.type, bucket: site })) {
+    await eachBounded(keys, limits.storeConcurrency, (key) =>
+      queue.run(`tokens/${key}`, async () => {
+        const found = await objects.read(tokenBucket, key, 'edit')
+        if (found?.value === undefined) return
+        const wasErased = isErasedToken(found.value)
+        if (wasErased ? isAsFound(tokenBucket, erasedToken, found) : !isTheirs(found.value)) return
+        written += 1
+        // A session is worth nothing without its account.
+        if (found.value.kind === 'session') await removeObjects(core, tokenBucket.type, [key])
+        else await objects.put(tokenBucket, key, erasedToken, found)
+      }),
+    )
+  }
+  return written
+}

@@ -1,0 +1,163 @@
+/**
+ * One attempt to carry out a recorded erasure. Attempts are idempotent, and several servers may run them concurrently.
+ *
+ *     find ──▶ add the findings to the record ──▶ write tombstones ──▶ delete the rest
+ *
+ * Invariants: whatever is needed to resume is in the record before its source is erased. Tombstones need no secondary
+ * index, so an outage only postpones the last step.
+ */
+
+import { accountId, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { isApplied, type ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import type { Pace } from '../../kernel/background-pace.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
+import type { CommentSource } from '../comments/comment-source.ts'
+import { postOfKey } from '../objects/keys.ts'
+import type { PostSource } from '../posts/post-source.ts'
+import { closeAccount, deleteAccounts, type AccountEraserOptions } from './account-eraser.ts'
+import { updateRecord } from './erasure-log.ts'
+import { accountIdentities, findAccounts, findComments, findPosts } from './find-person.ts'
+import { findCommentKey, Lookups } from './lookups.ts'
+import { removeFiles } from './own-files.ts'
+import { writeTombstones } from './person-tombstones.ts'
+import {
+  eraseComments,
+  erasePosts,
+  findOwnFiles,
+  tracesOf,
+  type PostEraserOptions,
+} from './post-eraser.ts'
+
+export interface EraserOptions extends PostEraserOptions, AccountEraserOptions {
+  readonly source: PostSource
+  readonly commentSource: CommentSource
+  /** Whether replication from another data centre is interrupted or catching up. */
+  readonly isReplicationBehind: () => boolean
+}
+
+/** Whether "not found" can be trusted now. */
+export async function isFullyReachable({
+  cluster,
+  isReplicationBehind,
+}: EraserOptions): Promise<boolean> {
+  if (isReplicationBehind()) return false
+  return (await cluster.assertAbsent('data to erase').then(() => true, ignoreUnsettled)) === true
+}
+
+interface AttemptOptions {
+  /** Names of the person's accounts, if known: these can be read without a secondary index. */
+  readonly accountNames?: readonly string[]
+  readonly onComment?: () => void
+  readonly pace?: Pace
+}
+
+export class ErasureAttempt {
+  /** Includes what this attempt has found. */
+  record: ErasureValue
+  /** How many comments, tombstones and accounts this attempt had to write or delete. */
+  written = 0
+  readonly #store: EraserOptions
+  readonly #options: AttemptOptions
+  readonly #lookups = new Lookups()
+
+  constructor(store: EraserOptions, record: ErasureValue, options: AttemptOptions) {
+    this.#store = store
+    this.record = record
+    this.#options = options
+  }
+
+  /** @returns whether all nodes were reachable throughout, so that nothing can have been missed. */
+  async run(): Promise<boolean> {
+    const wasReachable = await isFullyReachable(this.#store)
+    const { kind, target } = this.record
+    if (kind === 'person') await this.#erasePerson()
+    else if (kind === 'post') await this.#erasePosts([target])
+    else {
+      const key = await findCommentKey(this.#store, this.#lookups, target)
+      await this.#eraseComments(key === undefined ? [] : [key])
+    }
+    return wasReachable && (await this.#isComplete())
+  }
+
+  async #isComplete(): Promise<boolean> {
+    return this.#lookups.failure === undefined && isFullyReachable(this.#store)
+  }
+
+  async #save(progress: Partial<ErasureValue>): Promise<void> {
+    this.record = await updateRecord(this.#store, this.record, progress)
+  }
+
+  async #eraseComments(keys: readonly string[]): Promise<void> {
+    let written: number | undefined
+    try {
+      written = await eraseComments(this.#store, keys, this.#options.onComment)
+      this.written += written
+    } finally {
+      if (written !== 0)
+        for (const id of new Set(keys.map(postOfKey))) this.#store.listeners.tell(id)
+    }
+  }
+
+  async #erasePosts(ids: readonly string[]): Promise<void> {
+    const store = this.#store
+    const traces = await tracesOf(store, this.#lookups, ids)
+    await this.#save({ fileReferences: traces.fileReferences, counts: traces.counts })
+    this.written += await erasePosts(store, this.#lookups, traces, this.#options.onComment)
+    if (isApplied(this.record) || !(await this.#isComplete())) return
+    const references = [...this.record.fileReferences, ...traces.fileReferences]
+    const files = await findOwnFiles(store, references, ids)
+    // A post on an unreachable node may use the same files.
+    if (!(await this.#isComplete())) return
+    await this.#save({ files, counts: { files: files.length } })
+    await removeFiles(store, files)
+  }
+
+  async #erasePerson(): Promise<void> {
+    const [store, lookups] = [this.#store, this.#lookups]
+    const { accountNames = [], pace } = this.#options
+    const all = await findAccounts(store, lookups, accountNames)
+    const accounts = all.filter((account) => coversAccount(this.record, account))
+    await this.#save({
+      accounts: accounts.map(accountId).filter((id) => id !== ''),
+      identities: accounts.flatMap(accountIdentities),
+      counts: { accounts: accounts.length },
+    })
+    this.written += await writeTombstones(store, this.record)
+    for (const { name } of accounts) await closeAccount(store, name, this.record.by)
+
+    const comments = await findComments(store, lookups, this.record, pace)
+    await this.#save({ counts: { comments: comments.length } })
+    await this.#eraseComments(comments)
+
+    if (this.record.counts['accounts'] === 0) return
+    // A name whose account is not found may belong to a new account on an unreachable node.
+    const isComplete = await this.#isComplete()
+    const isTheirs = (name: string): boolean => {
+      const account = all.find((each) => each.name === name)
+      if (account !== undefined) return accounts.includes(account)
+      return isComplete && this.record.identities.includes(readerOf(name))
+    }
+    if (this.record.withPosts) {
+      await this.#erasePosts((await lookups.attempt(() => findPosts(store, isTheirs))) ?? [])
+    }
+    // Until all nodes are back, the closed account has to win over concurrent changes.
+    const deleted = isComplete ? accounts.map(({ name }) => name) : []
+    await lookups.attempt(() => deleteAccounts(store, deleted, isTheirs))
+    this.written += deleted.length
+  }
+}
+
+/** An account that has taken over the name or email address of an erased one is not covered. */
+function coversAccount(record: ErasureValue, account: AuthorValue): boolean {
+  const id = accountId(account)
+  const isKnown =
+    id === '' ? record.identities.includes(readerOf(account.name)) : record.accounts.includes(id)
+  if (isKnown) return true
+  if (account.name === record.by || !accountIdentities(account).includes(record.target))
+    return false
+  // The account was unreachable when the erasure was requested, or it is new.
+  const isFirst = record.counts['accounts'] === 0
+  const isOlder = Math.max(account.createdAtMs, account.email.clock) < record.atMs
+  return isApplied(record) ? isFirst && isOlder : isFirst || isOlder
+}

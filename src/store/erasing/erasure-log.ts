@@ -1,0 +1,65 @@
+/** Stores and lists erasure records. Everything here works while secondary index queries fail. */
+
+import {
+  erasures,
+  erasuresPrefix,
+  recentErasures,
+  recentErasuresKey,
+  unverifiedIndex,
+  type ErasureValue,
+} from '../../../buckets/sites/erasure.ts'
+import { eachBounded } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import { pageIndex } from '../../riak/index-pages.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { keysUnder } from '../objects/remove.ts'
+
+const recordKey = (id: string): string => `${erasuresPrefix}/${id}`
+
+export async function createRecord({ objects }: StoreCore, record: ErasureValue): Promise<void> {
+  await objects.mergeInto(recentErasures, recentErasuresKey, { schema: 1, ids: [record.id] })
+  await objects.put(erasures, recordKey(record.id), record, undefined)
+}
+
+/** Merges `progress` into the stored record. */
+export async function updateRecord(
+  { objects }: StoreCore,
+  record: ErasureValue,
+  progress: Partial<ErasureValue>,
+): Promise<ErasureValue> {
+  const next = erasures.merge(record, { ...record, ...progress })
+  return (await objects.mergeInto(erasures, recordKey(record.id), next)).value
+}
+
+/** Newest first. */
+export function listRecords(core: StoreCore): Promise<readonly ErasureValue[]> {
+  return readRecords(core, () => keysUnder(core, erasures.type, erasuresPrefix))
+}
+
+/** The result can include verified records, for example from an outdated index entry. */
+export function listUnverified(core: StoreCore): Promise<readonly ErasureValue[]> {
+  const { field, value: equals } = unverifiedIndex
+  const query = { type: erasures.type, bucket: core.site, field, equals }
+  return readRecords(core, async () => {
+    const keys: string[] = []
+    for await (const page of pageIndex(core.riak, query)) keys.push(...page)
+    return keys
+  })
+}
+
+async function readRecords(
+  { objects, cluster }: StoreCore,
+  queryKeys: () => Promise<readonly string[]>,
+): Promise<readonly ErasureValue[]> {
+  const indexed = await queryKeys().catch(ignoreStoreError)
+  const keys = new Set(indexed)
+  if (indexed === undefined || cluster.mayReadOldValues()) {
+    const recent = await objects.read(recentErasures, recentErasuresKey, 'edit')
+    for (const id of recent?.value?.ids ?? []) keys.add(recordKey(id))
+  }
+  const found = await eachBounded([...keys], limits.storeConcurrency, (key) =>
+    objects.read(erasures, key, 'edit'),
+  )
+  return found.flatMap((each) => each?.value ?? []).sort((a, b) => b.atMs - a.atMs)
+}

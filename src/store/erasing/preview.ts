@@ -1,0 +1,164 @@
+/** Determines what an erasure would remove. Writes nothing. */
+
+import { accountId } from '../../../buckets/authors/bucket.ts'
+import { textSet } from '../../../buckets/lattice.ts'
+import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { byErasure, readerObject, readers } from '../../../buckets/sites/reader.ts'
+import {
+  isErasedSubscriber,
+  subscriberObject,
+  subscribers,
+} from '../../../buckets/sites/subscriber.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { isId } from '../../kernel/ids.ts'
+import { oneLine } from '../../kernel/text.ts'
+import type { ErasureCounts, ErasurePreview, ErasureTarget } from '../blog/erasure-verbs.ts'
+import { postOfKey } from '../objects/keys.ts'
+import { isFullyReachable, type EraserOptions } from './apply-erasure.ts'
+import {
+  accountIdentities,
+  findAccounts,
+  findComments,
+  findDrafts,
+  findPosts,
+  hashIdentity,
+  isEmail,
+} from './find-person.ts'
+import { findCommentKey, Lookups } from './lookups.ts'
+import { findOwnFiles, tracesOf } from './post-eraser.ts'
+
+export interface ErasurePlan {
+  readonly preview: ErasurePreview
+  /** What the record needs to find the target again. */
+  readonly scope: Pick<ErasureValue, 'target' | 'identities' | 'accounts'>
+}
+
+interface Findings extends Partial<ErasurePreview> {
+  readonly exists: boolean
+  readonly scope?: ErasurePlan['scope']
+}
+
+export const noCounts: ErasureCounts = {
+  posts: 0,
+  revisions: 0,
+  drafts: 0,
+  comments: 0,
+  files: 0,
+  accounts: 0,
+}
+const titleCharsMax = 80
+
+/** @returns undefined only if the target is known not to exist. During an outage it may be on an unreachable node. */
+export async function planErasure(
+  options: EraserOptions,
+  target: ErasureTarget,
+): Promise<ErasurePlan | undefined> {
+  if (target.kind === 'person' ? target.id.trim() === '' : !isId(target.id)) return undefined
+  const lookups = new Lookups()
+  const inspect = { post: inspectPost, comment: inspectComment, person: inspectPerson }[target.kind]
+  const { exists, scope, title = target.id, ...found } = await inspect(options, lookups, target)
+  const isPartial = lookups.failure !== undefined || !(await isFullyReachable(options))
+  if (!exists && !isPartial) return undefined
+  const defaults = { counts: noCounts, accounts: [], postsLeft: 0, isRepeated: false }
+  return {
+    preview: {
+      ...target,
+      ...defaults,
+      ...found,
+      title: truncate(title),
+      ...(isPartial && { isPartial }),
+    },
+    scope: scope ?? { target: target.id, identities: [], accounts: [] },
+  }
+}
+
+async function inspectComment(
+  options: EraserOptions,
+  lookups: Lookups,
+  { id }: ErasureTarget,
+): Promise<Findings> {
+  const key = await findCommentKey(options, lookups, id)
+  const value = key === undefined ? undefined : await options.commentSource.read(key, 'edit')
+  if (value?.erased !== undefined) return { exists: true, title: '', isRepeated: true }
+  const title = value === undefined ? id : `${value.text.author}: ${value.text.body}`
+  return { exists: value !== undefined, title, counts: { ...noCounts, comments: 1 } }
+}
+
+async function inspectPost(
+  options: EraserOptions,
+  lookups: Lookups,
+  { id }: ErasureTarget,
+): Promise<Findings> {
+  const read = await options.source.read(id, 'edit').catch(ignoreUnsettled)
+  const { counts } = await countPosts(options, lookups, [id])
+  return {
+    exists: read !== undefined || Object.values(counts).some((count) => count > 0),
+    title: read === undefined ? id : (read.merged?.view.fields.title ?? ''),
+    counts,
+    isRepeated: read?.found.value?.erased !== undefined,
+  }
+}
+
+async function countPosts(options: EraserOptions, lookups: Lookups, ids: readonly string[]) {
+  const { counts, comments, fileReferences } = await tracesOf(options, lookups, ids)
+  const files = await lookups.attempt(() => findOwnFiles(options, fileReferences, ids))
+  return { comments, counts: { ...counts, files: files?.length ?? 0, accounts: 0 } }
+}
+
+async function inspectPerson(
+  options: EraserOptions,
+  lookups: Lookups,
+  { id, withPosts = false }: ErasureTarget,
+): Promise<Findings> {
+  const target = hashIdentity(id)
+  const accounts = (await findAccounts(options, lookups, [id])).filter((account) =>
+    accountIdentities(account).includes(target),
+  )
+  const identities = textSet([
+    ...(isEmail(id) ? [target] : []),
+    ...accounts.flatMap(accountIdentities),
+  ])
+  const names = accounts.map(({ name }) => name)
+  const findByName = async (find: typeof findPosts): Promise<readonly string[]> =>
+    names.length === 0
+      ? []
+      : ((await lookups.attempt(() => find(options, (name) => names.includes(name)))) ?? [])
+  const comments = await findComments(options, lookups, { identities })
+  const drafts = await findByName(findDrafts)
+  const posts = await findByName(findPosts)
+  const erasedPosts = withPosts ? posts : []
+  const ofPosts = await countPosts(options, lookups, erasedPosts)
+  const { subscriptions, choices } = await countEmailSettings(options, identities)
+  return {
+    exists: accounts.length + comments.length + subscriptions + choices > 0,
+    scope: { target, identities, accounts: accounts.map(accountId).filter((each) => each !== '') },
+    accounts: names,
+    counts: {
+      ...ofPosts.counts,
+      comments: new Set([...comments, ...ofPosts.comments]).size,
+      drafts:
+        ofPosts.counts.drafts +
+        drafts.filter((key) => !erasedPosts.includes(postOfKey(key))).length,
+      accounts: accounts.length,
+      ...(subscriptions === 0 ? {} : { subscriptions }),
+    },
+    postsLeft: posts.length - erasedPosts.length,
+  }
+}
+
+async function countEmailSettings({ objects }: EraserOptions, identities: readonly string[]) {
+  let subscriptions = 0
+  let choices = 0
+  for (const identity of identities) {
+    const subscriber = (await objects.read(subscribers, subscriberObject(identity), 'edit'))?.value
+    if (subscriber !== undefined && !isErasedSubscriber(subscriber)) subscriptions += 1
+    const reader = (await objects.read(readers, readerObject(identity), 'edit'))?.value
+    if (reader !== undefined && reader.wants?.by !== byErasure) choices += 1
+  }
+  return { subscriptions, choices }
+}
+
+function truncate(text: string): string {
+  const line = oneLine(text)
+  return line.length <= titleCharsMax ? line : `${line.slice(0, titleCharsMax - 1)}…`
+}

@@ -1,0 +1,151 @@
+/** Finishes erasures after a crash or an outage, and removes erased data that has come back. */
+
+import { accountId } from '../../../buckets/authors/bucket.ts'
+import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { recurring } from '../../kernel/async.ts'
+import { PaceStopped, restingPace, type Pace } from '../../kernel/background-pace.ts'
+import { logStoreError } from '../../kernel/errors.ts'
+import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
+import { ErasureAttempt, isFullyReachable, type EraserOptions } from './apply-erasure.ts'
+import { listRecords, listUnverified, updateRecord } from './erasure-log.ts'
+import { removeReturnedFiles } from './own-files.ts'
+import { writeTombstones } from './person-tombstones.ts'
+import { eraseAgain } from './post-eraser.ts'
+
+const pollMs = 60_000
+/** An attempt can read every comment, so it is repeated less often while an outage lasts. */
+const outageRetryMs = 600_000
+
+export interface ErasureScheduler {
+  start(): void
+  stop(): Promise<void>
+}
+
+/**
+ * Attempts every unverified erasure once a minute. The second attempt on a healthy cluster verifies it: by then, writes
+ * that were in flight have arrived, and a partition that had just begun has been detected.
+ *
+ * @param isRunning - whether a request on this server is still working on the erasure.
+ * @param onPolled - receives the erasures that are still unverified.
+ */
+export function scheduleErasures(
+  options: EraserOptions,
+  isRunning: (id: string) => boolean,
+  onPolled: (unverified: readonly ErasureValue[]) => void,
+): ErasureScheduler {
+  const { clock, cluster, log } = options
+  let background = restingPace(clock)
+  /** Monotonic ms of the last attempt, by erasure id. */
+  const attemptedAtMs = new Map<string, number>()
+
+  async function poll(pace: Pace): Promise<void> {
+    const records = (await pace(() => listUnverified(options))).filter((each) => !isVerified(each))
+    for (const id of attemptedAtMs.keys()) {
+      if (!records.some((record) => record.id === id)) attemptedAtMs.delete(id)
+    }
+    onPolled(records)
+    const isOutage = options.isReplicationBehind() || !(cluster.isSettled() || cluster.isHealing())
+    const dueBeforeMs = clock.monotonicMs() - (isOutage ? outageRetryMs : 0)
+    const due = records.filter(
+      ({ id }) => !isRunning(id) && (attemptedAtMs.get(id) ?? -Infinity) <= dueBeforeMs,
+    )
+    if (due.length === 0) return
+    const repeated = new Set(attemptedAtMs.keys())
+    for (const { id } of due) attemptedAtMs.set(id, clock.monotonicMs())
+    await resume(options, due, pace, ({ id }) =>
+      repeated.has(id) ? erasureStages.verified : erasureStages.applied,
+    )
+  }
+
+  const polls = recurring(
+    clock,
+    () => pollMs,
+    () =>
+      poll(background.pace).catch((error: unknown) => {
+        if (error instanceof PaceStopped) return
+        logStoreError(
+          log,
+          'debug',
+          'pending erasures could not be processed; retrying later',
+          error,
+        )
+      }),
+  )
+  return {
+    start() {
+      background = restingPace(clock)
+      polls.start()
+    },
+    stop() {
+      background.stop()
+      return polls.stop()
+    },
+  }
+}
+
+/** @param nextStage - for an erasure whose attempt reaches all nodes. @returns how many objects were written. */
+async function resume(
+  options: EraserOptions,
+  records: readonly ErasureValue[],
+  pace: Pace,
+  nextStage: (record: ErasureValue) => number,
+): Promise<number> {
+  const complete: ErasureValue[] = []
+  let written = 0
+  for (const record of records) {
+    const attempt = new ErasureAttempt(options, record, { pace })
+    try {
+      if (await pace(() => attempt.run())) complete.push(attempt.record)
+    } catch (error) {
+      logStoreError(options.log, 'warn', 'an erasure is incomplete and will be retried', error, {
+        id: record.id,
+      })
+    }
+    written += attempt.written
+  }
+  // A tombstone no longer says which slugs and listings its post had, so all of them are checked.
+  written += await eraseAgain(options, pace)
+  if (complete.length > 0 && (await isFullyReachable(options))) {
+    written += await removeErasedFiles(options, complete, pace)
+    for (const record of complete) await updateRecord(options, record, { stage: nextStage(record) })
+  }
+  return written
+}
+
+/** Reapplies all erasures, for data that an old disk or a backup has restored. @returns how many objects were written. */
+export async function reapplyErasures(options: EraserOptions, pace: Pace): Promise<number> {
+  const records = await listRecords(options)
+  const verified = records.filter(isVerified)
+  const unverified = records.filter((record) => !isVerified(record))
+  let written = await resume(options, unverified, pace, () => erasureStages.applied)
+  for (const record of verified) written += await pace(() => writeTombstones(options, record))
+  written += await removeErasedAccounts(options, verified)
+  return written + (await removeErasedFiles(options, verified, pace))
+}
+
+async function removeErasedAccounts(
+  options: EraserOptions,
+  records: readonly ErasureValue[],
+): Promise<number> {
+  const ids = new Set(records.flatMap(({ accounts }) => accounts))
+  if (ids.size === 0) return 0
+  const names: string[] = []
+  for await (const accounts of options.accountSource.all()) {
+    names.push(...accounts.filter((each) => ids.has(accountId(each))).map(({ name }) => name))
+  }
+  for (const name of names) await closeAccount(options, name, '')
+  if (names.length > 0) await deleteAccounts(options, names, (name) => names.includes(name))
+  return names.length + (await eraseTokens(options, ({ account = '' }) => ids.has(account)))
+}
+
+/** @param records - newest first; the latest erasure of a file counts. */
+function removeErasedFiles(
+  options: EraserOptions,
+  records: readonly ErasureValue[],
+  pace: Pace,
+): Promise<number> {
+  const erasedAtMs = records
+    .toReversed()
+    .flatMap(({ atMs, files }) => files.map((hash) => [hash, atMs] as const))
+  return removeReturnedFiles(options, new Map(erasedAtMs), pace)
+}
