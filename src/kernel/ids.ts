@@ -23,6 +23,11 @@ export function freshId(clock: Clock, random: Random): string {
   return encode((time << 80n) | BigInt(`0x${Buffer.from(random.bytes(10)).toString('hex')}`))
 }
 
+/** Whether a `freshId` was created at or after this time, by the clock of its server. */
+export function isIdSince(id: string, ms: number): boolean {
+  return id >= encode(BigInt(Math.max(0, ms)) << 80n)
+}
+
 /** The same parts give the same id; `['ab', 'c']` and `['a', 'bc']` give different ones. */
 export function derivedId(...parts: readonly string[]): string {
   return encode(BigInt(`0x${sha256(JSON.stringify(parts)).slice(0, 32)}`))

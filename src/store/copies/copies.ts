@@ -21,8 +21,9 @@ import {
   quarantineKey,
 } from '../../../buckets/quarantine/bucket.ts'
 import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { isReader, readerOf } from '../../../buckets/sites/reader.ts'
 import {
+  isErasedSubscriber,
   subscriberObject,
   subscribers,
   subscribersPrefix,
@@ -40,6 +41,7 @@ import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import { idOfKey } from '../objects/keys.ts'
 import { isSame } from '../objects/merged-object.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { History } from '../posts/history.ts'
@@ -48,6 +50,7 @@ import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
 import { mergeSettings, type StoredSite } from '../site/sites.ts'
 import { readCounterCopy, readQuarantineCopy, withKnownAddresses } from './copy-values.ts'
 import { CopyWalk } from './copy-walk.ts'
+import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
 import { takeBack } from './take-back.ts'
 
 export interface CopiesOptions extends StoreCore {
@@ -145,7 +148,7 @@ const copiers: Readonly<Record<CopyType | 'subscribers' | 'otherSites', Copier>>
   drafts: { bring: bringDraft, compare: merging(draftBucket) },
   sites: { bring: bringSettings, compare: merging(siteBucket, mergeSettings) },
   otherSites: { bring: bringOtherSites, compare: merging(otherSites) },
-  subscribers: { bring: bringSubscriber, compare: merging(subscribers) },
+  subscribers: { bring: bringSubscriber, compare: merging(subscribers, mergeImportedSubscriber) },
   counters: {
     bring: bringCounter,
     compare: async (options, copy) =>
@@ -186,6 +189,8 @@ async function bringPost(options: CopiesOptions, copy: Copy, note?: NoteSteps): 
   if (value.erased !== undefined) {
     // It was erased after the backup that this store was made from.
     await erasures.erase({ kind: 'post', id: value.id }, ownNames.importer)
+    // Also if this store never had the post: an older export may follow.
+    await options.objects.mergeInto(postBucket, value.id, value)
     return 'updated'
   }
   const heads = value.heads.filter((head) => 'fields' in head)
@@ -210,15 +215,17 @@ function mergeComment(known: CommentValue, value: CommentValue, nowMs: number): 
 }
 
 async function bringComment(
-  { commentSource, commentDeriver, clock }: CopiesOptions,
+  options: CopiesOptions,
   copy: Copy,
   note?: NoteSteps,
 ): Promise<BroughtAs> {
+  const { commentSource, commentDeriver, clock } = options
   const value = parse(commentBucket, copy)
   const isOfKey = copy.key === `${value.postId}/${value.id}`
   if (!isOfKey || !isId(value.postId) || !isId(value.id)) {
     throw refused(copy, 'it is the comment of another key')
   }
+  if (await isByErasedPerson(options, value)) return 'unchanged'
   const { isFresh, isWritten, ...written } = await commentSource.bring(copy.key, async (known) => {
     const next = known === undefined ? value : mergeComment(known, value, clock.nowMs())
     await note?.(commentSteps(known, next))
@@ -229,11 +236,13 @@ async function bringComment(
   return broughtAs(isFresh, isWritten)
 }
 
-async function bringDraft({ objects, source }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+async function bringDraft(options: CopiesOptions, copy: Copy): Promise<BroughtAs> {
+  const { objects, source } = options
   const value = parse(draftBucket, copy)
   if (copy.key !== `${value.postId}/${value.author}`)
     throw refused(copy, 'it is the draft of another key')
   if (await source.isErased(value.postId)) return 'unchanged'
+  if (await isErasedAccount(options, value.author)) return 'unchanged'
   return outcome(await objects.mergeInto(draftBucket, copy.key, value))
 }
 
@@ -256,13 +265,17 @@ async function bringSubscriber(
   note?: NoteSteps,
 ): Promise<BroughtAs> {
   const value = parse(subscribers, copy)
-  if (copy.key !== subscriberObject(readerOf(value.email))) {
+  const reader = isErasedSubscriber(value) ? idOfKey(copy.key) : readerOf(value.email)
+  if (!isReader(reader) || copy.key !== subscriberObject(reader)) {
     throw refused(copy, 'it is the subscriber of another key')
   }
-  if (note && (await objects.read(subscribers, copy.key, 'edit'))?.value === undefined) {
-    await note([{ kind: 'subscriber', hash: subscriptionHash(value) }])
+  const known = (await objects.read(subscribers, copy.key, 'edit'))?.value
+  // Undoing the import must not delete the tombstone of an erased person.
+  if (known === undefined && !isErasedSubscriber(value)) {
+    await note?.([{ kind: 'subscriber', hash: subscriptionHash(value) }])
   }
-  return outcome(await objects.mergeInto(subscribers, copy.key, value))
+  const merged = known === undefined ? value : mergeImportedSubscriber(known, value)
+  return outcome(await objects.mergeInto(subscribers, copy.key, merged))
 }
 
 /** What `spamBefore` must be raised to for the export's total. Nothing is added up: a copy may be brought again. */

@@ -192,13 +192,16 @@ export class CopyWalk {
     if (others.found !== undefined) yield* this.#object('sites', otherSites, others)
   }
 
-  /** Those who have chosen, without the letters that wait for them: a copy of the blog asks nobody. */
+  /** Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a copy sends none. */
   async *#subscribers(): AsyncGenerator<CopyStep> {
     const isSubscriber = (key: string): boolean => key.startsWith(`${subscribersPrefix}/`)
     for await (const { key, found, ...rest } of this.#walk(subscribers, isSubscriber)) {
       if (found?.value === undefined) {
         yield* this.#object('sites', subscribers, { key, found, ...rest }, { addresses: false })
-      } else if (found.value.subscription !== undefined && found.value.email !== '') {
+      } else if (
+        found.value.erasures !== undefined ||
+        (found.value.subscription !== undefined && found.value.email !== '')
+      ) {
         const { question: _question, delivery: _delivery, ...value } = found.value
         yield { kind: 'copy', copy: copyOf('sites', subscribers, key, value) }
       }

@@ -1,0 +1,45 @@
+/** Prevents an older export from restoring the data of erased people, or a subscription that was cancelled. */
+
+import { authors } from '../../../buckets/authors/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import {
+  subscriberObject,
+  subscribers,
+  type SubscriberValue,
+} from '../../../buckets/sites/subscriber.ts'
+import { isIdSince } from '../../kernel/ids.ts'
+import type { StoreCore } from '../objects/core.ts'
+
+/** @param identity - an email address or an account name. @returns ids of the erasures of that person. */
+async function readErasures({ objects }: StoreCore, identity: string): Promise<readonly string[]> {
+  const found = await objects.read(subscribers, subscriberObject(readerOf(identity)), 'merge')
+  return found?.value?.erasures ?? []
+}
+
+export async function isErasedAccount(core: StoreCore, name: string): Promise<boolean> {
+  if ((await readErasures(core, name)).length === 0) return false
+  const account = (await core.objects.read(authors, name, 'edit'))?.value
+  return account === undefined || account.role.value === 'none'
+}
+
+/** Whether the comment's author was erased after writing it. Imported comments have no `seenErasures`, so the date counts too. */
+export async function isByErasedPerson(
+  core: StoreCore,
+  { text, createdAtMs, seenErasures = [] }: CommentValue,
+): Promise<boolean> {
+  if (text.email === '') return false
+  return (await readErasures(core, text.email)).some(
+    (id) => !seenErasures.includes(id) && isIdSince(id, createdAtMs),
+  )
+}
+
+/** A subscription from an older version has no causal history, and would win over an unsubscribe by its clock alone. */
+export function mergeImportedSubscriber(
+  known: SubscriberValue,
+  imported: SubscriberValue,
+): SubscriberValue {
+  const { subscription } = known
+  const isOverruled = subscription?.value === 'left' && imported.subscription?.causal === undefined
+  return subscribers.merge(known, isOverruled ? { ...imported, subscription } : imported)
+}

@@ -1,0 +1,236 @@
+/** Erasures across partitions, outages, crashes and imports. */
+
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import { noUpdate, sharedTexts } from '../../../buckets/sites/shared-text.ts'
+import { OperationError } from '../../../src/kernel/errors.ts'
+import type { Blog, Copy, ErasureTarget } from '../../../src/store/blog/blog.ts'
+import { by, fillErasable, word } from '../../support/erasable-blog.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn } from '../../support/open-blog.ts'
+import { realClock } from '../../support/real-clock.ts'
+import { SharedWindow } from '../../support/shared-window.ts'
+import { splitOff } from '../../support/split-blog.ts'
+import { objectsWith } from '../../support/stored-bytes.ts'
+
+const name = 'quokka'
+const email = `${name}@example.org`
+const reader = readerOf(email)
+const person: ErasureTarget = { kind: 'person', id: email }
+const account = { name, role: 'author', password: 'twelve green bottles', email } as const
+const newRiak = (): MemoryRiakKv => new MemoryRiakKv({ clock: realClock(), reaps: true })
+
+let riak: MemoryRiakKv
+let hooks: Hooks
+let blog: Blog
+let postId: string
+
+const comment = async (on: Blog, body: string): Promise<string> => {
+  const added = await on.comments.add(
+    postId,
+    { author: name, email, url: '', body },
+    { verdict: 'approved' },
+  )
+  return added?.comment.id ?? ''
+}
+const publicComments = async (): Promise<readonly string[]> =>
+  (await blog.comments.ofPost(postId, { limit: 9 })).comments.map(({ body }) => body)
+
+beforeEach(async () => {
+  riak = newRiak()
+  hooks = {}
+  blog = await blogOn(interceptRiak(riak, hooks))
+  const input = { title: 'Sky', body: 'The sky is blue.', status: 'published' } as const
+  postId = (await blog.posts.create(input, { by })).post.id
+  await blog.subscribers.bring({ email, state: 'each', createdMs: 1 })
+  await blog.settle()
+})
+
+/** Runs another server, whose minute lasts a millisecond, until it has verified all erasures. */
+async function runBackgroundJobs(): Promise<void> {
+  const real = realClock()
+  const server = await blogOn(riak, {
+    clock: { ...real, after: (ms, task) => real.after(ms === 60_000 ? 1 : ms, task) },
+  })
+  server.sweeper.start()
+  const query = { type: 'sites', bucket: 'blog', field: 'erasure_bin', equals: 'unverified' }
+  await vi.waitFor(async () => expect((await riak.queryIndex(query)).entries).toEqual([]), {
+    timeout: 20_000,
+    interval: 5,
+  })
+  await server.stop()
+}
+
+async function exportAll(from: Blog): Promise<readonly Copy[]> {
+  const copies: Copy[] = []
+  for await (const step of from.copies.walk({ addresses: true })) {
+    if (step.kind === 'copy') copies.push(step.copy)
+  }
+  return copies
+}
+
+describe('an erased person', () => {
+  test('stays erased after the other side of a partition recorded a delivery', async () => {
+    const { other, heal } = await splitOff(riak)
+    await blog.erasures.erase(person, by)
+    await other.subscribers.note(reader, { delivery: { againMs: 1, reply: `451 ${email}` } })
+    await heal()
+    expect(await blog.subscribers.read(reader)).toBeUndefined()
+    await runBackgroundJobs()
+    expect(await objectsWith(riak, name)).toEqual([])
+  })
+
+  test('loses the comments, autosaves and posts that only the other side of a partition had', async () => {
+    await blog.authors.add(account, by)
+    const { other, heal } = await splitOff(riak)
+    await comment(other, 'from the other side')
+    await other.drafts.save(postId, name, { fields: { body: 'mine' }, basedOn: [], replaces: [] })
+    await other.posts.create({ title: name, body: name, status: 'published' }, { by: name })
+    await blog.erasures.erase({ ...person, withPosts: true }, by)
+    await heal()
+    await runBackgroundJobs()
+    expect(await objectsWith(riak, name)).toEqual([])
+  })
+
+  test('is not restored by an older export or a CSV row, even in a copy of the blog', async () => {
+    await blog.authors.add(account, by)
+    await blog.drafts.save(postId, name, { fields: { body: 'mine' }, basedOn: [], replaces: [] })
+    const { other } = await splitOff(riak, 0)
+    await comment(other, 'only in the export')
+    const older = await exportAll(other)
+    await blog.erasures.erase(person, by)
+    const newer = await exportAll(blog)
+    for (const store of [riak, newRiak()]) {
+      const { copies, subscribers } = await blogOn(store)
+      for (const copy of [...newer, ...older]) await copies.bring(copy)
+      expect(await subscribers.bring({ email, state: 'each', createdMs: 1 })).toBe(false)
+      expect(await objectsWith(store, name)).toEqual([])
+    }
+  })
+
+  test('can immediately comment, subscribe and get an account again, and be erased again', async () => {
+    await blog.authors.add(account, by)
+    await comment(blog, 'before')
+    await blog.erasures.erase(person, by)
+    await comment(blog, 'after')
+    await blog.authors.add(account, by)
+    await blog.drafts.save(postId, name, { fields: { body: 'new' }, basedOn: [], replaces: [] })
+    await blog.subscribers.ask(email, 'weekly')
+    expect((await blog.subscribers.read(reader))?.state).toBe('unconfirmed')
+    await blog.subscribers.choose(reader, 'weekly', 'author')
+    await runBackgroundJobs()
+    expect(await blog.erasures.again()).toBe(0)
+    expect(await publicComments()).toEqual(['after'])
+    expect(await blog.subscribers.read(reader)).toMatchObject({ email, state: 'weekly' })
+    expect(await blog.authors.read(name)).toMatchObject({ email })
+    expect(await blog.drafts.read(postId, name)).toBeDefined()
+    await blog.erasures.erase(person, by)
+    expect(await objectsWith(riak, name)).toEqual([])
+  })
+
+  test('is removed from collaborative documents, whose other writers keep their unsaved text', async () => {
+    await blog.authors.add(account, by)
+    const post = (await blog.posts.read(postId))!
+    const [theirs, bens] = [new SharedWindow(name, post), new SharedWindow('ben', post)]
+    for (const [window, text] of [
+      [theirs, ' secret'],
+      [bens, ' above'],
+    ] as const) {
+      await window.exchange(blog)
+      window.typeBehind('sky', text)
+      await window.exchange(blog)
+    }
+    await blog.erasures.erase(person, by)
+    bens.typeBehind('blue', '!')
+    expect((await bens.exchange(blog))?.shared?.isFull).toBe(true)
+    expect(await objectsWith(riak, name)).toEqual([])
+    const stored = await riak.get({
+      type: 'sites',
+      bucket: 'blog',
+      key: `together/${postId}/${post.revision}`,
+    })
+    expect(stored?.siblings.map(({ value }) => sharedTexts.parse(value))).toMatchObject([
+      { value: { update: noUpdate } },
+    ])
+    expect(await blog.drafts.read(postId, 'ben')).toMatchObject({
+      versions: [{ fields: { body: 'The sky above is blue.' } }],
+    })
+  })
+})
+
+describe('with two of three nodes down', () => {
+  function stopNodes(): void {
+    riak.setHealth(1, 3)
+    hooks.beforeQuery = () => {
+      throw new OperationError('BLOG_UNAVAILABLE', 'insufficient_vnodes_available')
+    }
+  }
+  async function recover(): Promise<void> {
+    riak.setHealth(3, 3)
+    hooks.beforeQuery = undefined
+    await runBackgroundJobs()
+    expect((await blog.erasures.list()).map(({ isPending }) => isPending)).toEqual([undefined])
+    expect(blog.erasures.running()).toEqual([])
+  }
+
+  test.each(['comment', 'person', 'post'] as const)(
+    'an erased %s is hidden and listed immediately, and removed after recovery',
+    async (kind) => {
+      const writer = await blogOn(interceptRiak(riak, hooks))
+      const id = { comment: await comment(writer, 'axolotl'), person: email, post: postId }[kind]
+      stopNodes()
+      expect(await blog.erasures.begin({ kind, id }, by)).toMatchObject({ isDone: false })
+      const { entries } = await blog.listings.page({ kind: 'all' }, { limit: 9 })
+      expect(kind === 'post' ? entries : await publicComments()).toEqual([])
+      expect(await writer.erasures.list()).toMatchObject([{ kind, isPending: true }])
+      await recover()
+      expect(await objectsWith(riak, 'axolotl')).toEqual([])
+    },
+  )
+
+  test.each(['comment', 'person', 'post'] as const)(
+    'a %s that is not found is erased once it is reachable',
+    async (kind) => {
+      const { other, heal } = await splitOff(riak)
+      const create = {
+        comment: () => comment(other, 'axolotl'),
+        person: async () => (await other.authors.add({ ...account, name: 'axolotl' }, by)).name,
+        post: async () =>
+          (
+            await other.posts.create(
+              { title: 'axolotl', body: 'text', status: 'published' },
+              { by },
+            )
+          ).post.id,
+      }
+      const id = await create[kind]()
+      stopNodes()
+      expect(await blog.erasures.erase({ kind, id }, by)).toMatchObject({ isPending: true })
+      await heal()
+      await recover()
+      expect(await objectsWith(riak, 'axolotl')).toEqual([])
+    },
+  )
+})
+
+test.each([3, 5, 7, 9, 11, 14, 18, 22])(
+  'another server completes an erasure that crashed at write %i',
+  async (crashAt) => {
+    const { id } = await fillErasable(riak)
+    await blog.posts.save(id, { author: name }, { ifMatch: '*', mode: 'change', by })
+    await blog.authors.add(account, by)
+    await comment(blog, 'hello')
+    await blog.settle()
+    let writes = 0
+    hooks.beforePut = () => {
+      if (++writes >= crashAt) throw lost()
+    }
+    await expect(
+      blog.erasures.erase({ kind: 'person', id: name, withPosts: true }, by),
+    ).rejects.toThrow('died')
+    await runBackgroundJobs()
+    expect([...(await objectsWith(riak, name)), ...(await objectsWith(riak, word))]).toEqual([])
+  },
+)
