@@ -25,6 +25,8 @@ export interface Post extends PostFields {
   readonly revision: string
 }
 
+type NewPost = Partial<PostFields> & { readonly publishedAt?: string }
+
 export interface Comment {
   readonly id: string
   readonly author: string
@@ -80,11 +82,7 @@ export const conflictsSchema: z.ZodType<Conflicts> = z
 
 export const bearer = (token: string): HeaderMap => ({ authorization: `Bearer ${token}` })
 
-export function createPostRequest(
-  token: HeaderMap,
-  key: string,
-  fields: Partial<PostFields>,
-): HttpRequest {
+export function createPostRequest(token: HeaderMap, key: string, fields: NewPost): HttpRequest {
   return {
     to: 'POST /api/posts',
     headers: { ...token, 'idempotency-key': key },
@@ -96,7 +94,7 @@ export async function createPost(
   client: Client,
   token: HeaderMap,
   title: string,
-  fields: Partial<PostFields> = {},
+  fields: NewPost = {},
 ): Promise<Post> {
   return (await client.request(createPostRequest(token, title, fields))).parse(postSchema)
 }

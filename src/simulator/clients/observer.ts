@@ -1,5 +1,7 @@
 /** The client that reads the final state through one server. */
 
+import { ignoreUnsettled } from '../../kernel/errors.ts'
+import type { Blog } from '../../store/blog/blog.ts'
 import type { Report } from '../model/report.ts'
 import type { BlogServer } from '../world/blog-server.ts'
 import { Client, type HeaderMap, type HttpResponse } from './client.ts'
@@ -35,6 +37,11 @@ export class Observer extends Client {
     }
     const isDenied = [302, 303, 401, 403, 404, 410].includes(status)
     return isDenied || (status === 503 && !this.isSettled) ? undefined : response.assertSuccess()
+  }
+
+  /** As `find`, for data that no route shows. */
+  findInStore<T>(read: (blog: Blog) => Promise<T>): Promise<T | undefined> {
+    return this.isSettled ? this.store(read) : this.store(read).catch(ignoreUnsettled)
   }
 
   requireSameEverywhere(what: string, name: string, view: string): void {

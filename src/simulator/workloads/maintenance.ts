@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import type { Blog, Copy } from '../../store/blog/blog.ts'
-import { listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
+import { createPost, listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
@@ -55,6 +55,8 @@ async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void>
 }
 
 export const maintenance: Workload = defineWorkload(weights, async ({ client, token }) => {
+  // Without any tag there is no tag catalog, and `verify` cannot finish until the cluster is settled.
+  await createPost(client, token, 'tagged', { tags, publishedAt: '2020-01-01T00:00:00Z' })
   const exports = [
     { objects: await client.store(exportBlog), clock: client.server.host.causalClock },
   ]

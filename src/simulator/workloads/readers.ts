@@ -128,8 +128,8 @@ export const readers: Workload = defineWorkload(
         for (const reader of all) {
           report.requireAspect(reader, 'reader is subscribed', subscribed.includes(reader.name))
           report.requireAspect(reader, 'email address is stored', stored.includes(reader.name))
-          const { wants } = await observer.store(({ answers }) => answers.choicesOf(reader.key))
-          report.requireAspect(reader, 'reader gets reply email', wants === true)
+          const choices = await observer.findInStore(({ answers }) => answers.choicesOf(reader.key))
+          report.requireAspect(reader, 'reader gets reply email', choices?.wants === true)
           const erasures = reader.history.retractions('email address is stored')
           for (const [word, write] of reader.comments) {
             const isStored = thread.some(({ body }) => body === word)
