@@ -150,6 +150,7 @@ services:
       # Mail to moderators about new comments.
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
+      MAIL_RATE: ${MAIL_RATE:-}
       LOG_LEVEL: ${LOG_LEVEL:-}
     ports: ['127.0.0.1:3000:3000']
     # What is searched, and pages for the time without a store: both are made again where it is lost.

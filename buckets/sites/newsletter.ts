@@ -10,7 +10,7 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { unionBy, withUnknown, type Register } from '../lattice.ts'
+import { firstTime, lastTime, later, unionBy, withUnknown, type Register } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 export interface Announcement {
@@ -20,6 +20,36 @@ export interface Announcement {
   readonly atMs: number
   /** False: it was imported, dated back, or public before. */
   readonly isMailed: boolean
+  /** When it became public. */
+  readonly publishedMs?: number
+  /** When its delivery period last restarted: by a resend, or because a slow delivery was still making progress. */
+  readonly renewedMs?: number
+}
+
+/** What the sending server hands over to the next round, which may run on another server. */
+export interface SendingState {
+  readonly pause?: {
+    /** The mail server's last reply, without email addresses. */
+    readonly reply: string
+    readonly attemptMs: number
+    /** Failed probes so far. */
+    readonly probes: number
+    /** The delivery period ended during the pause. */
+    readonly isExpired: boolean
+  }
+  /** `atMs` of the newest post that has caused a pause. */
+  readonly stalledMs?: number
+  readonly connections?: number
+  /** Emails within the period of the configured sending rate, by time slot. */
+  readonly recent?: readonly { readonly endMs: number; readonly count: number }[]
+}
+
+/** Exists while nodes are down. */
+export interface NodeWait {
+  /** From then on, emails are sent regardless. */
+  readonly untilMs: number
+  /** Whether emails are waiting now. */
+  readonly isStalled: boolean
 }
 
 export interface NewsletterValue {
@@ -28,29 +58,64 @@ export interface NewsletterValue {
   readonly isOn: Retractable<Register<boolean>>
   /** Old ones are left out when the value is written. */
   readonly posts: readonly Announcement[]
+  readonly sending?: Register<SendingState>
+  readonly nodeWait?: Register<NodeWait | null>
 }
+
+const sendingSchema: z.ZodType<SendingState> = z.looseObject({
+  pause: z
+    .looseObject({
+      reply: z.string(),
+      attemptMs: timeMsSchema,
+      probes: z.int(),
+      isExpired: z.boolean(),
+    })
+    .exactOptional(),
+  stalledMs: timeMsSchema.exactOptional(),
+  connections: z.int().positive().exactOptional(),
+  recent: z.array(z.looseObject({ endMs: timeMsSchema, count: z.int() })).exactOptional(),
+})
 
 const schema: z.ZodType<NewsletterValue> = z.looseObject({
   schema: z.literal(1),
   isOn: retractableSchema(registerSchema(z.boolean())),
   posts: z.array(
-    z.looseObject({ id: z.string().min(1), atMs: timeMsSchema, isMailed: z.boolean() }),
+    z.looseObject({
+      id: z.string().min(1),
+      atMs: timeMsSchema,
+      isMailed: z.boolean(),
+      publishedMs: timeMsSchema.exactOptional(),
+      renewedMs: timeMsSchema.exactOptional(),
+    }),
   ),
+  sending: registerSchema(sendingSchema).exactOptional(),
+  nodeWait: registerSchema(
+    z.looseObject({ untilMs: timeMsSchema, isStalled: z.boolean() }).nullable(),
+  ).exactOptional(),
 })
 
+function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
+  const publishedMs = firstTime(a.publishedMs, b.publishedMs)
+  const renewedMs = lastTime(a.renewedMs, b.renewedMs)
+  return withUnknown<Announcement>(a, b, {
+    id: a.id,
+    // The earlier time: whoever got the post by either is not owed it again.
+    atMs: Math.min(a.atMs, b.atMs),
+    isMailed: a.isMailed && b.isMailed,
+    ...(publishedMs !== undefined && { publishedMs }),
+    ...(renewedMs !== undefined && { renewedMs }),
+  })
+}
+
 export function mergeNewsletters(a: NewsletterValue, b: NewsletterValue): NewsletterValue {
-  // The earlier time: whoever got the post by either is not owed it again.
-  const join = (one: Announcement, other: Announcement): Announcement =>
-    withUnknown(one, other, {
-      id: one.id,
-      atMs: Math.min(one.atMs, other.atMs),
-      isMailed: one.isMailed && other.isMailed,
-    })
   return withUnknown<NewsletterValue>(a, b, {
     schema: 1,
     // Switching off wins over a concurrent write. Clock 0 is the initial state, which nobody chose.
     isOn: mergeRetractable(a.isOn, b.isOn, ({ value, clock }) => Number(!value && clock > 0)),
-    posts: unionBy(a.posts, b.posts, ({ id }) => id, join),
+    posts: unionBy(a.posts, b.posts, ({ id }) => id, mergeAnnouncements),
+    // `withUnknown` keeps a field that only one side has.
+    ...(a.sending && b.sending && { sending: later(a.sending, b.sending) }),
+    ...(a.nodeWait && b.nodeWait && { nodeWait: later(a.nodeWait, b.nodeWait) }),
   })
 }
 

@@ -3,7 +3,8 @@
  *
  *     sites/<site>/subscribers/<hash of the address>   SubscriberValue
  *
- * Letters have no queue: a subscriber is owed the posts that were announced (`newsletter.ts`) after `toldMs`.
+ * Letters have no queue: a subscriber is owed the posts that were announced (`newsletter.ts`) after `toldMs`, and
+ * those in `missed` that have a retry scheduled.
  */
 
 import { z } from 'zod'
@@ -12,8 +13,17 @@ import { siteType } from '../bucket-types.ts'
 import { inOrderOf, jsonCodec, newestFirst, registerSchema, timeMsSchema } from '../bucket.ts'
 import type { Bucket } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
-import { firstTime, largerJson, later, textSet, withUnknown, type Register } from '../lattice.ts'
+import {
+  firstTime,
+  largerJson,
+  lastTime,
+  later,
+  textSet,
+  withUnknown,
+  type Register,
+} from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { mergeMissedPosts, missedPostSchema, type MissedPost } from './missed-posts.ts'
 import { byErasure } from './reader.ts'
 
 export type Frequency = 'each' | 'weekly'
@@ -39,10 +49,12 @@ export interface Question {
 
 /** What became of the last letter with posts. */
 export interface Delivery {
-  /** When it is sent again; null: it is not. */
+  /** The time of a retry that an older server scheduled, or null. */
   readonly againMs: number | null
   /** Why the mail server did not take it; empty: it did. */
   readonly reply: string
+  /** The subscription before it was dropped. */
+  readonly frequency?: Frequency
 }
 
 export interface SubscriberValue {
@@ -58,6 +70,9 @@ export interface SubscriberValue {
   readonly askedMs: readonly number[]
   readonly question?: Register<Question>
   readonly delivery?: Register<Delivery>
+  readonly missed?: readonly MissedPost[]
+  /** Posts published before the subscriber was imported are not owed. */
+  readonly importedMs?: number
   /** Ids of the erasures of this person that the value has seen, sorted. */
   readonly erasures?: readonly string[]
 }
@@ -76,8 +91,14 @@ const schema: z.ZodType<SubscriberValue> = z.looseObject({
     z.looseObject({ frequency: z.enum(['each', 'weekly']), dueMs: timeMsSchema.nullable() }),
   ).exactOptional(),
   delivery: registerSchema(
-    z.looseObject({ againMs: timeMsSchema.nullable(), reply: z.string() }),
+    z.looseObject({
+      againMs: timeMsSchema.nullable(),
+      reply: z.string(),
+      frequency: z.enum(['each', 'weekly']).exactOptional(),
+    }),
   ).exactOptional(),
+  missed: z.array(missedPostSchema).exactOptional(),
+  importedMs: timeMsSchema.exactOptional(),
   erasures: z.array(z.string()).exactOptional(),
 })
 
@@ -131,6 +152,7 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
     a.subscription && b.subscription
       ? mergeRetractable(a.subscription, b.subscription, ({ value }) => strictness[value])
       : (a.subscription ?? b.subscription)
+  const importedMs = lastTime(a.importedMs, b.importedMs)
   const question = latest(a.question, b.question)
   const delivery = latest(a.delivery, b.delivery)
   const askedMs = [...new Set([...a.askedMs, ...b.askedMs])].sort((one, other) => other - one)
@@ -143,6 +165,8 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
     ...(subscription && { subscription }),
     ...(question && { question }),
     ...(delivery && { delivery }),
+    ...((a.missed ?? b.missed) && { missed: mergeMissedPosts(a.missed, b.missed) }),
+    ...(importedMs !== undefined && { importedMs }),
   })
 }
 
@@ -150,12 +174,14 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
 export const subscriberField = 'subscriber_bin'
 /** Subscribers by what is to be done for them, and a time. */
 export const letterField = 'letter_bin'
+/** Active subscribers by the ids of the posts that they have missed. */
+export const missedField = 'missed_bin'
 
 /**
  * `each`, `weekly`: by `toldMs`. `again`: by `againMs`, in place of these. `question`: by `dueMs`. `unconfirmed`: by the
- * last question.
+ * last question. `retry`: by the earliest `retryMs` in `missed`.
  */
-export type LetterShelf = Frequency | 'again' | 'question' | 'unconfirmed'
+export type LetterShelf = Frequency | 'again' | 'retry' | 'question' | 'unconfirmed'
 
 export const isFrequency = (state: string | undefined): state is Frequency =>
   state === 'each' || state === 'weekly'
@@ -169,12 +195,16 @@ function indexTerms(value: SubscriberValue): ReturnType<Bucket<SubscriberValue>[
   if (state === undefined) shelves.push(['unconfirmed', value.askedMs[0] ?? 0])
   if (isFrequency(state))
     shelves.push(againMs === null ? [state, value.toldMs] : ['again', againMs])
+  const missed = (value.missed ?? []).filter(({ isSent }) => isFrequency(state) && !isSent)
+  const retries = missed.flatMap(({ retryMs }) => retryMs ?? [])
+  if (retries.length > 0) shelves.push(['retry', Math.min(...retries)])
   if (dueMs !== null) shelves.push(['question', dueMs])
   return [
     {
       field: subscriberField,
       value: newestFirst(state ?? 'unconfirmed', value.createdMs ?? 0, ''),
     },
+    ...missed.map(({ id }) => ({ field: missedField, value: id })),
     ...shelves.map(([shelf, ms]) => ({ field: letterField, value: inOrderOf(shelf, ms, '') })),
   ]
 }

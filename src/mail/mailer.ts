@@ -4,6 +4,7 @@ import type { Transporter } from 'nodemailer'
 
 import { isLoopback } from '../kernel/text.ts'
 import type { Letter } from './letters.ts'
+import { isMailboxMissing } from './smtp-replies.ts'
 
 /** For the greeting of the mail server (RFC 5321 §4.5.3.2.1). */
 const mailGreetingMs = 300_000
@@ -16,12 +17,19 @@ export interface MailAccount {
   /** `smtps://NAME:PASSWORD@HOST:PORT`, or `smtp:` where the connection is encrypted later. */
   readonly url: string
   readonly from: string
+  /** Limits the posts that a site sends to its subscribers. */
+  readonly rate?: MailRate
 }
 
-/** The mail server will never take this letter (a 5yz reply), so it is not sent again. Others need not wait. */
+export interface MailRate {
+  readonly count: number
+  readonly periodMs: number
+}
+
+/** A 5yz reply. It may be about the recipient, the message or the sender's quota. */
 export class LetterRefused extends Error {}
 
-/** It will take no letter at all for this address. */
+/** The reply says that the recipient's mailbox does not exist. */
 export class AddressRefused extends LetterRefused {}
 
 /**
@@ -45,7 +53,7 @@ export interface Mailer {
 }
 
 export interface BulkMailer extends Pick<Mailer, 'send'> {
-  /** Ends its connections. */
+  /** Closes its idle connections. It can still send afterwards. */
   close(): void
 }
 
@@ -128,21 +136,10 @@ function letterError(error: unknown, isTextSent: boolean): unknown {
   const message = withoutAddresses(error.message)
   if (isReply && isPermanent) {
     const reply = 'response' in error ? withoutAddresses(String(error.response)) : ''
-    const isGone = error.command === 'RCPT TO' && isAboutAddress(reply)
+    const isGone = error.command === 'RCPT TO' && isMailboxMissing(reply)
     return isGone ? new AddressRefused(message) : new LetterRefused(message)
   }
   return isReply || isTextSent ? new LetterDeferred(message) : error
-}
-
-/**
- * Whether a refusal says that the mailbox does not exist (RFC 3463 §3.2, §3.3; RFC 7505). A server that does not relay for
- * us refuses every recipient, and that must not empty the list of subscribers.
- */
-function isAboutAddress(reply: string): boolean {
-  const status = /^5\d\d[ -](5\.\d+\.\d+)/.exec(reply)?.[1] ?? '5.0.0'
-  if (/^5\.(?:1\.(?:[1236]|10)|2\.1)$/.test(status)) return true
-  const isVague = /^55[013]/.test(reply) && /^5\.[01]\.0$/.test(status)
-  return isVague && !/relay|auth|sender|spam|block|polic|limit|quota|full|denied/i.test(reply)
 }
 
 /** The answer of a mail server names the recipient, whom no log must name. */

@@ -6,12 +6,14 @@ import type { Clock } from '../kernel/ports.ts'
 /** A letter that takes longer no longer counts among those that are sent at once … */
 const slowLetterMs = 3_000
 /** … up to so many connections: Postfix allows a client 50. */
-const connectionsMax = 20
+export const connectionsMax = 20
 
 export interface Sending {
   readonly clock: Clock
   /** How many letters are sent at once. */
   readonly atOnce: () => number
+  /** A lower limit on connections, slow emails included. */
+  readonly connections?: () => number
   /** Whether no further letter is begun. */
   readonly isOver: () => boolean
   /** Keys of what is to be sent. It is asked again as long as letters go out, or one is under way. */
@@ -22,7 +24,7 @@ export interface Sending {
 
 /** @throws the first error, once the letters that were under way have ended. */
 export async function sendSideBySide(sending: Sending): Promise<void> {
-  const { clock, atOnce, due, send } = sending
+  const { clock, atOnce, due, send, connections = () => connectionsMax } = sending
   const underWay = new Map<string, Promise<void>>()
   const young = new Set<Promise<unknown>>()
   const failures: unknown[] = []
@@ -48,7 +50,7 @@ export async function sendSideBySide(sending: Sending): Promise<void> {
       mayBeMore = false
       for await (const key of await due()) {
         while (young.size >= atOnce()) await Promise.race(young)
-        while (underWay.size >= connectionsMax) await Promise.race(underWay.values())
+        while (underWay.size >= connections()) await Promise.race(underWay.values())
         if (isOver()) break
         if (!underWay.has(key)) begin(key)
       }

@@ -9,7 +9,7 @@ import type { LogLevel } from '../../kernel/ports.ts'
 import { siteNamePattern, unnamedSite } from '../../kernel/site-names.ts'
 import { decodedUri, decodeUri, isMailAddress, parseUrl, trimmedParts } from '../../kernel/text.ts'
 import { parseAddresses, showAddress } from '../../riak/addresses.ts'
-import type { MailAccount } from '../../mail/mailer.ts'
+import type { MailAccount, MailRate } from '../../mail/mailer.ts'
 import type { RiakLogin } from '../../riak/riak-kv.ts'
 import { distanceWithin } from '../../search/index/edit-distance.ts'
 import { CommandError } from '../../terminal/command-error.ts'
@@ -88,6 +88,19 @@ const pemFile = parsed('the path of a readable file in PEM format', (path) => {
   return text.includes('-----BEGIN ') ? text : undefined
 })
 
+const ratePeriodsMs: ReadonlyMap<string, number> = new Map(
+  Object.entries({ second: 1_000, minute: 60_000, hour: 3_600_000, day: 86_400_000 }),
+)
+
+const mailRate = parsed<MailRate>(
+  'a number of emails per second, minute, hour or day, such as 100/hour',
+  (text) => {
+    const [, count, period = ''] = /^([1-9]\d{0,8}) ?\/ ?(\w+)$/.exec(text) ?? []
+    const periodMs = ratePeriodsMs.get(period)
+    return periodMs === undefined ? undefined : { count: Number(count), periodMs }
+  },
+)
+
 const siteName = z.string().regex(siteNamePattern, 'up to 63 letters, digits, dots, _ and -')
 
 function isMailServer(url: URL | undefined): boolean {
@@ -135,6 +148,7 @@ const variables = {
     )
     .optional(),
   MAIL_FROM: z.string().refine(isSender, 'an email address').optional(),
+  MAIL_RATE: mailRate.optional(),
   SESSION_SECRET: z
     .string()
     .min(secretCharsMin, `at least ${secretCharsMin} characters`)
@@ -220,10 +234,14 @@ function riakLogin(data: Variables): RiakLogin | undefined {
 }
 
 /** @throws CommandError (2) where nothing says from whom mail is. */
-function mailAccount({ SMTP_URL: url, MAIL_FROM }: Variables): MailAccount | undefined {
+function mailAccount({
+  SMTP_URL: url,
+  MAIL_FROM,
+  MAIL_RATE: rate,
+}: Variables): MailAccount | undefined {
   if (url === undefined) return undefined
   const from = MAIL_FROM ?? decodeUri(new URL(url).username)
-  if (isSender(from)) return { url, from }
+  if (isSender(from)) return { url, from, ...(rate && { rate }) }
   throw new CommandError('MAIL_FROM is missing: the email address from which mail comes', 2)
 }
 

@@ -80,7 +80,7 @@ function openMail(
     createCommentMail({ ...shared, blog, url }),
     createAnswerMail({ ...shared, answers, letters: createAnswerLetters(site) }),
     createQuestionMail(bulk),
-    createPostMail(bulk),
+    createPostMail({ ...bulk, rate: mail.rate }),
   ]
 }
 

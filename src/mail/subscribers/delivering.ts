@@ -1,16 +1,22 @@
-/** What questions and posts have in common: one server sends for all, side by side, and tells how each letter ended. */
+/** Shared by confirmation emails and posts: sends to the subscribers who are due, concurrently, and logs the outcome. */
 
 import { StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Blog, SharedWork, Subscriber } from '../../store/blog/blog.ts'
+import type { Blog, Subscriber } from '../../store/blog/blog.ts'
 import type { Letter, SubscriberLetters } from '../letters.ts'
-import { AddressRefused, LetterDeferred, LetterRefused, type BulkMailer } from '../mailer.ts'
-import { withLease, type Round, type RoundsOptions } from '../rounds.ts'
+import {
+  AddressRefused,
+  LetterDeferred,
+  LetterRefused,
+  type BulkMailer,
+  type MailRate,
+} from '../mailer.ts'
+import type { Round, RoundsOptions } from '../rounds.ts'
 import { sendSideBySide } from '../side-by-side.ts'
+import { isAboutMailbox } from '../smtp-replies.ts'
 
 const lettersAtOnce = 4
-/** After so many failures in a row that name no letter, the mail server counts as away. */
-const failuresMax = 8
+/** This many failures in a row are about the sender. */
+export const failuresInRowMax = 5
 /** So much of a mail server's reply is stored. */
 const replyCharsMax = 300
 
@@ -19,24 +25,25 @@ export interface SubscriberMailOptions extends RoundsOptions {
   readonly letters: SubscriberLetters
   /** Called for each round that has something to send. */
   readonly openMailer: () => BulkMailer
+  readonly rate?: MailRate | undefined
 }
 
-export interface Outcome {
-  /** When the letter is sent again; null: it was taken, or refused for good. */
-  readonly againMs: number | null
-  /** Why it was not taken; empty: it was. */
+export interface Failure {
+  /** A 5yz reply, a 4yz reply, or a failure before the recipient was named. */
+  readonly kind: 'rejected' | 'deferred' | 'unavailable'
   readonly reply: string
-  readonly isDropped: boolean
+  readonly isAboutMailbox: boolean
+  readonly isMailboxMissing: boolean
 }
 
-/** @param sinceMs - since when the letter has waited: the next pause is as long. */
-export type Deliver = (letter: Letter, to: string, sinceMs: number) => Promise<Outcome>
+/** @returns undefined if the mail server accepted the email. */
+export type Deliver = (letter: Letter, to: string) => Promise<Failure | undefined>
 
 export interface Duty {
-  readonly work: SharedWork
+  readonly connections: () => number
   /** Readers. */
   readonly due: () => AsyncIterable<string>
-  /** @returns whether a letter was tried. */
+  /** @returns whether more may be due. */
   readonly send: (subscriber: Subscriber, deliver: Deliver) => Promise<boolean>
 }
 
@@ -48,45 +55,47 @@ export async function isAnyDue({ due }: Pick<Duty, 'due'>): Promise<boolean> {
 function replyOf(error: unknown): string {
   return (error instanceof Error ? error.message : String(error))
     .replace(/^Can't send mail - all recipients were rejected: /, '')
+    .replace(/^(?:Message|Data command) failed: /, '')
     .replace(/^Reached maximum number of retries after /, 'The ')
     .slice(0, replyCharsMax)
 }
 
-/** @throws Error where the mail server is away, or the store. */
+function describeFailure(error: unknown): Failure {
+  const reply = replyOf(error)
+  const isMailboxMissing = error instanceof AddressRefused
+  const temporary = error instanceof LetterDeferred ? 'deferred' : 'unavailable'
+  const kind = error instanceof LetterRefused ? 'rejected' : temporary
+  return {
+    kind,
+    reply,
+    isMailboxMissing,
+    isAboutMailbox: isMailboxMissing || (kind !== 'unavailable' && isAboutMailbox(reply)),
+  }
+}
+
+/** The caller holds the lease. @throws StoreError */
 export async function deliverAll(
   { blog, openMailer, clock, log }: SubscriberMailOptions,
   { isOver, signal }: Round,
-  { work, due, send }: Duty,
+  { due, send, connections }: Duty,
 ): Promise<void> {
   const mailer = openMailer()
   const counts = { taken: 0, deferred: 0, refused: 0 }
-  let failures: unknown[] = []
-  let atOnce = lettersAtOnce
-  /** The last one that was no acceptance. */
+  /** Of the last failure. */
   let reply = ''
 
-  const deliver: Deliver = async (letter, to, sinceMs) => {
+  const deliver: Deliver = async (letter, to) => {
     try {
       await mailer.send(letter, to, signal)
-      failures = []
       counts.taken += 1
-      return { againMs: null, reply: '', isDropped: false }
+      return undefined
     } catch (error) {
-      const isRefused = error instanceof LetterRefused
-      const isAboutLetter = isRefused || error instanceof LetterDeferred
-      if (isAboutLetter) failures = []
-      else {
-        // It may allow one connection only, or hang up on this recipient: the others are tried before it counts as away.
-        failures.push(error)
-        atOnce = 1
-      }
-      counts[isRefused ? 'refused' : 'deferred'] += 1
-      reply = replyOf(error)
-      // Each pause is as long as all that was waited before; a server that is back is found sooner.
-      const waitedMs = Math.max(limits.mailRetryMs, clock.nowMs() - sinceMs)
-      const pauseMs = isAboutLetter ? waitedMs : Math.min(waitedMs, limits.mailAwayMsMax)
-      const againMs = isRefused ? null : clock.nowMs() + pauseMs
-      return { againMs, reply, isDropped: error instanceof AddressRefused }
+      const failure = describeFailure(error)
+      counts[failure.kind === 'rejected' ? 'refused' : 'deferred'] += 1
+      reply = failure.reply
+      // Providers count idle connections too, and limit the emails per connection.
+      if (!failure.isAboutMailbox) mailer.close()
+      return failure
     }
   }
 
@@ -104,19 +113,24 @@ export async function deliverAll(
     }
   }
 
-  await withLease(work, clock, () =>
-    sendSideBySide({
+  try {
+    await sendSideBySide({
       clock,
       due,
       send: sendTo,
-      atOnce: () => atOnce,
-      isOver: () => isOver() || failures.length >= failuresMax,
-    }),
-  ).finally(() => {
+      atOnce: () => lettersAtOnce,
+      connections,
+      isOver,
+    })
+  } finally {
     mailer.close()
-    if (reply !== '')
-      log.write('warn', 'not all letters to subscribers were taken', { ...counts, reply })
-    else if (counts.taken > 0) log.write('info', 'letters to subscribers were sent', counts)
-  })
-  if (failures.length >= failuresMax) throw failures[0]
+    if (reply !== '') {
+      log.write('warn', 'the mail server did not accept all emails to subscribers', {
+        ...counts,
+        reply,
+      })
+    } else if (counts.taken > 0) {
+      log.write('info', 'the mail server accepted emails to subscribers', counts)
+    }
+  }
 }

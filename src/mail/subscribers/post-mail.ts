@@ -1,147 +1,88 @@
 /**
- * Sends new posts to subscribers. Every server runs one; one sends for all.
+ * Sends new posts to subscribers. Every server polls; the one that holds the lease sends.
  *
- *     a post appears ─▶ announced ─▶ who was told of less? ─▶ send ─▶ store until when they were told
+ *     a post appears ─▶ announced ─▶ somebody is waiting, and delivery is not paused ─▶ `PostRound`
  *
- * Invariant: that time is stored when the mail server has taken or refused the letter, so it is sent again until then.
+ * The reason for a pause is stored, so that every server observes it and shows it on its dashboard.
  */
 
-import { retryWhileBusy } from '../../kernel/async.ts'
-import { KeptAnswers } from '../../kernel/kept-answers.ts'
+import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { wallMs } from '../../kernel/time-zone.ts'
-import type { Frequency, PostView, Subscriber } from '../../store/blog/blog.ts'
-import { createRounds, type MailRounds, type Round } from '../rounds.ts'
-import { deliverAll, isAnyDue, type Deliver, type SubscriberMailOptions } from './delivering.ts'
+import type { NodeWait, SendingState } from '../../store/blog/blog.ts'
+import { createRounds, withLease, type MailRounds, type Round } from '../rounds.ts'
+import { maySend } from './circuit-breaker.ts'
+import { isAnyDue, type SubscriberMailOptions } from './delivering.ts'
+import { PostRound } from './post-round.ts'
+import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './schedule.ts'
 
-const hourMs = 3_600_000
-const weekMs = 168 * hourMs
-/** The first Sunday of 1970, at 08:00. */
-const firstSundayMs = 80 * hourMs
-/** While nodes are away, letters wait this long: a server on the other side of a cut would send them, too. */
-const unsettledWaitMs = hourMs
-/** More posts than this that are owed at once come as one list. */
-const singleLettersMax = 3
-/** Posts and lease are read again after this: so soon a withdrawal ends the sending. */
-const lookAgainMs = 1_000
-
-interface DuePost {
-  readonly post: PostView
-  /** When it was announced, and since when it is due. */
-  readonly atMs: number
-  readonly dueMs: number
-}
-
-/** The earliest first. */
-type DuePosts = Readonly<Record<Frequency, readonly DuePost[]>>
-
-/** The next Sunday at 08:00 in this time zone. */
-function weeklyMs(afterMs: number, zone: string): number {
-  const weeks = Math.floor((wallMs(afterMs, zone) - firstSundayMs) / weekMs) + 1
-  const sundayMs = firstSundayMs + weeks * weekMs
-  return sundayMs - (wallMs(sundayMs, zone) - sundayMs)
-}
+/** While nodes are down, emails wait this long: a server on the other side of a partition would send them too. */
+const nodeWaitMs = 3_600_000
 
 export function createPostMail(options: SubscriberMailOptions): MailRounds {
-  const { blog, letters, clock } = options
+  const { blog, clock, log } = options
   const { subscribers, newsletter } = blog
 
-  const readDuePosts = async (): Promise<DuePosts> => {
-    const { isOn, posts } = await newsletter.read()
-    const due: Record<Frequency, DuePost[]> = { each: [], weekly: [] }
-    const mailed = posts.filter(({ isMailed }) => isOn && isMailed)
-    const zone = mailed.length === 0 ? 'UTC' : (await blog.settings()).timeZone
-    for (const { id, atMs } of mailed) {
-      // An announcement may be ahead of this server's clock.
-      const times = { each: Math.min(atMs, clock.nowMs()), weekly: weeklyMs(atMs, zone) }
-      const frequencies = (['each', 'weekly'] as const).filter((frequency) => {
-        const ageMs = clock.nowMs() - times[frequency]
-        return ageMs >= 0 && ageMs <= limits.letterMsMax
-      })
-      const post = frequencies.length === 0 ? undefined : await newsletter.post(id)
-      if (post === undefined) continue
-      for (const each of frequencies) due[each].push({ post, atMs, dueMs: times[each] })
+  const isAnyWaiting = (schedule: Schedule, withinMs = 0): Promise<boolean> =>
+    isAnyDue({ due: () => waitingReaders(subscribers, schedule, clock.nowMs() + withinMs) })
+
+  /** Each outage starts a wait, and so does each post that becomes due after it has ended. */
+  const waitEndMs = (wait: NodeWait | undefined, dueMs: number): number =>
+    wait === undefined || dueMs > wait.untilMs ? clock.nowMs() + nodeWaitMs : wait.untilMs
+
+  const saveNodeWait = async (before: NodeWait | undefined, wait: NodeWait | undefined) => {
+    if (before?.untilMs === wait?.untilMs && before?.isStalled === wait?.isStalled) return
+    if (wait?.isStalled === true) {
+      log.write('warn', 'newsletter delivery is paused: a Riak node is down or recovering')
     }
-    return due
+    await newsletter.saveStatus({ nodeWait: wait ?? null })
   }
 
-  const mustWait = ({ dueMs }: DuePost): boolean =>
-    newsletter.isUnsettled() && clock.nowMs() - dueMs < unsettledWaitMs
-
-  async function* readersOwed(posts: DuePosts): AsyncGenerator<string> {
-    for (const frequency of ['each', 'weekly'] as const) {
-      const newest = posts[frequency].findLast((post) => !mustWait(post))
-      if (newest !== undefined) yield* subscribers.due(frequency, newest.atMs - 1)
-    }
-    yield* subscribers.due('again', clock.nowMs())
-  }
-
-  const sendAll = async (round: Round): Promise<void> => {
-    const looks = new KeptAnswers<DuePosts>(clock, { max: 1, ms: lookAgainMs })
-    const forms = new KeptAnswers<Awaited<ReturnType<typeof letters.posts>>>(clock, {
-      max: 8,
-      ms: limits.mailLookMs,
+  /** A pause with nothing left to send ends, or stays as a notice if its post has expired. */
+  const endIdlePause = async ({ pause, ...rest }: SendingState, schedule: Schedule) => {
+    if (pause === undefined || (await isAnyWaiting(schedule, limits.letterMsMax))) return
+    const isExpired = schedule.each.some((post) => post.isExpired && post.atMs === rest.stalledMs)
+    if (isExpired && pause.isExpired) return
+    await newsletter.saveStatus({
+      sending: isExpired ? { ...rest, pause: { ...pause, isExpired } } : rest,
     })
-    /** Until when this round has told each reader: while nodes are away, a read may not show it. */
-    const told = new Map<string, number>()
-    let hasLease = true
-    const currentPosts = (): Promise<DuePosts> =>
-      looks.of('', async () => {
-        // Two servers that take the lease at one moment find that out here.
-        hasLease &&= await newsletter.postWork.take()
-        return readDuePosts()
-      })
+  }
 
-    const send = async (subscriber: Subscriber, deliver: Deliver): Promise<boolean> => {
-      const { reader, email, state, delivery } = subscriber
-      const toldMs = Math.max(subscriber.toldMs, told.get(reader) ?? 0)
-      const posts = await currentPosts()
-      const owed = (state === 'each' || state === 'weekly' ? posts[state] : []).filter(
-        ({ atMs }) => atMs > toldMs,
-      )
-      const part = state === 'each' && owed.length <= singleLettersMax ? owed.slice(0, 1) : owed
-      const last = part.at(-1)
-      if (!hasLease) return false
-      if (last === undefined || (delivery.againMs ?? 0) > clock.nowMs()) {
-        // The write also ends the index entries of siblings.
-        const givenUp = last === undefined && delivery.againMs !== null
-        await subscribers.note(reader, givenUp ? { delivery: { ...delivery, againMs: null } } : {})
-        return false
-      }
-      if (part.some(mustWait)) return false
-      const shown = part.map(({ post }) => post)
-      const version = shown.map(({ id, revision }) => `${id}/${revision}`).join(' ')
-      const form = await forms.of(version, () => letters.posts(shown))
-      const sinceMs = delivery.againMs === null ? clock.nowMs() : last.dueMs
-      const { isDropped, ...outcome } = await deliver(form(reader), email, sinceMs)
-      const untilMs = outcome.againMs === null ? last.atMs : toldMs
-      told.set(reader, untilMs)
-      const progress = { toldMs: untilMs, delivery: outcome, isDropped }
-      await retryWhileBusy(clock, () => subscribers.note(reader, progress), round.isOver)
-      return true
+  const sendDue = async (round: Round): Promise<void> => {
+    if (await newsletter.hasNews()) {
+      await withLease(newsletter.postWork, clock, () => newsletter.announce())
     }
-
-    await deliverAll(
-      options,
-      { ...round, isOver: () => round.isOver() || !hasLease },
-      {
-        work: newsletter.postWork,
-        send,
-        async *due() {
-          await newsletter.announce()
-          looks.clear()
-          yield* readersOwed(await currentPosts())
-        },
-      },
-    )
+    const { posts, sending = {}, nodeWait } = await newsletter.read()
+    const schedule = await readSchedule(options, posts)
+    const dueMs = newestDueMs(schedule)
+    const mustWait = (current: Schedule): boolean =>
+      newsletter.isUnsettled() && clock.nowMs() < waitEndMs(nodeWait, newestDueMs(current))
+    const isDue = await isAnyWaiting(schedule)
+    if (isDue && mustWait(schedule)) {
+      return saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, dueMs), isStalled: true })
+    }
+    const ongoing = newsletter.isUnsettled() ? nodeWait : undefined
+    await saveNodeWait(nodeWait, ongoing && { ...ongoing, isStalled: false })
+    if (!isDue) return endIdlePause(sending, schedule)
+    if (!maySend(sending, dueMs, clock.nowMs())) return
+    await withLease(newsletter.postWork, clock, async () => {
+      // Another server may have probed meanwhile.
+      const { sending: state = {} } = await newsletter.read()
+      if (!maySend(state, dueMs, clock.nowMs())) return
+      await new PostRound(options, round, state, mustWait).run()
+    })
   }
 
   const pass = async (round: Round): Promise<void> => {
     if (!(await newsletter.read()).isOn) return
-    const posts = await readDuePosts()
-    const isDue =
-      (await newsletter.hasNews()) || (await isAnyDue({ due: () => readersOwed(posts) }))
-    if (isDue) await sendAll(round)
+    try {
+      await sendDue(round)
+    } catch (error) {
+      if (!(error instanceof StoreError) || !newsletter.isUnsettled()) throw error
+      // Index queries can fail while a node is down. The next poll tries again, with no backoff.
+      const { nodeWait, posts } = await newsletter.read()
+      if (!posts.some(({ isMailed }) => isMailed) && !(await newsletter.hasNews())) return
+      await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, 0), isStalled: true })
+    }
   }
 
   return createRounds(options, 'new posts wait to be mailed, and are tried again', pass)

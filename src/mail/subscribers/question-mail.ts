@@ -1,8 +1,16 @@
 /** Asks the owners of addresses that were typed into the form whether they want new posts by mail. */
 
 import { limits } from '../../kernel/limits.ts'
-import { createRounds, type MailRounds, type Round } from '../rounds.ts'
-import { deliverAll, isAnyDue, type Duty, type SubscriberMailOptions } from './delivering.ts'
+import { createRounds, withLease, type MailRounds, type Round } from '../rounds.ts'
+import { connectionsMax } from '../side-by-side.ts'
+import {
+  deliverAll,
+  failuresInRowMax,
+  isAnyDue,
+  type Duty,
+  type Failure,
+  type SubscriberMailOptions,
+} from './delivering.ts'
 
 /** How often addresses that nobody has confirmed are looked for. */
 const forgetEveryMs = 3_600_000
@@ -11,9 +19,19 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
   const { blog, letters, clock } = options
   const { subscribers } = blog
   let forgottenMs = -Infinity
+  let failuresInRow = 0
+  let connections = connectionsMax
+
+  /** Exponential backoff. @returns null if the email is not retried. */
+  const retryMs = (failure: Failure | undefined, askedMs: number): number | null => {
+    if (failure === undefined || failure.isMailboxMissing) return null
+    const waitedMs = Math.max(limits.mailRetryMs, clock.nowMs() - askedMs)
+    const longestMs = failure.kind === 'unavailable' ? limits.mailAwayMsMax : Infinity
+    return clock.nowMs() + Math.min(waitedMs, longestMs)
+  }
 
   const duty: Duty = {
-    work: blog.newsletter.questionWork,
+    connections: () => connections,
     due: () => subscribers.due('question', clock.nowMs()),
     async send(subscriber, deliver) {
       const { reader, email, question, askedMs } = subscriber
@@ -23,16 +41,27 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
         return false
       }
       const isStale = clock.nowMs() - askedMs > limits.letterMsMax
-      const outcome = isStale
-        ? undefined
-        : await deliver(await letters.question(subscriber), email, askedMs)
-      await subscribers.note(reader, { question: { ...question, dueMs: outcome?.againMs ?? null } })
+      const failure = isStale ? undefined : await deliver(await letters.question(subscriber), email)
+      failuresInRow = failure === undefined || failure.isAboutMailbox ? 0 : failuresInRow + 1
+      if (failuresInRow > 0) connections = 1
+      await subscribers.note(reader, {
+        question: { ...question, dueMs: retryMs(failure, askedMs) },
+      })
       return true
     },
   }
 
+  const sendAll = async (round: Round): Promise<void> => {
+    failuresInRow = 0
+    connections = connectionsMax
+    const isOver = (): boolean => round.isOver() || failuresInRow >= failuresInRowMax
+    await deliverAll(options, { ...round, isOver }, duty)
+    if (isOver()) round.rest(limits.mailRetryMs)
+  }
+
   const pass = async (round: Round): Promise<void> => {
-    if (await isAnyDue(duty)) await deliverAll(options, round, duty)
+    if (await isAnyDue(duty))
+      await withLease(blog.newsletter.questionWork, clock, () => sendAll(round))
     if (clock.monotonicMs() - forgottenMs < forgetEveryMs) return
     forgottenMs = clock.monotonicMs()
     await subscribers.forgetUnconfirmed()

@@ -1,6 +1,7 @@
 /** New posts by mail: a part of `Blog` (`blog.ts`). */
 
-import type { Announcement } from '../../../buckets/sites/newsletter.ts'
+import type { MissedPost } from '../../../buckets/sites/missed-posts.ts'
+import type { Announcement, NodeWait, SendingState } from '../../../buckets/sites/newsletter.ts'
 import type {
   Delivery,
   Frequency,
@@ -8,11 +9,19 @@ import type {
   Question,
   Subscription,
 } from '../../../buckets/sites/subscriber.ts'
-import type { SharedWork } from './comment-verbs.ts'
+import type { BoundedCount, SharedWork } from './comment-verbs.ts'
 import type { NoteSteps } from './copy-verbs.ts'
 import type { PostView } from './post-view.ts'
 
-export type { Announcement, Frequency, LetterShelf, Subscription }
+export type {
+  Announcement,
+  Frequency,
+  LetterShelf,
+  MissedPost,
+  NodeWait,
+  SendingState,
+  Subscription,
+}
 
 export type SubscriberState = Subscription | 'unconfirmed'
 
@@ -28,6 +37,12 @@ export interface Subscriber {
   readonly askedMs: number
   readonly question: Question | undefined
   readonly delivery: Delivery
+  readonly missed?: readonly MissedPost[]
+  readonly importedMs?: number
+  /** `atMs` of a post that was rejected under an older server, which recorded no missed posts. */
+  readonly legacyRejectedMs?: number
+  /** Dropped by this blog, as opposed to imported as undeliverable. */
+  readonly isRestorable?: boolean
 }
 
 /** A subscriber of another program. */
@@ -42,6 +57,8 @@ export interface LetterProgress {
   readonly toldMs?: number
   readonly question?: Question
   readonly delivery?: Delivery
+  /** Merged into the stored list. */
+  readonly missed?: readonly MissedPost[]
   /** The address is refused for good. */
   readonly isDropped?: boolean
 }
@@ -67,16 +84,40 @@ export interface Subscribers {
   due(shelf: LetterShelf, untilMs: number): AsyncIterable<string>
   /** Does nothing where the subscriber was erased meanwhile. */
   note(reader: string, progress: LetterProgress): Promise<void>
+  /**
+   * Resubscribes one dropped subscriber, or all. An unsubscribe or an erasure wins, even a concurrent one.
+   *
+   * @returns how many were restored.
+   */
+  restore(reader?: string): Promise<number>
+  /** Queues a post for the active subscribers who missed it. Call `Newsletter.renew` first. @returns their number. */
+  resend(post: Announcement): Promise<number>
+  /** Active subscribers who are waiting for the post or have missed it. Weekly ones count only after a failure. */
+  countUndelivered(post: Announcement): Promise<BoundedCount>
   /** Deletes addresses that nobody has confirmed within a month. */
   forgetUnconfirmed(): Promise<void>
+}
+
+export interface NewsletterState {
+  readonly isOn: boolean
+  /** Posts of the last weeks, the earliest first. */
+  readonly posts: readonly Announcement[]
+  readonly sending?: SendingState
+  readonly nodeWait?: NodeWait
 }
 
 export interface Newsletter {
   /** Sending posts, and sending questions: one server at a time does each. */
   readonly postWork: SharedWork
   readonly questionWork: SharedWork
-  /** Posts of the last weeks, the earliest first. */
-  read(): Promise<{ readonly isOn: boolean; readonly posts: readonly Announcement[] }>
+  read(): Promise<NewsletterState>
+  /** Replaces the given parts; null removes one. */
+  saveStatus(status: {
+    readonly sending?: SendingState
+    readonly nodeWait?: NodeWait | null
+  }): Promise<void>
+  /** Restarts the five days in which an announced post is delivered. */
+  renew(id: string): Promise<void>
   turn(isOn: boolean, by: string): Promise<void>
   /** Whether a post has appeared that is not announced yet. */
   hasNews(): Promise<boolean>

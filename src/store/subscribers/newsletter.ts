@@ -61,7 +61,9 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     options.queue.run(`${newsletters.type}/${newsletterKey}`, async () => {
       const before = await objects.read(newsletters, newsletterKey, 'edit')
       const next = make(before?.value ?? neverOn)
-      const posts = next.posts.filter(({ atMs }) => clock.nowMs() - atMs < announcedMs)
+      const posts = next.posts.filter(
+        ({ atMs, renewedMs = atMs }) => clock.nowMs() - renewedMs < announcedMs,
+      )
       await objects.putUnion(newsletters, newsletterKey, { ...next, posts }, before)
     })
 
@@ -115,9 +117,33 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     hasNews: async () => (await unannounced(await read())).length > 0,
 
     async read() {
-      const { isOn, posts } = await read()
-      return { isOn: isOn.value, posts: posts.toSorted((a, b) => a.atMs - b.atMs) }
+      const { isOn, posts, sending, nodeWait } = await read()
+      return {
+        isOn: isOn.value,
+        posts: posts.toSorted((a, b) => a.atMs - b.atMs),
+        ...(sending && { sending: sending.value }),
+        ...(nodeWait?.value && { nodeWait: nodeWait.value }),
+      }
     },
+
+    saveStatus: ({ sending, nodeWait }) =>
+      change((known) => {
+        const seen = [known.sending?.clock ?? 0, known.nodeWait?.clock ?? 0]
+        const write = { clock: nextClock(clock.nowMs(), seen), by: '' }
+        return {
+          ...known,
+          ...(sending !== undefined && { sending: { ...write, value: sending } }),
+          ...(nodeWait !== undefined && { nodeWait: { ...write, value: nodeWait } }),
+        }
+      }),
+
+    renew: (id) =>
+      change((known) => ({
+        ...known,
+        posts: known.posts.map((post) =>
+          post.id === id ? { ...post, renewedMs: clock.nowMs() } : post,
+        ),
+      })),
 
     async turn(value, by) {
       await change((known) => {
@@ -137,7 +163,12 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
         const merged = await readListed(id)
         if (merged === undefined) continue
         const first = await firstPublic(merged.value)
-        news.push({ id, isMailed: first !== undefined && isNew(first, sinceMs(known)) })
+        const isMailed = first !== undefined && isNew(first, sinceMs(known))
+        news.push({
+          id,
+          isMailed,
+          ...(isMailed && { publishedMs: Math.max(first.savedAtMs, dateMs(first.fields)) }),
+        })
       }
       if (news.length > 0) await add(news)
     },

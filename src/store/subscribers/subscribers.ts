@@ -7,11 +7,13 @@
 import { rangeOf, timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { pruneMissedPosts } from '../../../buckets/sites/missed-posts.ts'
 import { readerOf } from '../../../buckets/sites/reader.ts'
 import {
   isErasedSubscriber,
   isFrequency,
   letterField,
+  missedField,
   questionsMax,
   subscriberField,
   subscriberObject,
@@ -22,19 +24,27 @@ import {
   type SubscriberValue,
   type Subscription,
 } from '../../../buckets/sites/subscriber.ts'
-import { ahead, Listeners } from '../../kernel/async.ts'
+import { ahead, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { NoteSteps } from '../blog/copy-verbs.ts'
-import type { LetterShelf, Subscriber, Subscribers } from '../blog/subscriber-verbs.ts'
+import type {
+  Announcement,
+  LetterShelf,
+  Subscriber,
+  Subscribers,
+} from '../blog/subscriber-verbs.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { removeObjects } from '../objects/remove.ts'
 
 /** Questions are counted for this long, and an address that nobody confirms is kept no longer. */
 const monthMs = 30 * 86_400_000
+/** Marks a subscription that an administrator restored, which is not the owner's own choice. */
+const byRestore = '(restore)'
+const undeliveredCountMax = 1_000
 
 const nobody: SubscriberValue = { schema: 1, email: '', toldMs: 0, askedMs: [] }
 
@@ -81,7 +91,12 @@ export function openSubscribers(core: StoreCore): Subscribers {
       if (delta === undefined) return undefined
       const merged = subscribers.merge(known, { ...known, ...delta })
       // A delivery record can quote the email address.
-      const next = isErasedSubscriber(merged) ? withoutPersonalData(merged) : merged
+      const next = isErasedSubscriber(merged)
+        ? withoutPersonalData(merged)
+        : {
+            ...merged,
+            ...(merged.missed && { missed: pruneMissedPosts(merged.missed, clock.nowMs()) }),
+          }
       if (known === nobody) await note?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
       return (await objects.putUnion(subscribers, key, next, before)).value
     })
@@ -93,6 +108,42 @@ export function openSubscribers(core: StoreCore): Subscribers {
   }
   const due = (shelf: LetterShelf, untilMs: number): AsyncIterable<string> =>
     readersIn(letterField, { from: `${shelf}/`, to: `${shelf}/${timeDigits(untilMs)}0` })
+
+  /** @returns for how many readers `update` returned true. */
+  const updateAll = async (
+    readers: Iterable<string> | AsyncIterable<string>,
+    update: (reader: string) => Promise<boolean>,
+  ): Promise<number> => {
+    let count = 0
+    const retrying = (reader: string) => retryWhileBusy(clock, () => update(reader))
+    for await (const isCounted of ahead(readers, limits.storeConcurrency, retrying))
+      count += Number(isCounted)
+    return count
+  }
+
+  const restoreOne = async (reader: string): Promise<boolean> => {
+    const written = await change(reader, 'skip', (known, register) => {
+      if (!isRestorable(known)) return undefined
+      const frequency = known.delivery?.value.frequency ?? known.question?.value.frequency ?? 'each'
+      return { subscription: replaceSubscription(known, register(frequency, byRestore)) }
+    })
+    return isFrequency(written?.subscription?.value)
+  }
+
+  const resendOne = async (reader: string, { id, atMs }: Announcement): Promise<boolean> => {
+    let isWaiting = false
+    const written = await change(reader, 'skip', (known) => {
+      if (!isFrequency(subscriptionState(known))) return undefined
+      isWaiting = known.toldMs < atMs
+      const record = known.missed?.find((post) => post.id === id)
+      const hasMissed =
+        record?.isSent === false || (isLegacyRejection(known) && known.toldMs === atMs)
+      if (!hasMissed) return undefined
+      const sinceMs = nextClock(clock.nowMs(), [record?.sinceMs ?? 0])
+      return { missed: [{ id, sinceMs, failures: 0, retryMs: clock.nowMs(), isSent: false }] }
+    })
+    return written !== undefined || isWaiting
+  }
 
   return {
     due,
@@ -137,7 +188,18 @@ export function openSubscribers(core: StoreCore): Subscribers {
       const subscription = { value: state, clock: 0, by: ownNames.importer }
       const make = (known: SubscriberValue): ReturnType<Change> => {
         if (known.subscription === undefined) {
-          return { email, createdMs, subscription, toldMs: clock.nowMs() }
+          return {
+            email,
+            createdMs,
+            subscription,
+            toldMs: clock.nowMs(),
+            importedMs: clock.nowMs(),
+          }
+        }
+        const { value, by } = known.subscription
+        const isOwnersChoice = value !== 'dropped' && by !== byRestore && by !== ownNames.importer
+        if (state === 'left' && value !== 'left' && !isOwnersChoice) {
+          return { subscription: replaceSubscription(known, subscription) }
         }
         if (known.subscription.clock > 0) return undefined
         const merged = subscribers.merge(known, { ...nobody, subscription })
@@ -169,15 +231,46 @@ export function openSubscribers(core: StoreCore): Subscribers {
       }
     },
 
-    async note(reader, { toldMs = 0, question, delivery, isDropped = false }) {
-      await change(reader, 'skip', (known, register) => ({
-        toldMs,
-        ...(question && { question: register(question) }),
-        ...(delivery && { delivery: register(delivery) }),
-        ...(isDropped && isFrequency(known.subscription?.value)
-          ? { subscription: replaceSubscription(known, register('dropped')) }
-          : {}),
-      }))
+    async note(reader, { toldMs = 0, question, delivery, missed = [], isDropped = false }) {
+      await change(reader, 'skip', (known, register) => {
+        const frequency = subscriptionState(known)
+        const reply = (delivery ?? known.delivery?.value)?.reply ?? ''
+        return {
+          toldMs,
+          ...(question && { question: register(question) }),
+          ...(delivery && { delivery: register(delivery) }),
+          ...(missed.length > 0 && { missed }),
+          ...(isDropped &&
+            isFrequency(frequency) && {
+              subscription: replaceSubscription(known, register('dropped')),
+              delivery: register({ againMs: null, reply, frequency }),
+            }),
+        }
+      })
+    },
+
+    restore: (reader) =>
+      updateAll(
+        reader === undefined ? readersIn(subscriberField, rangeOf('dropped')) : [reader],
+        restoreOne,
+      ),
+
+    async resend(post) {
+      // Reads every subscriber, because no index lists the rejections under older servers.
+      const resendTo = (state: Subscription): Promise<number> =>
+        updateAll(readersIn(subscriberField, rangeOf(state)), (reader) => resendOne(reader, post))
+      return (await resendTo('each')) + (await resendTo('weekly'))
+    },
+
+    async countUndelivered({ id, atMs }) {
+      const readers = new Set<string>()
+      for (const query of [due('each', atMs - 1), readersIn(missedField, { from: id, to: id })]) {
+        for await (const reader of query) {
+          if (readers.add(reader).size > undeliveredCountMax)
+            return { count: undeliveredCountMax, isMore: true }
+        }
+      }
+      return { count: readers.size, isMore: false }
     },
 
     async forgetUnconfirmed() {
@@ -195,6 +288,19 @@ export function openSubscribers(core: StoreCore): Subscribers {
   }
 }
 
+/** Somebody who was imported as undeliverable may also have unsubscribed at the previous provider. */
+function isRestorable({ email, subscription }: SubscriberValue): boolean {
+  return email !== '' && subscription?.value === 'dropped' && subscription.by !== ownNames.importer
+}
+
+/** After a 5yz reply to a recipient or a message, older servers moved the watermark to that post and stored only the reply. */
+function isLegacyRejection({ missed, delivery }: SubscriberValue): boolean {
+  const rejection = /^(?:(?:Message|Data command) failed: )?5\d\d/
+  return (
+    missed === undefined && delivery?.value.againMs === null && rejection.test(delivery.value.reply)
+  )
+}
+
 function showSubscriber(
   reader: string,
   value: SubscriberValue | undefined,
@@ -209,5 +315,9 @@ function showSubscriber(
     askedMs: value.askedMs[0] ?? 0,
     question: value.question?.value,
     delivery: value.delivery?.value ?? { againMs: null, reply: '' },
+    ...(value.missed && { missed: value.missed }),
+    ...(value.importedMs !== undefined && { importedMs: value.importedMs }),
+    ...(isLegacyRejection(value) && { legacyRejectedMs: value.toldMs }),
+    ...(isRestorable(value) && { isRestorable: true }),
   }
 }

@@ -24,6 +24,17 @@ describe('subscribers', () => {
       ),
       delivery: register(fc.record({ againMs: timeOrNull, reply: fc.constantFrom('', '451') })),
       erasures: fc.subarray(['A', 'B', 'C'], { minLength: 1 }),
+      importedMs: time,
+      missed: fc.array(
+        fc.record({
+          id: fc.constantFrom('A', 'B'),
+          sinceMs: time,
+          failures: time,
+          retryMs: timeOrNull,
+          isSent: fc.boolean(),
+        }),
+        { maxLength: 3 },
+      ),
       ofNewerVersion: time,
     },
     { requiredKeys: ['schema', 'email', 'toldMs', 'askedMs'] },
@@ -40,11 +51,25 @@ describe('subscribers', () => {
 })
 
 describe('announced posts', () => {
-  const post = fc.record({ id: fc.constantFrom('A', 'B', 'C'), atMs: time, isMailed: fc.boolean() })
-  const values: fc.Arbitrary<NewsletterValue> = fc.record({
-    schema: fc.constant(1 as const),
-    isOn: register(fc.boolean()),
-    posts: fc.array(post, { maxLength: 3 }),
-  })
+  const post = fc.record(
+    {
+      id: fc.constantFrom('A', 'B', 'C'),
+      atMs: time,
+      isMailed: fc.boolean(),
+      publishedMs: time,
+      renewedMs: time,
+    },
+    { requiredKeys: ['id', 'atMs', 'isMailed'] },
+  )
+  const values: fc.Arbitrary<NewsletterValue> = fc.record(
+    {
+      schema: fc.constant(1 as const),
+      isOn: register(fc.boolean()),
+      posts: fc.array(post, { maxLength: 3 }),
+      sending: register(fc.record({ stalledMs: time })),
+      nodeWait: register(fc.option(fc.record({ untilMs: time, isStalled: fc.boolean() }))),
+    },
+    { requiredKeys: ['schema', 'isOn', 'posts'] },
+  )
   mergeLaws(mergeNewsletters, values)
 })

@@ -1,0 +1,243 @@
+/** One round of sending posts, by the server that holds the lease. */
+
+import { isDeepStrictEqual } from 'node:util'
+
+import { retryWhileBusy, sleep } from '../../kernel/async.ts'
+import { KeptAnswers } from '../../kernel/kept-answers.ts'
+import { limits } from '../../kernel/limits.ts'
+import type {
+  LetterProgress,
+  MissedPost,
+  PostView,
+  SendingState,
+  Subscriber,
+} from '../../store/blog/blog.ts'
+import type { Letter } from '../letters.ts'
+import type { Round } from '../rounds.ts'
+import { CircuitBreaker } from './circuit-breaker.ts'
+import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './delivering.ts'
+import { planEmail, type EmailPlan } from './email-plan.ts'
+import { countEmail, rateWaitMs } from './rate-limit.ts'
+import {
+  newestDueMs,
+  readSchedule,
+  waitingReaders,
+  type DuePost,
+  type Schedule,
+} from './schedule.ts'
+
+/** Posts and the lease are read again after this, so a withdrawal stops the delivery that soon. */
+const refreshMs = 1_000
+/** A longer wait for the sending rate ends the round. */
+const rateSleepMsMax = 2_000
+const backoffMsMax = 6 * 3_600_000
+/** A mailbox that is reported missing this often, over more than a day, is dropped without further evidence. */
+const missingReportsMax = 11
+/** A delivery that is still making progress after this gets another five days. */
+const renewAfterMs = 86_400_000
+
+export class PostRound {
+  readonly #options: SubscriberMailOptions
+  readonly #round: Round
+  readonly #mustWait: (schedule: Schedule) => boolean
+  readonly #breaker: CircuitBreaker
+  readonly #schedules: KeptAnswers<Schedule>
+  readonly #posts: KeptAnswers<PostView | undefined>
+  readonly #templates: KeptAnswers<(reader: string) => Letter>
+  /** What this round has stored: while nodes are down, a read may not show it. By reader, and by `reader/post`. */
+  readonly #watermarks = new Map<string, number>()
+  readonly #missed = new Map<string, MissedPost>()
+  #saved: SendingState
+  #recent: NonNullable<SendingState['recent']>
+  #hasLease = true
+  #isStopped = false
+
+  /** @param mustWait - whether sending has to wait for nodes that are down. */
+  constructor(
+    options: SubscriberMailOptions,
+    round: Round,
+    state: SendingState,
+    mustWait: (schedule: Schedule) => boolean,
+  ) {
+    const { clock } = options
+    this.#options = options
+    this.#round = round
+    this.#mustWait = mustWait
+    this.#breaker = new CircuitBreaker(state, clock)
+    this.#schedules = new KeptAnswers(clock, { max: 1, ms: refreshMs })
+    this.#posts = new KeptAnswers(clock, { max: 100, ms: refreshMs })
+    this.#templates = new KeptAnswers(clock, { max: 8, ms: limits.mailLookMs })
+    this.#saved = state
+    this.#recent = state.recent ?? []
+  }
+
+  async run(): Promise<void> {
+    try {
+      await deliverAll(
+        this.#options,
+        { ...this.#round, isOver: () => this.#isOver() },
+        {
+          due: () => this.#due(),
+          send: (subscriber, deliver) => this.#serve(subscriber, deliver),
+          connections: () => this.#breaker.connections,
+        },
+      )
+      // Emails that a shutdown aborts say nothing about the provider.
+      if (!this.#round.isOver()) await this.#breaker.finish()
+    } finally {
+      await this.#saveState()
+    }
+  }
+
+  #isOver(): boolean {
+    return this.#round.isOver() || this.#isStopped || !this.#hasLease || this.#breaker.isOpen
+  }
+
+  async #saveState(): Promise<void> {
+    const { blog, log } = this.#options
+    const state = { ...this.#breaker.state, recent: this.#recent }
+    if (!this.#hasLease || isDeepStrictEqual(state, this.#saved)) return
+    await blog.newsletter.saveStatus({ sending: state })
+    if (state.pause?.probes === 0) {
+      log.write('warn', 'newsletter delivery is paused', { reply: state.pause.reply })
+    }
+    this.#saved = state
+  }
+
+  #schedule(): Promise<Schedule> {
+    const { newsletter } = this.#options.blog
+    return this.#schedules.of('', async () => {
+      // Two servers that took the lease concurrently find that out here.
+      this.#hasLease &&= await newsletter.postWork.take()
+      await this.#saveState()
+      const { isOn, posts } = await newsletter.read()
+      this.#isStopped ||= !isOn
+      return readSchedule(this.#options, posts)
+    })
+  }
+
+  async *#due(): AsyncGenerator<string> {
+    const { blog, clock } = this.#options
+    await blog.newsletter.announce()
+    this.#schedules.clear()
+    const schedule = await this.#schedule()
+    const { pause } = this.#breaker.state
+    // Probes alternate: bad mailboxes fail every retry, and greylisting fails every first attempt.
+    if (pause !== undefined && pause.probes % 2 === 1 && newestDueMs(schedule) <= pause.attemptMs) {
+      yield* blog.subscribers.due('retry', clock.nowMs())
+    }
+    yield* waitingReaders(blog.subscribers, schedule, clock.nowMs())
+  }
+
+  #note(reader: string, progress: LetterProgress): Promise<void> {
+    const { blog, clock } = this.#options
+    if (progress.toldMs !== undefined) this.#watermarks.set(reader, progress.toldMs)
+    for (const post of progress.missed ?? []) this.#missed.set(`${reader}/${post.id}`, post)
+    return retryWhileBusy(clock, () => blog.subscribers.note(reader, progress), this.#round.isOver)
+  }
+
+  #plan(stored: Subscriber, due: readonly DuePost[]): EmailPlan {
+    const { reader, toldMs, missed = [] } = stored
+    const subscriber = {
+      ...stored,
+      toldMs: Math.max(toldMs, this.#watermarks.get(reader) ?? 0),
+      missed: missed.map((post) => this.#missed.get(`${reader}/${post.id}`) ?? post),
+    }
+    return planEmail(
+      subscriber,
+      due,
+      this.#breaker.state.stalledMs ?? 0,
+      this.#options.clock.nowMs(),
+    )
+  }
+
+  /** @returns whether more may be due. */
+  async #serve(subscriber: Subscriber, deliver: Deliver): Promise<boolean> {
+    const { blog, clock, letters, rate } = this.#options
+    const { reader, email, state, delivery } = subscriber
+    const schedule = await this.#schedule()
+    if ((state !== 'each' && state !== 'weekly') || (delivery.againMs ?? 0) > clock.nowMs()) {
+      // The write removes the index entries of siblings.
+      await this.#note(reader, {})
+      return false
+    }
+    const plan = this.#plan(subscriber, schedule[state])
+    const found = await Promise.all(
+      plan.posts.map(({ id }) => this.#posts.of(id, () => blog.newsletter.post(id))),
+    )
+    const posts = found.filter((post) => post !== undefined)
+    if (posts.length === 0) {
+      const withdrawn = plan.posts.map((post) => ({ ...post, retryMs: null }))
+      await this.#note(reader, {
+        toldMs: plan.toldMs,
+        missed: [...plan.skipped, ...withdrawn],
+        ...(delivery.againMs !== null && { delivery: { ...delivery, againMs: null } }),
+      })
+      return false
+    }
+    const version = posts.map(({ id, revision }) => `${id}/${revision}`).join(' ')
+    const template = await this.#templates.of(version, () => letters.posts(posts))
+
+    const waitMs = rateWaitMs(this.#recent, rate, clock.nowMs())
+    this.#isStopped ||= waitMs > rateSleepMsMax || this.#mustWait(schedule)
+    if (this.#isOver()) return false
+    // The subscriber is read again later, and may have unsubscribed by then.
+    if (waitMs > 0) return sleep(clock, waitMs).then(() => true)
+    this.#recent = countEmail(this.#recent, rate, clock.nowMs())
+
+    const hasFailedAlone =
+      delivery.reply !== '' &&
+      (subscriber.missed ?? []).some((post) => !post.isSent && post.failures > 0)
+    await this.#breaker.attempt(
+      {
+        announcedMs: plan.isRetry ? 0 : plan.toldMs,
+        hasFailedAlone,
+        onIsolated: (...verdict) => this.#backOffOrDrop(reader, plan, ...verdict),
+      },
+      () => deliver(template(reader), email),
+      async (failure) => {
+        await this.#recordOutcome(reader, plan, failure)
+        if (failure === undefined) await this.#renew(plan, schedule[state])
+      },
+    )
+    return true
+  }
+
+  #recordOutcome(reader: string, plan: EmailPlan, failure: Failure | undefined): Promise<void> {
+    const isSent = failure === undefined
+    const retryMs = isSent ? null : this.#options.clock.nowMs() + limits.mailRetryMs
+    const recorded = isSent && !plan.isRetry ? [] : plan.posts
+    return this.#note(reader, {
+      toldMs: plan.toldMs,
+      missed: [...plan.skipped, ...recorded.map((post) => ({ ...post, isSent, retryMs }))],
+      delivery: { againMs: null, reply: failure?.reply ?? '' },
+    })
+  }
+
+  async #backOffOrDrop(
+    reader: string,
+    plan: EmailPlan,
+    failure: Failure,
+    isConclusive: boolean,
+  ): Promise<void> {
+    // In a long round, a retry may have succeeded since.
+    if (plan.posts.some(({ id }) => this.#missed.get(`${reader}/${id}`)?.isSent === true)) return
+    const failures = Math.max(...plan.posts.map((post) => post.failures)) + 1
+    const isDropped = failure.isMailboxMissing && (isConclusive || failures >= missingReportsMax)
+    const longestMs = failure.kind === 'unavailable' ? limits.mailAwayMsMax : backoffMsMax
+    const backoffMs = Math.min(limits.mailRetryMs * 2 ** (failures - 1), longestMs)
+    const retryMs = isDropped ? null : this.#options.clock.nowMs() + backoffMs
+    const missed = plan.posts.map((post) => ({ ...post, failures, retryMs }))
+    await this.#note(reader, { missed, isDropped })
+  }
+
+  async #renew(sent: EmailPlan, due: readonly DuePost[]): Promise<void> {
+    const { blog, clock } = this.#options
+    for (const { id, dueMs, renewedMs = 0 } of due) {
+      const isOld = clock.nowMs() - Math.max(dueMs, renewedMs) > renewAfterMs
+      if (!isOld || !sent.posts.some((post) => post.id === id)) continue
+      await blog.newsletter.renew(id)
+      this.#schedules.clear()
+    }
+  }
+}

@@ -1,0 +1,70 @@
+/** Which announced posts are due, and which subscribers are waiting for one. */
+
+import { limits } from '../../kernel/limits.ts'
+import { wallMs } from '../../kernel/time-zone.ts'
+import type { Announcement, Frequency, Subscribers } from '../../store/blog/blog.ts'
+import type { SubscriberMailOptions } from './delivering.ts'
+
+const hourMs = 3_600_000
+const weekMs = 168 * hourMs
+/** The first Sunday of 1970, at 08:00. */
+const firstSundayMs = 80 * hourMs
+const frequencies = ['each', 'weekly'] as const
+
+export interface DuePost extends Announcement {
+  readonly dueMs: number
+  /** Its delivery has made no progress for five days. */
+  readonly isExpired: boolean
+}
+
+/** The earliest first. */
+export type Schedule = Readonly<Record<Frequency, readonly DuePost[]>>
+
+/** The next Sunday at 08:00 in this time zone. */
+function weeklyMs(afterMs: number, zone: string): number {
+  const weeks = Math.floor((wallMs(afterMs, zone) - firstSundayMs) / weekMs) + 1
+  const sundayMs = firstSundayMs + weeks * weekMs
+  return sundayMs - (wallMs(sundayMs, zone) - sundayMs)
+}
+
+/** Leaves out posts that were withdrawn while they are due. */
+export async function readSchedule(
+  { blog, clock }: SubscriberMailOptions,
+  announced: readonly Announcement[],
+): Promise<Schedule> {
+  const schedule: Record<Frequency, DuePost[]> = { each: [], weekly: [] }
+  const mailed = announced.filter(({ isMailed }) => isMailed)
+  const zone = mailed.length === 0 ? 'UTC' : (await blog.settings()).timeZone
+  const nowMs = clock.nowMs()
+  for (const post of mailed) {
+    let isPublic: boolean | undefined
+    for (const frequency of frequencies) {
+      // An announcement may be ahead of this server's clock.
+      const dueMs = frequency === 'each' ? Math.min(post.atMs, nowMs) : weeklyMs(post.atMs, zone)
+      if (dueMs > nowMs) continue
+      const isExpired = nowMs - Math.max(dueMs, post.renewedMs ?? 0) > limits.letterMsMax
+      if (!isExpired) isPublic ??= (await blog.newsletter.post(post.id)) !== undefined
+      if (isPublic !== false) schedule[frequency].push({ ...post, dueMs, isExpired })
+    }
+  }
+  return schedule
+}
+
+/** @returns 0 if no post is due. */
+export function newestDueMs({ each, weekly }: Schedule): number {
+  return Math.max(0, ...[...each, ...weekly].map((post) => (post.isExpired ? 0 : post.dueMs)))
+}
+
+/** First attempts, then the retries that are due by `untilMs`. */
+export async function* waitingReaders(
+  subscribers: Subscribers,
+  schedule: Schedule,
+  untilMs: number,
+): AsyncGenerator<string> {
+  for (const frequency of frequencies) {
+    const newest = schedule[frequency].findLast(({ isExpired }) => !isExpired)
+    if (newest !== undefined) yield* subscribers.due(frequency, newest.atMs - 1)
+  }
+  yield* subscribers.due('again', untilMs)
+  yield* subscribers.due('retry', untilMs)
+}
