@@ -50,11 +50,11 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
     }
   }
   if (Object.keys(data).length > 0) merged['data'] = tidyData(data as PostData)
-  const body = mergeBodies(base, earlier, later)
+  const body = mergeText(base.fields.body, earlier.fields.body, later.fields.body)
   merged['body'] = body.text
-  const places = placesIn(base.fields.body)
-  const ranges = body.conflicts.map((conflict) =>
-    bodyConflict(conflict, { base, earlier, later }, places),
+  const locate = { base: locator(base), earlier: locator(earlier) }
+  const ranges = body.conflicts.flatMap((conflict) =>
+    bodyConflicts(conflict, locate, originOf(later, 'body')),
   )
   return {
     fields: merged as unknown as PostFields,
@@ -162,80 +162,59 @@ function mergeSets(
   return textSet([...kept, ...added])
 }
 
-function mergeBodies(
-  base: Side,
-  earlier: Side,
-  later: Side,
-): { readonly text: string; readonly conflicts: readonly TextConflict[] } {
-  return mergeText(base.fields.body, earlier.fields.body, later.fields.body)
+/** Lines of the body of a stored revision. */
+interface Excerpt {
+  readonly id: string
+  readonly range: Range
+  readonly text: string
 }
 
-/** Lines of a text, and where to find lines of the base in it. */
-interface Places {
-  readonly linesAt: (range: Range) => string
-  /** Undefined where the texts differ too much. */
-  readonly map: ((range: Range) => Range) | undefined
-}
+/** Returns lines of a side's body, and the corresponding lines of each of its revisions, latest first. */
+type Locator = (range: Range) => { readonly text: string; readonly excerpts: readonly Excerpt[] }
 
-/** Compares each text with the base only once: a merge may have hundreds of conflicts. */
-function placesIn(baseText: string): (text: string) => Places {
-  const known = new Map<string, Places>()
-  return (text) => {
-    const found = known.get(text)
-    if (found !== undefined) return found
-    const lines = splitLines(text)
-    const places: Places = {
-      linesAt: (range) => lines.slice(...range).join(''),
-      map: lineMap(baseText, text),
-    }
-    known.set(text, places)
-    return places
+/** Compares each body at most once: a merge may have hundreds of conflicts. */
+function locator({ fields: { body }, revisions }: Side): Locator {
+  const compare = () => ({
+    merged: splitLines(body),
+    sources: revisions.toReversed().map(({ id, fields }) => {
+      return { id, lines: splitLines(fields.body), map: lineMap(body, fields.body) }
+    }),
+  })
+  let compared: ReturnType<typeof compare> | undefined
+  return (wanted) => {
+    const { merged, sources } = (compared ??= compare())
+    const excerpts = sources.map(({ id, lines, map }) => {
+      const range: Range = map?.(wanted) ?? [0, lines.length]
+      return { id, range, text: lines.slice(...range).join('') }
+    })
+    return { text: merged.slice(...wanted).join(''), excerpts }
   }
 }
 
 /**
- * Makes a conflict that names real revisions, with line ranges in their texts. A side or a base that was
- * merged from several revisions has no stored text that an author could look at.
+ * A conflict refers to stored revisions, and a side that was merged from several has no stored body. So the conflict
+ * names the revision that contains the hidden lines. If no single one does, each that differs from the base gets one.
  */
-function bodyConflict(
+function bodyConflicts(
   conflict: TextConflict,
-  { base, earlier, later }: { readonly base: Side; readonly earlier: Side; readonly later: Side },
-  placesOf: (text: string) => Places,
-): OpenConflict {
-  const writer =
-    earlier.revisions.length < 2 ? undefined : writerOf(conflict, base, earlier, placesOf)
-  const lastBase = base.revisions.at(-1)
-  const baseRange =
-    lastBase === undefined || base.revisions.length < 2
-      ? conflict.base
-      : placesOf(lastBase.fields.body).map?.(conflict.base)
-  return makeConflict({
-    field: 'body',
-    base: lastBase?.id ?? null,
-    hidden: writer?.id ?? originOf(earlier, 'body'),
-    shown: originOf(later, 'body'),
-    range: {
-      base: baseRange ?? conflict.base,
-      hidden: writer?.range ?? conflict.earlier,
-      shown: conflict.later,
-    },
-  })
-}
-
-/** The latest of the merged revisions that changed these lines, and where they are in its text. */
-function writerOf(
-  conflict: TextConflict,
-  base: Side,
-  earlier: Side,
-  placesOf: (text: string) => Places,
-): { readonly id: string; readonly range: Range } | undefined {
-  const before = placesOf(base.fields.body).linesAt(conflict.base)
-  for (const { id, fields } of earlier.revisions.toReversed()) {
-    const places = placesOf(fields.body)
-    const range = places.map?.(conflict.base)
-    if (range !== undefined && places.linesAt(range) !== before) return { id, range }
-  }
-  return undefined
+  locate: { readonly base: Locator; readonly earlier: Locator },
+  shown: string,
+): readonly OpenConflict[] {
+  const before = locate.base(conflict.base)
+  const base = before.excerpts.find(({ text }) => text === before.text) ?? before.excerpts[0]
+  const lost = locate.earlier(conflict.earlier)
+  const exact = lost.excerpts.find(({ text }) => text === lost.text)
+  const changed = lost.excerpts.filter(({ text }) => text !== before.text)
+  const hidden = exact ? [exact] : [...new Map(changed.map((each) => [each.text, each])).values()]
+  return hidden.map(({ id, range }) =>
+    makeConflict({
+      field: 'body',
+      base: base?.id ?? null,
+      hidden: id,
+      shown,
+      range: { base: base?.range ?? conflict.base, hidden: range, shown: conflict.later },
+    }),
+  )
 }
 
 /** The new conflicts, and the older ones that neither side has settled. */
