@@ -154,7 +154,7 @@ export interface PostFields extends TextFields, Flags {
   readonly relations?: readonly Relation[]
   /** Absent: the post is at home here. */
   readonly carries?: Crosspost
-  /** When a deleted post was withdrawn: unlike a deletion, this hides edits that were made at the same time. */
+  /** When a deleted post was withdrawn: a concurrent edit does not turn it into a draft. */
   readonly withdrawn?: string
   /**
    * What feeds called it before an import brought it (`id` of Atom, `guid` of RSS): their readers know it by that name.
@@ -255,6 +255,11 @@ const stored = {
 } satisfies { readonly [Name in keyof PostFields]-?: z.ZodType }
 
 export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
+
+/** The same with further fields. */
+export function postFieldsWith<More>(more: { readonly [Name in keyof More]-?: z.ZodType<More[Name]> }): z.ZodType<PostFields & More> {
+  return z.looseObject({ ...stored, ...more }) as unknown as z.ZodType<PostFields & More>
+}
 
 export const allFieldNames = Object.keys(stored) as readonly (keyof PostFields)[]
 

@@ -26,6 +26,7 @@ import {
   erasedPost,
   joinRevisions,
   isReference,
+  pickVisibility,
   postSchema,
   erasedPlace,
   type Revision,
@@ -195,7 +196,8 @@ function joinHead(a: Head, b: Head): Head {
 
 function referenceTo(head: Revision): RevisionReference {
   const { id, parents, clock, savedAtMs } = head
-  return { schema: 1, id, parents, clock, savedAtMs, isReference: true }
+  const visibility = pickVisibility(head.fields)
+  return { schema: 1, id, parents, clock, savedAtMs, isReference: true, visibility }
 }
 
 const slugKeyOf = (held: HeldSlug): string => `${String(held.sinceMs)} ${held.slug}`
@@ -301,6 +303,8 @@ function placesOf(head: Head, id: string, isSplit: boolean): readonly string[] {
   const isAhead = status === 'published' && publishedAtMs > head.savedAtMs
   return [
     at(status),
+    // A deletion and a concurrent edit merge to a draft, although neither head is one.
+    ...(isSplit && status === 'deleted' ? [at('draft')] : []),
     ...(isAhead ? [inOrderOf('scheduled', publishedAtMs, id)] : []),
     ...(status === 'published' && unlisted ? [at('unlisted')] : []),
     ...(isSplit || head.conflicts.length > 0 ? [at('conflict')] : []),

@@ -12,6 +12,7 @@ import {
   clockSchema,
   hashSchema,
   timeMsSchema,
+  timeTextSchema,
   jsonCodec,
   erasedShelf,
   newestFirst,
@@ -24,7 +25,7 @@ import { hashId } from '../canonical-json.ts'
 import {
   normaliseFields,
   postFieldNameSchema,
-  postFieldsSchema,
+  postFieldsWith,
   defaultFields,
   type PostFields,
 } from '../post-fields.ts'
@@ -46,13 +47,52 @@ export interface OpenConflict extends ConflictPlace {
   }
 }
 
+/** The request of a save. */
+export interface Edit {
+  /** Ids of the revisions that it is based on, sorted. */
+  readonly base: readonly string[]
+  readonly input: Partial<PostFields>
+  /** `replace`: PUT; `change`: PATCH. */
+  readonly mode: 'replace' | 'change'
+  /** Ids of the conflicts that it resolves. */
+  readonly resolves: readonly string[]
+  /** Retractions that count as new even if the base has them already. */
+  readonly retracts: readonly string[]
+  /** Random: distinguishes it from an equal request. */
+  readonly nonce: string
+}
+
+/** What merges need to know. It is stored among the fields, where older versions include it in the revision id. */
+interface MergeMetadata {
+  /** The tags of each retraction that is in effect (`retractions.ts`). */
+  readonly retractions?: Readonly<Record<string, readonly string[]>>
+}
+
+export interface RevisionFields extends PostFields, MergeMetadata {}
+
+const visibilityNames = ['status', 'publishedAt', 'unlisted', 'commentsClosed', 'retractions'] as const
+
+/** The fields that retractions change. */
+export type Visibility = Pick<RevisionFields, (typeof visibilityNames)[number]>
+
+export function pickVisibility(fields: RevisionFields): Visibility {
+  const present = visibilityNames.filter((name) => name in fields)
+  return Object.fromEntries(present.map((name) => [name, fields[name]])) as unknown as Visibility
+}
+
+/** Keeps fields that a newer version has added. */
+export function withoutMetadata(fields: RevisionFields): PostFields {
+  const { retractions: _tags, ...content } = fields
+  return content
+}
+
 /** A saved version of a post. `id`: SHA-256 of {schema, parents, fields, author, conflicts} as canonical JSON. */
 export interface Revision {
   readonly schema: 1
   readonly id: string
   /** Sorted. Empty at creation. */
   readonly parents: readonly string[]
-  readonly fields: PostFields
+  readonly fields: RevisionFields
   /** Who saved it (token or author name); `merge` for a merge made by a server. */
   readonly author: string
   readonly conflicts: readonly OpenConflict[]
@@ -90,11 +130,13 @@ export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
     .exactOptional(),
 })
 
+const retractionsSchema = z.record(z.string(), z.array(z.string())).exactOptional()
+
 export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   schema: z.literal(1),
   id: hashSchema,
   parents: z.array(hashSchema),
-  fields: postFieldsSchema,
+  fields: postFieldsWith<MergeMetadata>({ retractions: retractionsSchema }),
   author: z.string(),
   conflicts: z.array(openConflictSchema),
   clock: clockSchema,
@@ -167,6 +209,8 @@ export interface RevisionReference extends Lineage {
   readonly schema: 1
   readonly savedAtMs: number
   readonly isReference: true
+  /** Keeps its retractions in effect while the revision is unreadable. Older versions do not write it. */
+  readonly visibility?: Visibility
 }
 
 /** A slug that the post has or had. The claims in `slugs` are derived from it. */
@@ -207,6 +251,13 @@ const referenceSchema: z.ZodType<RevisionReference> = z.looseObject({
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   isReference: z.literal(true),
+  visibility: z.looseObject({
+    status: z.enum(['draft', 'published', 'deleted']),
+    publishedAt: timeTextSchema.nullable(),
+    unlisted: z.boolean().exactOptional(),
+    commentsClosed: z.boolean().exactOptional(),
+    retractions: retractionsSchema,
+  }).exactOptional(),
 })
 
 export const postSchema: z.ZodType<PostValue> = z.looseObject({

@@ -2,7 +2,7 @@
  * Merges the fields of two saves that are based on the same revision. Pure.
  *
  * Invariants: if one side changed a field, its value is taken; if both did, the later side is shown, and a
- * conflict names the other one. A deletion never hides an edit that was made at the same time; a withdrawal always does.
+ * conflict names the other one. Retractions are the exception (`merge-visibility.ts`).
  * Not here: which revision is the base (`view.ts`).
  */
 
@@ -14,11 +14,13 @@ import { mergeRelations } from '../relations.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
 import { lineMap, mergeText, type TextConflict } from '../text/merge-text.ts'
 import { conflictPlace, dataPart, nameInData, valueIn } from './changed-fields.ts'
-import { makeConflict, type OpenConflict } from './schema.ts'
+import { chooseVisibility, type Choice } from './merge-visibility.ts'
+import { mergeTags } from './retractions.ts'
+import { makeConflict, type OpenConflict, type RevisionFields } from './schema.ts'
 
 /** A save, or several that were merged into one. */
 export interface Side {
-  readonly fields: PostFields
+  readonly fields: RevisionFields
   readonly conflicts: readonly OpenConflict[]
   /** The revisions that it was merged from, ascending by (clock, id). */
   readonly revisions: readonly { readonly id: string; readonly fields: PostFields }[]
@@ -57,28 +59,16 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
     bodyConflicts(conflict, locate, originOf(later, 'body')),
   )
   return {
-    fields: merged as unknown as PostFields,
+    fields: mergeTags(merged as unknown as PostFields, base.fields, [earlier.fields, later.fields]),
     conflicts: stillOpen(base, earlier, later, [...found, ...ranges]),
     revisions: [...earlier.revisions, ...later.revisions],
     origins,
   }
 }
 
-interface Choice {
-  readonly value: unknown
-  readonly shown: Side
-  /** The side that loses its change; undefined where none does. */
-  readonly hidden: Side | undefined
-}
-
-function chooseField(name: string, base: Side, earlier: Side, later: Side): Choice {
-  const withdrawer = withdrawnBy(base, earlier, later)
-  if (withdrawer !== undefined && (name === 'status' || name === 'withdrawn')) {
-    return { value: fieldOfSide(withdrawer, name), shown: withdrawer, hidden: undefined }
-  }
-  if (name === 'status') return chooseStatus(base, earlier, later)
-  const hider = name === 'unlisted' ? publishedByLinkOnly(earlier, later) : undefined
-  if (hider !== undefined) return { value: true, shown: hider, hidden: undefined }
+function chooseField(name: string, base: Side, earlier: Side, later: Side): Choice<Side> {
+  const retracted = chooseVisibility(name, base.fields, [earlier, later])
+  if (retracted !== undefined) return retracted
   const ours = fieldOfSide(earlier, name)
   const old = fieldOfSide(base, name)
   const theirs = fieldOfSide(later, name)
@@ -106,49 +96,6 @@ function chooseField(name: string, base: Side, earlier: Side, later: Side): Choi
   // Conflicts in the body are found line by line.
   const hidden = isSameJson(ours, old) || name === 'body' ? undefined : earlier
   return { value: theirs, shown: later, hidden }
-}
-
-/** The side that withdrew the post since the base; if both did, the one with the later time. */
-function withdrawnBy(base: Side, earlier: Side, later: Side): Side | undefined {
-  const timeOf = ({ fields: { withdrawn = '' } }: Side): string =>
-    withdrawn === base.fields.withdrawn ? '' : withdrawn
-  const ours = timeOf(earlier)
-  const theirs = timeOf(later)
-  if (ours === '' && theirs === '') return undefined
-  return ours > theirs ? earlier : later
-}
-
-/** The side that has the post published for its link alone, while the other has it unpublished: neither has listed it. */
-function publishedByLinkOnly(...sides: readonly Side[]): Side | undefined {
-  const [published, other] = sides.filter(({ fields }) => fields.status === 'published')
-  return other === undefined && published?.fields.unlisted === true ? published : undefined
-}
-
-/** If one side deleted the post and the other edited it, the edit wins, whichever was later. */
-function chooseStatus(base: Side, earlier: Side, later: Side): Choice {
-  const ours = earlier.fields.status
-  const old = base.fields.status
-  const theirs = later.fields.status
-  if (ours === theirs) return { value: ours, shown: earlier, hidden: undefined }
-  const isDeletedBy = (status: string): boolean => status === 'deleted' && old !== 'deleted'
-  if (isDeletedBy(ours)) {
-    return hasChanged(base, later)
-      ? { value: theirs, shown: later, hidden: earlier }
-      : { value: ours, shown: earlier, hidden: undefined }
-  }
-  if (isDeletedBy(theirs)) {
-    return hasChanged(base, earlier)
-      ? { value: ours, shown: earlier, hidden: later }
-      : { value: theirs, shown: later, hidden: undefined }
-  }
-  if (theirs === old) return { value: ours, shown: earlier, hidden: undefined }
-  return { value: theirs, shown: later, hidden: ours === old ? undefined : earlier }
-}
-
-function hasChanged(base: Side, side: Side): boolean {
-  return fieldNames(base, side).some(
-    (name) => !isSameJson(fieldOfSide(base, name), fieldOfSide(side, name)),
-  )
 }
 
 /** Keeps what either side added, and drops what either removed; adding wins over removing. */

@@ -6,26 +6,29 @@
  *     post ──neededBases──▶ ids of revisions ──(read them, and ask again, until none is missing)──▶ view
  *
  * Invariants: a view depends on the heads alone, unless it is pending. A pending view shows only the latest
- * head that can be read, and must not be saved, nor anything derived from it.
+ * head that can be read, under the retractions of all heads. It must not be saved, nor anything derived from it.
  * Not here: how two texts become one (`three-fields.ts`, `../text`).
  */
 
 import { assert } from '../../src/kernel/errors.ts'
 import { ownNames } from '../../src/kernel/own-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
-import { defaultFields, type PostFields } from '../post-fields.ts'
-import { graphOf, inOrder, nearestCommon, provenAmong, type Graph } from './graph.ts'
+import { isSameJson } from '../canonical-json.ts'
+import { defaultFields } from '../post-fields.ts'
+import { graphOf, inOrder, nearestCommon, provenAmong, reach, type Graph } from './graph.ts'
+import { isLater, restrict } from './retractions.ts'
 import {
   makeRevision,
   isReference,
   type OpenConflict,
   type Revision,
+  type RevisionFields,
   type PostValue,
 } from './schema.ts'
 import { mergeSides, type Side } from './three-fields.ts'
 
 export interface View {
-  readonly fields: PostFields
+  readonly fields: RevisionFields
   /** Ascending by id. */
   readonly conflicts: readonly OpenConflict[]
   /** Ids of the heads whose text it holds, sorted; a pending view has one. Joined by `.` they are the post's `revision`. */
@@ -65,8 +68,11 @@ export function view(value: PostValue, bases: ReadonlyMap<string, Revision>): Vi
   if (shown.length === 0) return undefined
   const { fields, conflicts } = isPending ? heads.merging(shown)() : merge()
   const latest = value.heads.filter(({ id }) => heads.ids.includes(id))
+  const unmerged = latest
+    .filter(({ id }) => !shown.includes(id))
+    .flatMap((head) => (isReference(head) ? (bases.get(head.id)?.fields ?? head.visibility ?? []) : head.fields))
   return {
-    fields,
+    fields: unmerged.reduce(restrict, fields),
     conflicts,
     heads: shown.toSorted(compareText),
     clock: Math.max(...latest.map(({ clock }) => clock)),
@@ -159,9 +165,31 @@ class Heads {
     const nearest = nearestCommon(this.#graph, left, [right])
     for (const id of nearest.stubs) this.missing.add(id)
     const youngest = nearest.ids.at(-1)
-    if (youngest === undefined || nearest.stubs.length > 0) return () => emptyBase
+    if (nearest.stubs.length > 0) return () => emptyBase
+    if (youngest === undefined) return this.#duplicateCreate(left, right)
     if (nearest.ids.length === 1 || depth === depthMax) return this.#sideOf(youngest)
     return this.merging(nearest.ids, depth + 1)
+  }
+
+  /**
+   * The base of sides without a common ancestor. A create that was retried on another server has two first revisions
+   * that differ only in the date that each server set. The later one is the base, so the retry changes nothing.
+   */
+  #duplicateCreate(left: readonly string[], right: string): () => Side {
+    const roots = (ids: readonly string[]): readonly (() => Side)[] =>
+      [...reach(this.#graph, ids)]
+        .filter((id) => this.#graph.known.get(id)?.parents.length === 0)
+        .sort(inOrder(this.#graph))
+        .map((id) => this.#sideOf(id))
+    const [ours, theirs] = [roots(left), roots([right])]
+    const undated = ({ fields }: Side): RevisionFields => ({ ...fields, publishedAt: null })
+    return () => {
+      for (const one of ours.map((read) => read())) {
+        const twin = theirs.map((read) => read()).find((other) => isSameJson(undated(one), undated(other)))
+        if (twin !== undefined) return isLater(one.fields, twin.fields) ? one : twin
+      }
+      return emptyBase
+    }
   }
 
   #sideOf(id: string): () => Side {

@@ -307,7 +307,7 @@ export const postEndpoints: readonly Endpoint[] = [
     at: 'DELETE /api/posts/{id}',
     summary: 'Delete a post.',
     details:
-      'It can be published again. An edit made beside it survives: the post stays, and a conflict says so.',
+      'It can be published again. If it was edited concurrently, it becomes a draft with a conflict instead.',
     run: (request) => save(request, 'change', () => Promise.resolve({ status: 'deleted' })),
   }),
 ]

@@ -3,12 +3,7 @@
 import { newestFirst } from '../../../buckets/lattice.ts'
 import { changedFields, nameInData, valueIn } from '../../../buckets/posts/changed-fields.ts'
 import { graphOf, reach } from '../../../buckets/posts/graph.ts'
-import type {
-  Revision,
-  OpenConflict,
-  PostFields,
-  PostValue,
-} from '../../../buckets/posts/schema.ts'
+import { withoutMetadata, type Revision, type OpenConflict, type PostFields, type PostValue } from '../../../buckets/posts/schema.ts'
 import { splitLines, type Range } from '../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../buckets/text/merge-text.ts'
 import { eachBounded } from '../../kernel/async.ts'
@@ -25,7 +20,7 @@ const cameInMax = 20
 
 export function showRevision(revision: Revision): RevisionView {
   const { id, parents, author, savedAtMs, fields, conflicts } = revision
-  return { id, parents, by: author, savedAt: isoTime(savedAtMs), fields, conflicts }
+  return { id, parents, by: author, savedAt: isoTime(savedAtMs), fields: withoutMetadata(fields), conflicts }
 }
 
 export function showConflicts(
@@ -64,7 +59,7 @@ class Lines {
 
 async function showConflict(
   history: History,
-  { value }: MergedPost,
+  { value, view }: MergedPost,
   conflict: OpenConflict,
   lines: Lines,
 ): Promise<ConflictView> {
@@ -105,7 +100,11 @@ async function showConflict(
     ...(part === undefined ? {} : { part }),
     base: conflict.base === null ? null : await side(conflict.base, base, range?.base),
     hidden: await side(conflict.hidden, hidden, range?.hidden),
-    shown: await side(conflict.shown, shown, range?.shown),
+    shown: {
+      ...(await side(conflict.shown, shown, range?.shown)),
+      // The merged status can be that of neither side.
+      ...(field === 'status' && { text: view.fields.status }),
+    },
     ...(at === undefined ? {} : { at }),
   }
 }

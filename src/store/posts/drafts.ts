@@ -24,6 +24,7 @@ import {
 } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { defaultFields, type TypedFields } from '../../../buckets/post-fields.ts'
+import { withoutMetadata } from '../../../buckets/posts/schema.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -81,7 +82,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       // While the post cannot be read, the text is kept all the same.
       const post = await options.source.read(postId, 'page').catch(ignoreStoreError)
       if (isErased(post)) throw new ErasedPostError(postId)
-      const fields = { ...defaultFields, ...post?.merged?.view.fields, ...checked }
+      const fields = { ...withoutMetadata(post?.merged?.view.fields ?? defaultFields), ...checked }
       const { id, basedOn, replaces, keeps = [], mark } = save
       const of = { postId, author }
       const value = await write(postId, author, (before, now) =>

@@ -2,7 +2,7 @@
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { knows, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
-import { isReference, type Revision, type PostValue } from '../../../buckets/posts/schema.ts'
+import { isReference, withoutMetadata, type Revision, type PostValue } from '../../../buckets/posts/schema.ts'
 import { formerOwner, owner, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -91,7 +91,10 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       return own && listRevisions({ history, cluster }, own.merged.value, page)
     },
 
-    revision: async (id, revision) => (await revisionOf(id, revision))?.fields,
+    async revision(id, revision) {
+      const found = await revisionOf(id, revision)
+      return found && withoutMetadata(found.fields)
+    },
 
     async revisionAt(id, revision) {
       const found = await revisionOf(id, revision)

@@ -11,19 +11,23 @@
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { eachFlag, eachTextField, normaliseFields } from '../../../buckets/post-fields.ts'
-import { untypedOf, type PostFields, type TypedFields } from '../../../buckets/post-fields.ts'
+import { isFlag } from '../../../buckets/post-fields.ts'
 import { addRevision, knows } from '../../../buckets/posts/bucket.ts'
+import { applyEdit } from '../../../buckets/posts/edit.ts'
+import { statedRetractions } from '../../../buckets/posts/retractions.ts'
 import { graphOf, reach } from '../../../buckets/posts/graph.ts'
 import {
   makeRevision,
   isReference,
+  type Edit,
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
 import { OperationError, ignoreStoreError } from '../../kernel/errors.ts'
 import { isHash } from '../../kernel/ids.ts'
+import { ownNames } from '../../kernel/own-names.ts'
+import type { Random } from '../../kernel/ports.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import type { CheckedPost } from '../blog/post-input.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
@@ -45,6 +49,7 @@ export interface SaveContext {
   readonly source: PostSource
   readonly history: History
   readonly cluster: ClusterState
+  readonly random: Random
   readonly nowMs: number
 }
 
@@ -70,20 +75,20 @@ export async function planSave(
   options: SaveOptions,
 ): Promise<AuthorsPlan> {
   const { parents, view } = await readBasis(context, current, options.ifMatch)
-  const fields = nextFields(view.fields, input, options, context.nowMs)
-  const resolves = new Set(options.resolves)
-  const conflicts = view.conflicts.filter((conflict) => !resolves.has(conflict.id))
-  const isSameText = isEqualFields(fields, view.fields)
-  if (isSameText && conflicts.length === view.conflicts.length) {
+  const edit = toEdit(parents, input, options, context)
+  const { fields, conflicts, isChanged } = applyEdit(view, edit, { author: options.by, savedAtMs: context.nowMs })
+  // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
+  // apply to the whole current post, sent back as it was read.
+  const isLatest = parents.join() === current.view.heads.join() && !current.view.isPending
+  const isEcho = isLatest && input.title !== undefined && input.body !== undefined
+  if (!isChanged && (edit.retracts.length === 0 || isEcho)) {
     return { kind: 'nothing', known: view.heads, own: view.heads }
   }
 
-  const { revisedAt: _before, ...changedNow } = fields
-  const dated = input.revisedAt === undefined ? changedNow : fields
   const make = (publishedAt: string | null): Revision =>
     makeRevision({
       parents,
-      fields: { ...dated, publishedAt },
+      fields: { ...fields, publishedAt },
       author: options.by,
       conflicts,
       // Later than everything that this server has seen, so that of two saves the later one is shown.
@@ -186,50 +191,12 @@ async function readParent(
   throw new OperationError('BLOG_NOT_A_REVISION', `${id} is not a revision of post ${value.id}`)
 }
 
-/** What becomes of a field that PUT leaves out. What nobody types is kept. */
-const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
-  title: 'reset',
-  body: 'reset',
-  ...eachTextField(() => 'reset'),
-  tags: 'reset',
-  status: 'reset',
-  kind: 'reset',
-  type: 'reset',
-  data: 'reset',
-  slug: 'kept',
-  aliases: 'kept',
-  relations: 'kept',
-  author: 'kept',
-  publishedAt: 'kept',
-  tagNames: 'kept',
-  // A program that knows nothing of one must not open comments, or list a post.
-  ...eachFlag(() => 'kept'),
-}
-
-function nextFields(
-  base: PostFields,
-  input: CheckedPost,
-  options: SaveOptions,
-  nowMs: number,
-): PostFields {
-  const { slug } = base
-  const stays = ([name]: [string, unknown]): boolean =>
-    whenAbsent[name as keyof TypedFields] === 'kept'
-  const kept = { ...Object.fromEntries(Object.entries(base).filter(stays)), ...untypedOf(base) }
-  const fields =
-    options.mode === 'change'
-      ? normaliseFields(input, base)
-      : normaliseFields({ ...kept, ...input })
-  const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
-  // Deleting a post of another site is final, because no text is lost with it.
-  const isOver = dated.carries !== undefined && dated.status === 'deleted'
-  return isOver ? { withdrawn: new Date(nowMs).toISOString(), ...dated } : dated
-}
-
-/** Sets the publication date of a published post that has none. */
-export function withPublication(fields: PostFields, nowMs: number): PostFields {
-  if (fields.status !== 'published' || fields.publishedAt !== null) return fields
-  return { ...fields, publishedAt: new Date(nowMs).toISOString() }
+function toEdit(base: readonly string[], input: CheckedPost, options: SaveOptions, { nowMs, random }: SaveContext): Edit {
+  const { mode, resolves = [], isForm = false, by } = options
+  // Imports and forms send values that nobody has touched, so only a change of these is a retraction.
+  const stated = by === ownNames.importer ? [] : statedRetractions(input, nowMs)
+  const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
+  return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }
 }
 
 /**
@@ -255,15 +222,4 @@ async function firstTry(
     }
   }
   return undefined
-}
-
-function isEqualFields(a: PostFields, b: PostFields): boolean {
-  const names = new Set([...Object.keys(a), ...Object.keys(b)]) as Set<keyof PostFields>
-  return [...names].every((name) => {
-    // Lists are absent where they are empty.
-    const one = a[name] ?? []
-    const other = b[name] ?? []
-    if (typeof one !== 'object') return one === other
-    return JSON.stringify(one) === JSON.stringify(other)
-  })
 }

@@ -3,6 +3,7 @@
 import { nextClock } from '../../../buckets/lattice.ts'
 import { defaultFields, normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
 import { knows } from '../../../buckets/posts/bucket.ts'
+import { withPublication } from '../../../buckets/posts/edit.ts'
 import {
   makeRevision,
   isReference,
@@ -18,7 +19,7 @@ import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { cameIn } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
-import { planSave, withPublication } from './post-save.ts'
+import { planSave } from './post-save.ts'
 import type { MergedPost } from './post-source.ts'
 import type { PostWriter, Written } from './post-writer.ts'
 
@@ -82,7 +83,7 @@ export function openPosts(options: PostsOptions): Posts {
       const written = await writer.update(
         id,
         async (current, nowMs) => {
-          const context = { source, history, cluster, nowMs }
+          const context = { source, history, cluster, random: options.random, nowMs }
           slugBefore = current.view.fields.slug
           const planned = await planSave(context, current, checked, save)
           known = planned.known

@@ -28,7 +28,7 @@ const publish: Act = { deed: 'publish', name: 'publish', look: 'strong' }
 const update: Act = { deed: 'keep', name: 'update', look: 'strong' }
 const remove: Act = { deed: 'delete', name: 'delete', look: 'danger' }
 
-/** Offered only where other sites may show the post: they learn nothing of a deletion that an edit undoes. */
+/** Offered only where other sites may show the post. It stays deleted even after a concurrent edit. */
 const withdraw: Act = { deed: 'withdraw', name: 'withdraw', look: 'danger' }
 
 /** Buttons by status; `far`: those in the menu "More". */

@@ -1,0 +1,85 @@
+/** Applies the request of a save to the version that it is based on. Pure. */
+
+import { eachFlag, eachTextField, linefeeds, normaliseFields } from '../post-fields.ts'
+import { untypedOf, type PostFields, type TypedFields } from '../post-fields.ts'
+import { isEdited, tagRetractions } from './retractions.ts'
+import { withoutMetadata, type Edit, type Revision } from './schema.ts'
+
+type Content = Pick<Revision, 'fields' | 'conflicts'>
+
+/** @returns `isChanged`: more than the tags of retractions differs from the base. */
+export function applyEdit(
+  base: Content,
+  edit: Edit,
+  { author, savedAtMs }: Pick<Revision, 'author' | 'savedAtMs'>,
+): Content & { readonly isChanged: boolean } {
+  const { input, mode, resolves, retracts } = edit
+  const before = withoutMetadata(base.fields)
+  const after = nextFields(before, input, mode, savedAtMs)
+  const resolved = new Set(resolves)
+  const conflicts = base.conflicts.filter(({ id }) => !resolved.has(id))
+  const isChanged = !isEqualFields(after, before) || conflicts.length < base.conflicts.length
+  const { revisedAt: _imported, ...changedNow } = after
+  const saved = input.revisedAt === undefined ? changedNow : after
+  // The same new content on the same base is a retry, and must make the same revision. A bare retraction can equal an
+  // earlier one that was reversed since, so each counts as new.
+  const request = isEdited(before, after) ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }] : edit.nonce
+  return { fields: tagRetractions(base.fields, saved, retracts, request), conflicts, isChanged }
+}
+
+/** What becomes of a field that PUT leaves out. What nobody types is kept. */
+const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
+  title: 'reset',
+  body: 'reset',
+  ...eachTextField(() => 'reset'),
+  tags: 'reset',
+  status: 'reset',
+  kind: 'reset',
+  type: 'reset',
+  data: 'reset',
+  slug: 'kept',
+  aliases: 'kept',
+  relations: 'kept',
+  author: 'kept',
+  publishedAt: 'kept',
+  tagNames: 'kept',
+  // A program that knows nothing of one must not open comments, or list a post.
+  ...eachFlag(() => 'kept'),
+}
+
+function nextFields(
+  base: PostFields,
+  input: Partial<PostFields>,
+  mode: Edit['mode'],
+  nowMs: number,
+): PostFields {
+  const { slug } = base
+  const stays = ([name]: [string, unknown]): boolean =>
+    whenAbsent[name as keyof TypedFields] === 'kept'
+  const kept = { ...Object.fromEntries(Object.entries(base).filter(stays)), ...untypedOf(base) }
+  const fields =
+    mode === 'change'
+      ? normaliseFields(input, base)
+      : normaliseFields({ ...kept, ...input })
+  const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
+  // Deleting a post of another site is final, because no text is lost with it.
+  const isOver = dated.carries !== undefined && dated.status === 'deleted'
+  return isOver ? { withdrawn: new Date(nowMs).toISOString(), ...dated } : dated
+}
+
+/** Sets the publication date of a published post that has none. */
+export function withPublication(fields: PostFields, nowMs: number): PostFields {
+  if (fields.status !== 'published' || fields.publishedAt !== null) return fields
+  return { ...fields, publishedAt: new Date(nowMs).toISOString() }
+}
+
+function isEqualFields(a: PostFields, b: PostFields): boolean {
+  const names = new Set([...Object.keys(a), ...Object.keys(b)]) as Set<keyof PostFields>
+  return [...names].every((name) => {
+    // Lists are absent where they are empty.
+    const one = a[name] ?? []
+    const other = b[name] ?? []
+    if (typeof one !== 'object') return one === other
+    return JSON.stringify(one) === JSON.stringify(other)
+  })
+}
