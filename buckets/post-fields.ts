@@ -256,7 +256,9 @@ const stored = {
 
 export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
 
-/** The same with further fields. */
+export const partialFieldsSchema = z.looseObject(stored).partial() as z.ZodType<Partial<PostFields>>
+
+/** The fields of a post, and further ones. */
 export function postFieldsWith<More>(more: { readonly [Name in keyof More]-?: z.ZodType<More[Name]> }): z.ZodType<PostFields & More> {
   return z.looseObject({ ...stored, ...more }) as unknown as z.ZodType<PostFields & More>
 }
@@ -358,11 +360,13 @@ function wellFormed(text: string): string {
 export interface Publication extends Pick<PostFields, 'status' | 'publishedAt'> {
   /** Its date is the moment of a save, by the clock of the server that took it: nobody scheduled it. */
   readonly isDatedBySave?: true
+  /** Only a save of it is readable, not the post itself: whether readers may see it is unknown. */
+  readonly isIncomplete?: true
 }
 
 /** Whether everybody may see a post: it is published, and was not scheduled for a time to come. */
 export function isPublic(post: Publication, nowMs: number): boolean {
-  if (post.status !== 'published') return false
+  if (post.status !== 'published' || post.isIncomplete === true) return false
   // Another server's clock may be ahead of ours.
   if (post.publishedAt === null || post.isDatedBySave === true) return true
   return Date.parse(post.publishedAt) <= nowMs

@@ -54,7 +54,8 @@ export function newPost(id: string, revision: Revision): PostValue {
     slugs: [],
     places: [],
   }
-  return revision.parents.length === 0 ? { ...value, startedBy: revision.author } : value
+  const isFirst = revision.parents.length === 0 && revision.fields.deferred === undefined
+  return isFirst ? { ...value, startedBy: revision.author } : value
 }
 
 /** Adds a revision, unless it is known. Heads that are its parents become ancestors; others stay heads. */

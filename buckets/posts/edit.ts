@@ -5,7 +5,7 @@ import { untypedOf, type PostFields, type TypedFields } from '../post-fields.ts'
 import { isEdited, tagRetractions } from './retractions.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
-type Content = Pick<Revision, 'fields' | 'conflicts'>
+export type Content = Pick<Revision, 'fields' | 'conflicts'>
 
 /** @returns `isChanged`: more than the tags of retractions differs from the base. */
 export function applyEdit(
@@ -24,7 +24,9 @@ export function applyEdit(
   // The same new content on the same base is a retry, and must make the same revision. A bare retraction can equal an
   // earlier one that was reversed since, so each counts as new.
   const request = isEdited(before, after) ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }] : edit.nonce
-  return { fields: tagRetractions(base.fields, saved, retracts, request), conflicts, isChanged }
+  const { isIncomplete } = base.fields
+  const fields = tagRetractions(base.fields, saved, retracts, request)
+  return { fields: { ...fields, ...(isIncomplete && { isIncomplete }) }, conflicts, isChanged }
 }
 
 /** What becomes of a field that PUT leaves out. What nobody types is kept. */

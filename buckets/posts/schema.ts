@@ -25,6 +25,7 @@ import { hashId } from '../canonical-json.ts'
 import {
   normaliseFields,
   postFieldNameSchema,
+  partialFieldsSchema,
   postFieldsWith,
   defaultFields,
   type PostFields,
@@ -49,7 +50,7 @@ export interface OpenConflict extends ConflictPlace {
 
 /** The request of a save. */
 export interface Edit {
-  /** Ids of the revisions that it is based on, sorted. */
+  /** Ids of the revisions that it is based on, sorted; empty: unknown. */
   readonly base: readonly string[]
   readonly input: Partial<PostFields>
   /** `replace`: PUT; `change`: PATCH. */
@@ -66,6 +67,10 @@ export interface Edit {
 interface MergeMetadata {
   /** The tags of each retraction that is in effect (`retractions.ts`). */
   readonly retractions?: Readonly<Record<string, readonly string[]>>
+  /** The request of a save whose base was unreadable (`deferred.ts`). Counts only in a revision without parents. */
+  readonly deferred?: Edit
+  /** Provisional content that was saved without any replica of the post: the fields that were not sent are blank. */
+  readonly isIncomplete?: true
 }
 
 export interface RevisionFields extends PostFields, MergeMetadata {}
@@ -82,7 +87,7 @@ export function pickVisibility(fields: RevisionFields): Visibility {
 
 /** Keeps fields that a newer version has added. */
 export function withoutMetadata(fields: RevisionFields): PostFields {
-  const { retractions: _tags, ...content } = fields
+  const { retractions: _tags, deferred: _request, isIncomplete: _flag, ...content } = fields
   return content
 }
 
@@ -104,6 +109,8 @@ export interface Revision {
   readonly together?: WrittenTogether
   /** Not part of the id. It takes a restored export back: the heads from before that, none for a new post. */
   readonly returnsTo?: readonly string[]
+  /** Not part of the id. The deferred save whose provisional content it is based on. */
+  readonly provisional?: string
 }
 
 export interface WrittenTogether {
@@ -132,17 +139,27 @@ export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
 
 const retractionsSchema = z.record(z.string(), z.array(z.string())).exactOptional()
 
+const editSchema: z.ZodType<Edit> = z.looseObject({
+  base: z.array(hashSchema),
+  input: partialFieldsSchema,
+  mode: z.enum(['replace', 'change']),
+  resolves: z.array(z.string()),
+  retracts: z.array(z.string()),
+  nonce: z.string(),
+})
+
 export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   schema: z.literal(1),
   id: hashSchema,
   parents: z.array(hashSchema),
-  fields: postFieldsWith<MergeMetadata>({ retractions: retractionsSchema }),
+  fields: postFieldsWith<MergeMetadata>({ retractions: retractionsSchema, deferred: editSchema.exactOptional(), isIncomplete: z.literal(true).exactOptional() }),
   author: z.string(),
   conflicts: z.array(openConflictSchema),
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   together: z.looseObject({ mark: z.string(), writers: z.array(z.string()) }).exactOptional(),
   returnsTo: z.array(hashSchema).exactOptional(),
+  provisional: hashSchema.exactOptional(),
 })
 
 /**
@@ -159,8 +176,8 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
-  const { clock, savedAtMs, together, returnsTo } = input
-  const marks = { ...(together && { together }), ...(returnsTo && { returnsTo }) }
+  const { clock, savedAtMs, together, returnsTo, provisional } = input
+  const marks = { ...(together && { together }), ...(returnsTo && { returnsTo }), ...(provisional && { provisional }) }
   return { ...content, id: hashId(content), clock, savedAtMs, ...marks }
 }
 

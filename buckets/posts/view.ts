@@ -15,6 +15,7 @@ import { ownNames } from '../../src/kernel/own-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { defaultFields } from '../post-fields.ts'
+import { findDeferredSave } from './deferred.ts'
 import { graphOf, inOrder, nearestCommon, provenAmong, reach, type Graph } from './graph.ts'
 import { isLater, restrict } from './retractions.ts'
 import {
@@ -39,6 +40,8 @@ export interface View {
   readonly updatedAtMs: number
   /** A revision that the merge needs could not be read: only the latest readable head is shown. */
   readonly isPending: boolean
+  /** The deferred save whose provisional content a pending view shows. */
+  readonly provisional?: string
 }
 
 /** When readers last saw it change, ISO 8601: an import changes nothing for them. */
@@ -55,17 +58,24 @@ export function neededBases(
   bases: ReadonlyMap<string, Revision>,
 ): readonly string[] {
   const heads = new Heads(value, bases)
-  heads.merging(heads.ids)
+  heads.plan()
   return [...heads.missing].sort()
+}
+
+/** Ids of the deferred saves that must be replayed before the heads can be merged, earliest first. */
+export function unreplayedSaves(value: PostValue, bases: ReadonlyMap<string, Revision>): readonly string[] {
+  const isOrdinary = value.heads.every((head) => !isReference(head) && !findDeferredSave(head))
+  return isOrdinary ? [] : new Heads(value, bases).unreplayed()
 }
 
 /** @returns undefined where no head's text is known: all heads are references, and none was read. */
 export function view(value: PostValue, bases: ReadonlyMap<string, Revision>): View | undefined {
   const heads = new Heads(value, bases)
-  const merge = heads.merging(heads.ids)
-  const isPending = heads.missing.size > 0
+  const merge = heads.plan()
+  const isPending = merge === undefined
   const shown = isPending ? heads.ids.filter((id) => !heads.missing.has(id)).slice(-1) : heads.ids
-  if (shown.length === 0) return undefined
+  if (shown[0] === undefined) return undefined
+  const provisional = isPending ? heads.deferredSave(shown[0]) : undefined
   const { fields, conflicts } = isPending ? heads.merging(shown)() : merge()
   const latest = value.heads.filter(({ id }) => heads.ids.includes(id))
   const unmerged = latest
@@ -78,6 +88,7 @@ export function view(value: PostValue, bases: ReadonlyMap<string, Revision>): Vi
     clock: Math.max(...latest.map(({ clock }) => clock)),
     updatedAtMs: Math.max(...latest.map(({ savedAtMs }) => savedAtMs)),
     isPending,
+    ...(provisional && { provisional }),
   }
 }
 
@@ -146,6 +157,37 @@ class Heads {
     this.ids = ids.filter((id) => !proven.has(id)).sort(inOrder(this.#graph))
   }
 
+  /** Notes what is missing. @returns the merge of all heads; undefined: it has to wait. */
+  plan(): (() => Side) | undefined {
+    if (this.unreplayed().length > 0) {
+      for (const id of this.ids) this.#sideOf(id)
+      return undefined
+    }
+    const merge = this.merging(this.ids)
+    return this.missing.size === 0 ? merge : undefined
+  }
+
+  unreplayed(): readonly string[] {
+    return [...new Set(this.#order(this.ids).waiting.flatMap((id) => this.deferredSave(id) ?? []))]
+  }
+
+  deferredSave(id: string): string | undefined {
+    const revision = this.#revision(id)
+    return revision && findDeferredSave(revision)
+  }
+
+  /** Puts each provisional revision after one that contains the replay of its deferred save; without one it waits. */
+  #order(ids: readonly string[]): Record<'ready' | 'waiting', readonly string[]> {
+    const ready = ids.filter((id) => this.deferredSave(id) === undefined)
+    for (;;) {
+      const waiting = ids.filter((id) => !ready.includes(id))
+      const merged = reach(this.#graph, waiting.length === 0 ? [] : ready)
+      const next = waiting.filter((id) => merged.has(this.deferredSave(id) ?? id))
+      if (next.length === 0) return { ready, waiting }
+      ready.push(...next)
+    }
+  }
+
   /**
    * Notes what is missing.
    *
@@ -153,9 +195,11 @@ class Heads {
    * @returns the merge, to be called only if nothing is missing.
    */
   merging(ids: readonly string[], depth = 0): () => Side {
-    const [first = '', ...others] = ids
+    const { ready, waiting } = this.#order(ids)
+    const ordered = [...ready, ...waiting]
+    const [first = '', ...others] = ordered
     return others.reduce((merged, id, index) => {
-      const base = this.#baseOf(ids.slice(0, index + 1), id, depth)
+      const base = this.#baseOf(ordered.slice(0, index + 1), id, depth)
       const side = this.#sideOf(id)
       return () => mergeSides(base(), merged(), side())
     }, this.#sideOf(first))
@@ -192,9 +236,13 @@ class Heads {
     }
   }
 
-  #sideOf(id: string): () => Side {
+  #revision(id: string): Revision | undefined {
     const head = this.#value.heads.find((other) => other.id === id)
-    const revision = head !== undefined && !isReference(head) ? head : this.#bases.get(id)
+    return head !== undefined && !isReference(head) ? head : this.#bases.get(id)
+  }
+
+  #sideOf(id: string): () => Side {
+    const revision = this.#revision(id)
     if (revision === undefined) this.missing.add(id)
     return () => {
       assert(revision !== undefined, `revision ${id} is read before it is merged`)

@@ -51,6 +51,9 @@ export async function readVisible(
   const post = caller ? stored : await web.crossposts.post(stored)
   // defence: unpublished-posts-of-the-api
   if (caller || isPublic(post, web.clock.nowMs())) return post
+  if (post.isIncomplete === true) {
+    throw new OperationError('BLOG_UNSETTLED', `the replicas of post ${id} are unreachable`)
+  }
   throw new WebError(post.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
 }
 

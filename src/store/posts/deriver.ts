@@ -17,7 +17,8 @@ import type { PostRow as ShownPost } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { addRevision, knows, postClock } from '../../../buckets/posts/bucket.ts'
-import { makeRevision, type Revision } from '../../../buckets/posts/schema.ts'
+import { isRetracted } from '../../../buckets/posts/retractions.ts'
+import { makeRevision, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { changedAt } from '../../../buckets/posts/view.ts'
 import { postRows } from '../../../mapreduce/rows.ts'
 import { eachBounded } from '../../kernel/async.ts'
@@ -178,8 +179,7 @@ export class PostDeriver {
     mode: WriteMode,
     onSlugClaimed?: (merged: MergedPost) => void,
   ): Promise<Derived> {
-    // A pending view lacks one of the texts: nothing may be derived from it.
-    if (merged.view.isPending) return { merged, isWritten: false }
+    if (merged.view.isPending) return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
     const addressed = await this.#claim(merged, isFresh && mode === 'batched')
     onSlugClaimed?.(addressed.merged)
     const { value, view } = addressed.merged
@@ -187,10 +187,8 @@ export class PostDeriver {
     const clock = postClock(value)
     this.#tellSearch(postNews(addressed.merged))
     const isPublished = view.fields.status === 'published'
-    const isKnown = (version: string): boolean =>
-      version.split('.').every((head) => knows(value, head) !== undefined)
     const puts = postEntries(addressed.merged).map(([listing, entry]) =>
-      this.#listings.put(listing, entry, mode, isKnown),
+      this.#listings.put(listing, entry, mode, containedIn(value)),
     )
     if (mode === 'batched') {
       if (isPublished && isFresh) this.#threads.openLater(id)
@@ -206,6 +204,20 @@ export class PostDeriver {
     const isWritten = addressed.isWritten || flushed.some((each) => each.isWritten)
     if (isWritten) this.#emit(postChange(addressed.merged))
     return { merged: addressed.merged, isWritten: isWritten || isOpened }
+  }
+
+  /** A pending view lacks some changes, so a save derives nothing from it but its retractions. */
+  async #delist(merged: MergedPost): Promise<boolean> {
+    const hiding = ['unpublished', 'unlisted', 'postponed'] as const
+    if (!hiding.some((retraction) => isRetracted(merged.view.fields, retraction))) return false
+    const flushed = await Promise.all(
+      postEntries(merged)
+        .filter(([, entry]) => !entry.present)
+        .map(([listing, entry]) => this.#listings.put(listing, entry, 'cached', containedIn(merged.value))),
+    )
+    const isWritten = flushed.some((each) => each.isWritten)
+    if (isWritten) this.#emit(postChange(merged))
+    return isWritten
   }
 
   async #claim(start: MergedPost, isBlind: boolean): Promise<Derived> {
@@ -261,6 +273,11 @@ export class PostDeriver {
     this.#running.add(running)
     void running.then(() => this.#running.delete(running))
   }
+}
+
+/** Tests whether the post contains the version of a listing entry. */
+function containedIn(value: PostValue): (version: string) => boolean {
+  return (version) => version.split('.').every((head) => knows(value, head) !== undefined)
 }
 
 /** The post's entry for every listing that it is in, or was in before. */

@@ -23,7 +23,7 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { neededBases } from '../../../buckets/posts/view.ts'
+import { neededBases, view, type View } from '../../../buckets/posts/view.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
@@ -70,10 +70,22 @@ export class History {
   }
 
   /** A revision, from the post itself or from `revisions`. @returns undefined where it cannot be read now. */
-  async snapshot(value: PostValue, id: string): Promise<Revision | undefined> {
+  snapshot(value: PostValue, id: string): Promise<Revision | undefined> {
+    return this.find(value, id).catch(ignoreStoreError)
+  }
+
+  /** As `snapshot`, but a failed read is an error. @throws StoreError */
+  async find(value: PostValue, id: string): Promise<Revision | undefined> {
     const head = value.heads.find((each) => each.id === id)
     if (head !== undefined && !isReference(head)) return head
-    return this.revision(value.id, id).catch(ignoreStoreError)
+    return this.revision(value.id, id)
+  }
+
+  /** The post as it was with these heads. @returns undefined where they cannot be merged now. */
+  async viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
+    const then = { ...value, heads }
+    const shown = view(then, await this.bases(then))
+    return shown?.isPending === true && heads.length > 1 ? undefined : shown
   }
 
   /** Stores a revision, once on this server. @param options.isNew - this save made it: nothing is read first. */
@@ -121,7 +133,7 @@ export class History {
       if (tried.size > baseReadsMax) return bases
       if (missing.length === 0) {
         const gone = needed.filter((id) => absent.delete(id))
-        if (gone.length === 0 || !(await this.#isAbsenceProof())) return bases
+        if (gone.length === 0 || !(await this.isAbsenceProof())) return bases
         for (const id of gone) {
           const instead = await this.#instead(value, id)
           if (instead !== undefined) bases.set(id, instead)
@@ -144,7 +156,8 @@ export class History {
     }
   }
 
-  async #isAbsenceProof(): Promise<boolean> {
+  /** Whether a revision that is not found now is lost. */
+  async isAbsenceProof(): Promise<boolean> {
     const proof = this.#cluster.assertAbsent('a revision').then(() => true)
     return (await proof.catch(ignoreStoreError)) === true
   }

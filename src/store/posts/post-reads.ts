@@ -153,6 +153,7 @@ async function answerAddress(
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }
   const post = found.merged.post
+  if (post.isIncomplete === true) throw unsettled(`post ${post.id}`)
   if (post.status === 'deleted') return { kind: 'gone' }
   // defence: unpublished-posts
   if (!isPublic(post, clock.nowMs())) return { kind: 'hidden' }

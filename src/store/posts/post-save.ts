@@ -5,17 +5,17 @@
  *     heads {H}      If-Match H      R replaces H                            none
  *     heads {H}      If-Match older  {R, H} ──view──▶ M replaces both        clean | conflict
  *     heads {H, K}   If-Match H      {R, K} ──view──▶ M                      clean | conflict
- *     a base that cannot be read     {R, …} stays: nothing is derived        pending
+ *     a base that cannot be read     R is provisional until it is replayed   pending
  *
  * Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
  */
 
-import { nextClock } from '../../../buckets/lattice.ts'
+import { nextClock, textSet } from '../../../buckets/lattice.ts'
 import { isFlag } from '../../../buckets/post-fields.ts'
 import { addRevision, knows } from '../../../buckets/posts/bucket.ts'
+import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { statedRetractions } from '../../../buckets/posts/retractions.ts'
-import { graphOf, reach } from '../../../buckets/posts/graph.ts'
 import {
   makeRevision,
   isReference,
@@ -53,13 +53,6 @@ export interface SaveContext {
   readonly nowMs: number
 }
 
-interface Basis {
-  /** Revisions that the new one replaces. */
-  readonly parents: readonly string[]
-  /** Fields that were not sent are taken from it. */
-  readonly view: View
-}
-
 /** The plan, with the revisions that the author knows: others are reported as news (`Saved.cameIn`). */
 export type AuthorsPlan = SavePlan & {
   readonly known: readonly string[]
@@ -74,9 +67,18 @@ export async function planSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Promise<AuthorsPlan> {
-  const { parents, view } = await readBasis(context, current, options.ifMatch)
+  const parents = options.ifMatch === '*' ? current.view.heads : textSet(options.ifMatch)
   const edit = toEdit(parents, input, options, context)
-  const { fields, conflicts, isChanged } = applyEdit(view, edit, { author: options.by, savedAtMs: context.nowMs })
+  const view = await readBase(context, current, parents)
+  // Later than everything that this server has seen, so that of two saves the later one is shown.
+  const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
+  const put = async (saved: Revision): Promise<AuthorsPlan> => {
+    const planned = await planMerge(context, current, saved)
+    return { ...planned, known: [...parents, saved.id], own: [saved.id] }
+  }
+  if (view === undefined) return put(deferSave(edit, current.view, details))
+
+  const { fields, conflicts, isChanged } = applyEdit(view, edit, details)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
   // apply to the whole current post, sent back as it was read.
   const isLatest = parents.join() === current.view.heads.join() && !current.view.isPending
@@ -85,18 +87,9 @@ export async function planSave(
     return { kind: 'nothing', known: view.heads, own: view.heads }
   }
 
+  const provisional = parents.length > 0 && view.provisional
   const make = (publishedAt: string | null): Revision =>
-    makeRevision({
-      parents,
-      fields: { ...fields, publishedAt },
-      author: options.by,
-      conflicts,
-      // Later than everything that this server has seen, so that of two saves the later one is shown.
-      clock: nextClock(context.nowMs, [view.clock, current.view.clock]),
-      savedAtMs: context.nowMs,
-      ...(options.together && { together: options.together }),
-      ...(options.returnsTo && { returnsTo: options.returnsTo }),
-    })
+    makeRevision({ ...details, parents, fields: { ...fields, publishedAt }, conflicts, ...(provisional && { provisional }) })
   const saved = make(fields.publishedAt)
   const isTimeOurs =
     input.publishedAt === undefined && fields.publishedAt !== view.fields.publishedAt
@@ -104,8 +97,18 @@ export async function planSave(
   if (before !== undefined) {
     return { kind: 'nothing', known: [...parents, before], own: [before] }
   }
-  const planned = await planMerge(context, current, saved)
-  return { ...planned, known: [...parents, saved.id], own: [saved.id] }
+  return put(saved)
+}
+
+/** The provisional revision for a save of a post of which no replica is reachable. */
+export function planUnseenSave(context: SaveContext, input: CheckedPost, options: SaveOptions): Revision {
+  const edit = toEdit(options.ifMatch === '*' ? [] : textSet(options.ifMatch), input, options, context)
+  return deferSave(edit, undefined, describeSave(options, context.nowMs, []))
+}
+
+function describeSave({ by, together, returnsTo }: SaveOptions, nowMs: number, seenClocks: readonly number[]): SaveDetails {
+  const times = { clock: nextClock(nowMs, seenClocks), savedAtMs: nowMs }
+  return { author: by, ...times, ...(together && { together }), ...(returnsTo && { returnsTo }) }
 }
 
 /** Adds R to the heads. If some heads are not its parents, a merge M of all of them is added as well. */
@@ -115,11 +118,11 @@ async function planMerge(
   saved: Revision,
 ): Promise<SavePlan> {
   const joined = await source.merged(addRevision(current.value, saved))
-  if (joined.value.heads.length === 1) {
-    return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'none' }
-  }
   if (joined.view.isPending) {
     return { kind: 'put', next: joined, fresh: [saved], merge: 'pending' }
+  }
+  if (joined.value.heads.length === 1) {
+    return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'none' }
   }
   const merged = mergeRevision(joined.view)
   const next = await source.merged(addRevision(joined.value, merged))
@@ -134,37 +137,16 @@ async function planMerge(
 }
 
 /**
- * Invariant: a save replaces only revisions whose text it has, from its author or from here.
+ * The content that a save is based on. Fields that were not sent are taken from it.
  *
- * @param ifMatch - empty: a text that was begun without the post.
+ * @param ids - empty: a text that was begun without the post.
+ * @returns undefined where it cannot be read now.
  */
-async function readBasis(
-  context: SaveContext,
-  current: MergedPost,
-  ifMatch: readonly string[] | '*',
-): Promise<Basis> {
-  const { value, view, bases } = current
-  const viewOf = async (heads: PostValue['heads']): Promise<View> =>
-    (await context.source.merged({ ...value, heads })).view
-  const named = ifMatch === '*' ? view.heads : [...new Set(ifMatch)].sort()
-  if (named.length === 0 || named.join() === view.heads.join()) return { parents: named, view }
-  const read = await Promise.all(named.map((id) => readParent(context, value, id)))
+async function readBase(context: SaveContext, { value, view }: MergedPost, ids: readonly string[]): Promise<View | undefined> {
+  if (ids.length === 0 || ids.join() === view.heads.join()) return view
+  const read = await Promise.all(ids.map((id) => readParent(context, value, id)))
   const heads = read.filter((revision) => revision !== undefined)
-  if (heads.length === named.length) {
-    const shown = await viewOf(heads)
-    return { parents: shown.heads, view: shown }
-  }
-  // One cannot be read now. Later texts hold what it held.
-  const graph = graphOf(value, bases)
-  const later = value.heads.filter((head) => {
-    const before = reach(graph, [head.id])
-    const isReadable = !isReference(head) || bases.has(head.id)
-    return isReadable && named.every((id) => before.has(id))
-  })
-  if (later.length > 0) return { parents: named, view: await viewOf(later) }
-  // It may hold words that are neither here nor in what was sent. Every text of a post is based on its first one.
-  const first = [...value.heads, ...value.ancestors].filter(({ parents }) => parents.length === 0)
-  return { parents: first.map(({ id }) => id), view }
+  return heads.length < ids.length ? undefined : context.history.viewAt(value, heads)
 }
 
 /** @returns undefined for a revision of this post that cannot be read now, and for one that may be. */
@@ -183,8 +165,7 @@ async function readParent(
     if (revision !== undefined) return revision
     if (isHash(id)) await cluster.assertAbsent(`revision ${id}`)
   } catch (error) {
-    // The parent may be on a node that is away, or lost with its disk: the new text is kept beside the
-    // others, and merged as soon as it is known which they have in common.
+    // The parent may be on an unreachable node.
     ignoreStoreError(error)
     return undefined
   }

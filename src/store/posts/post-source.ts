@@ -20,6 +20,7 @@ import {
   posts as postBucket,
   postClock,
 } from '../../../buckets/posts/bucket.ts'
+import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { isReference, revisions } from '../../../buckets/posts/schema.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import { provenHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
@@ -35,6 +36,7 @@ import { isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadUse } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
+import { replayDeferred } from './replay.ts'
 
 export interface ReadPost {
   readonly found: MergedObject<PostValue>
@@ -100,8 +102,8 @@ export class PostSource {
     return merged
   }
 
-  async #merge(value: PostValue): Promise<MergedPost> {
-    const bases = await this.#history.bases(value)
+  async #merge(stored: PostValue): Promise<MergedPost> {
+    const { value, bases } = await replayDeferred(this.#history, stored)
     const proven = provenHeads(value, bases)
     const current = proven.size === 0 ? value : dropProven(value, proven)
     const shown = view(current, bases)
@@ -259,6 +261,7 @@ function postOf({ value, view }: MergedPost): PostView {
     revision: heads.join('.'),
     conflicts,
     isPending,
+    ...(isPending && fields.isIncomplete && !isRetracted(fields, 'unpublished') && { isIncomplete: true }),
   }
 }
 

@@ -188,7 +188,7 @@ export class PostWriter {
     )
     const heads = read.filter((head) => head !== undefined)
     const view =
-      heads.length < ids.length ? undefined : (await this.#source.merged({ ...value, heads })).view
+      heads.length < ids.length ? undefined : await this.#history.viewAt(value, heads)
     if (view === undefined || view.isPending) throw unsettled(`a revision of post ${value.id}`)
     return view
   }
@@ -204,7 +204,7 @@ export class PostWriter {
       const { found, merged } = read
       const isWhole =
         found.isUniform && found.unreadable.length === 0 && isIndexed(postBucket, found)
-      if (isWhole && merged.value.heads.length === found.value?.heads.length) {
+      if (isWhole && headIds(merged.value).join() === headIds(found.value).join()) {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
       const next = this.#source.complete(merged)

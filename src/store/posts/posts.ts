@@ -1,7 +1,7 @@
 /** Creates and saves posts (reading: `post-reads.ts`): first the post, then its addresses and listings, for 300 ms. */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { defaultFields, normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
 import { knows } from '../../../buckets/posts/bucket.ts'
 import { withPublication } from '../../../buckets/posts/edit.ts'
 import {
@@ -19,7 +19,7 @@ import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { cameIn } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
-import { planSave } from './post-save.ts'
+import { planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './post-source.ts'
 import type { PostWriter, Written } from './post-writer.ts'
 
@@ -168,8 +168,7 @@ async function followBatched(
 }
 
 /**
- * Neither the post nor the revisions that the text is based on can be read now, because their replicas are cut off. A
- * text with all fields is stored all the same, and merged with the post when that can be read again.
+ * Neither the post nor the base of the save is reachable. The save is stored anyway, and replayed when they are.
  */
 async function saveUnseen(
   options: PostsOptions,
@@ -182,9 +181,9 @@ async function saveUnseen(
     await absence.assertAbsent(id)
     return undefined
   } catch (error) {
-    const revision = unseenRevision(checked, save, clock.nowMs())
     const isUnsure = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    if (!isUnsure || revision === undefined) throw error
+    if (!isUnsure || (save.ifMatch !== '*' && !save.ifMatch.every(isHash))) throw error
+    const revision = planUnseenSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {
       isNewId: true,
       judge: () => Promise.resolve(),
@@ -223,31 +222,6 @@ function firstRevision(
       { ...fields, slug: fields.slug === '' ? slugOfId(id) : fields.slug },
       nowMs,
     ),
-    author: by,
-    conflicts: [],
-    clock: nextClock(nowMs, []),
-    savedAtMs: nowMs,
-  })
-}
-
-/**
- * The revision for a save whose parents cannot be read.
- *
- * @returns undefined where the input lacks a field, or names no revision: the missing values are not known.
- */
-function unseenRevision(
-  checked: CheckedPost,
-  save: SaveOptions,
-  nowMs: number,
-): Revision | undefined {
-  const isWhole = Object.keys(defaultFields).every((name) => name in checked)
-  const { ifMatch, by } = save
-  if (!isWhole || ifMatch === '*' || !ifMatch.every(isHash)) {
-    return undefined
-  }
-  return makeRevision({
-    parents: [...new Set(ifMatch)].sort(),
-    fields: withPublication(normaliseFields(checked), nowMs),
     author: by,
     conflicts: [],
     clock: nextClock(nowMs, []),

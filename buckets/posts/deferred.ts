@@ -1,0 +1,71 @@
+/**
+ * Saves whose base revision is unreadable. Pure.
+ *
+ * Without its base P, nobody can tell what a save changes. So the request is stored in a provisional revision S, which
+ * has no parents and replaces nothing. When P is readable, the request is replayed: X is the revision that the save would
+ * have made, and M has the content of X.
+ *
+ *     P ◀── X ◀── M          D, a later save on the provisional content, is merged with M against S
+ *           S ◀──┘
+ *           S ◀── D
+ *
+ * Invariant: S and D are merged with nothing before M, because S contains guesses for the fields that were not sent.
+ * Older versions merge S as an unrelated first revision, and report its differences as conflicts.
+ */
+
+import { ownNames } from '../../src/kernel/own-names.ts'
+import { defaultFields, type PostFields } from '../post-fields.ts'
+import { applyEdit, type Content } from './edit.ts'
+import { restrict } from './retractions.ts'
+import { makeRevision, type Edit, type Revision } from './schema.ts'
+
+/** Who saved, when, and how. */
+export type SaveDetails = Pick<Revision, 'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo'>
+
+/** The id of the deferred save that a revision is, or is based on. */
+export function findDeferredSave({ id, parents, fields, provisional }: Revision): string | undefined {
+  return parents.length === 0 && fields.deferred !== undefined ? id : provisional
+}
+
+/** @param known - the post as this server sees it; undefined: no replica of it is reachable. */
+export function deferSave(edit: Edit, known: Content | undefined, details: SaveDetails): Revision {
+  const guess: Content = known ?? {
+    fields: { ...defaultFields, author: details.author, isIncomplete: true },
+    conflicts: [],
+  }
+  const { fields, conflicts } = applyEdit(guess, edit, details)
+  // The body is stored once, in the fields.
+  const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: '' }
+  const provisional = { ...restrict(fields, guess.fields), deferred: { ...edit, input } }
+  return makeRevision({ ...details, parents: [], fields: provisional, conflicts })
+}
+
+export interface ReplayBase extends Content {
+  readonly heads: readonly string[]
+  readonly clock: number
+  readonly provisional?: string | undefined
+}
+
+/** @returns X and M: the same on every server. */
+export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readonly Revision[] {
+  const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
+  const { fields, conflicts } = applyEdit(base, { ...edit, input }, save)
+  const { provisional } = base
+  const content = { fields, conflicts, savedAtMs: save.savedAtMs, ...(provisional && { provisional }) }
+  const clock = Math.max(save.clock, base.clock + 1)
+  const replayed = makeRevision({ ...save, ...content, parents: base.heads, clock })
+  const parents = [save.id, replayed.id]
+  return [replayed, makeRevision({ ...content, parents, author: ownNames.merge, clock: clock + 1 })]
+}
+
+/**
+ * The base for a save that named none, or whose base is lost: an empty post. Whatever the save has sent conflicts with
+ * the post if it differs, and the other fields count as unchanged.
+ *
+ * @param post - keeps its slug and date, which the save would otherwise derive again.
+ */
+export function blankBase(save: Revision, post: PostFields): ReplayBase {
+  const isPublishing = save.fields.deferred?.input.status === 'published'
+  const fields = { ...defaultFields, slug: post.slug, publishedAt: isPublishing ? post.publishedAt : null }
+  return { fields, conflicts: [], heads: [save.id], clock: save.clock }
+}

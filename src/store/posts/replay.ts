@@ -1,0 +1,94 @@
+/** Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable. */
+
+import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
+import { blankBase, findDeferredSave, replaySave, type ReplayBase } from '../../../buckets/posts/deferred.ts'
+import { graphOf, inOrder, reach } from '../../../buckets/posts/graph.ts'
+import { withoutMetadata, type Edit, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
+import { unreplayedSaves } from '../../../buckets/posts/view.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import type { History } from './history.ts'
+
+/** Ancestors of a lost base that are tried in its place. */
+const substitutesMax = 16
+
+/**
+ * The new revisions are stored immediately, as in a read repair, because responses name them. The post itself is put by
+ * the next save or sweep.
+ *
+ * @returns the post with these revisions, and all that are needed to merge its heads.
+ */
+export async function replayDeferred(
+  history: History,
+  stored: PostValue,
+): Promise<{ readonly value: PostValue; readonly bases: ReadonlyMap<string, Revision> }> {
+  const tried = new Set<string>()
+  let value = stored
+  for (;;) {
+    const bases = await history.bases(value)
+    const before = value
+    for (const id of unreplayedSaves(value, bases).filter((each) => !tried.has(each))) {
+      tried.add(id)
+      value = (await replay(history, value, id).catch(ignoreStoreError)) ?? value
+    }
+    if (value === before) return { value, bases }
+  }
+}
+
+async function replay(history: History, value: PostValue, id: string): Promise<PostValue | undefined> {
+  const save = (await history.find(value, id)) ?? (await substituteSave(history, value, id))
+  const edit = save?.fields.deferred
+  const base = save && edit && (await readBase(history, value, save, edit))
+  if (save === undefined || edit === undefined || base === undefined) return undefined
+  const revisions = replaySave(save, edit, base)
+  const next = revisions.reduce(addRevision, value)
+  await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
+  return next
+}
+
+/** If the deferred save was lost with a disk, a head that is based on it stands for it, as a save without a base. */
+async function substituteSave(history: History, value: PostValue, id: string): Promise<Revision | undefined> {
+  if (!(await history.isAbsenceProof())) return undefined
+  const head = (await readHeads(history, value)).find(({ provisional }) => provisional === id)
+  if (head === undefined) return undefined
+  const { provisional: _lost, ...save } = head
+  const input = withoutMetadata(head.fields)
+  const retracts = Object.keys(head.fields.retractions ?? {})
+  const deferred: Edit = { base: [], input, mode: 'change', resolves: [], retracts, nonce: id }
+  return { ...save, fields: { ...input, deferred } }
+}
+
+/** @returns undefined while the base is unreadable, but may still exist. */
+async function readBase(history: History, value: PostValue, save: Revision, edit: Edit): Promise<ReplayBase | undefined> {
+  if (edit.base.length > 0) {
+    const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
+    const heads = read.filter((head) => head !== undefined)
+    if (heads.length < read.length) {
+      if (!(await history.isAbsenceProof())) return undefined
+      const ancestor = await readAncestor(history, value, edit.base)
+      if (ancestor !== undefined) return history.viewAt(value, [ancestor])
+    } else {
+      const base = await history.viewAt(value, heads)
+      // Only an older version names provisional revisions together with others, and those never merge.
+      if (base !== undefined || !heads.some(findDeferredSave)) return base
+    }
+  }
+  const post = (await readHeads(history, value)).findLast((head) => !findDeferredSave(head))
+  if (post === undefined && !(await history.isAbsenceProof())) return undefined
+  return blankBase(save, (post ?? save).fields)
+}
+
+/** The latest readable revision among `ids` and their ancestors. */
+async function readAncestor(history: History, value: PostValue, ids: readonly string[]): Promise<Revision | undefined> {
+  const graph = graphOf(value, new Map())
+  const latestFirst = [...reach(graph, ids)].sort(inOrder(graph)).reverse()
+  for (const id of latestFirst.slice(0, substitutesMax)) {
+    const revision = await history.find(value, id)
+    if (revision !== undefined) return revision
+  }
+  return undefined
+}
+
+async function readHeads(history: History, value: PostValue): Promise<readonly Revision[]> {
+  const heads = await Promise.all(value.heads.map(({ id }) => history.snapshot(value, id)))
+  return heads.filter((head) => head !== undefined)
+}
