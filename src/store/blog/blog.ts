@@ -59,6 +59,8 @@ export interface SaveOptions extends WriteTuning {
   readonly by: string
   /** Ids of open conflicts that this save settles. */
   readonly resolves?: readonly string[]
+  /** The input is a form, which sends every checkbox: one that is unchanged does not unlist or close comments again. */
+  readonly isForm?: boolean
   /** Given where the body comes from a shared text. */
   readonly together?: WrittenTogether | undefined
   /** It takes a restored export back (`Revision.returnsTo`). */

@@ -38,8 +38,6 @@ export interface PostView extends PostFields, Publication {
   readonly conflicts: readonly OpenConflict[]
   /** Two saves could not be merged yet, because an older revision cannot be read: only the later one is shown. */
   readonly isPending: boolean
-  /** Only a save of it is readable, not the post itself: whether readers may see it is unknown. */
-  readonly isIncomplete?: true
   /** The reader's own last save has not reached all replicas yet: others may still see an older text. */
   readonly isSpreading?: true
 }

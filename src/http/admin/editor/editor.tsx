@@ -208,7 +208,7 @@ async function store(visit: AdminForm): Promise<Saved> {
     }
   }
   const together = await writtenTogether(visit, was)
-  const how = { ifMatch: was, mode: 'change', by, ...together } as const
+  const how = { ifMatch: was, mode: 'change', by, isForm: true, ...together } as const
   return existing(await web.blog.posts.save(id, input, how))
 }
 
