@@ -42,6 +42,7 @@ import {
   postsPath,
   conflictsPath,
 } from '../common/addresses.ts'
+import { readForSave, recordAccess } from './edit-access.ts'
 import { EditorPage, type EditorState } from './editor-page.tsx'
 import {
   inputOf,
@@ -145,6 +146,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   const post = await readOwnOrNew(visit, c.req.query('new') !== undefined)
   // The text of a post from another site is written there.
   if (post?.carries !== undefined) return c.redirect(crosspostPath(post.id), 303)
+  recordAccess(visit, post)
   const [versions, older, others] = await Promise.all([
     readUnsaved(visit, post),
     readOlder(visit),
@@ -192,12 +194,10 @@ async function store(visit: AdminForm): Promise<Saved> {
   const id = postIdOf(visit)
   const by = signedIn.name
   const was = readBasis(form)
-  const post = was.length === 0 ? undefined : await readOwnPost(visit)
-  if (was.length > 0 && post === undefined) {
-    throw new WebError('BLOG_GONE', reason('erased'))
-  }
-  const input = await inputFrom(visit, post)
-  if (post === undefined) {
+  const read = was.length === 0 ? undefined : await readForSave(visit)
+  if (read?.isAbsent === true) throw new WebError('BLOG_GONE', reason('erased'))
+  const input = await inputFrom(visit, read?.post)
+  if (read === undefined) {
     try {
       return await web.blog.posts.create({ author: signedIn.displayName, ...input }, { by, id })
     } catch (error) {
@@ -246,6 +246,7 @@ export async function save(visit: AdminForm): Promise<Response> {
     if (form.has('take') || form.has('drop')) return await choose(visit)
     const saved = await store(visit)
     noteSeen(visit, saved.post)
+    recordAccess(visit, saved.post)
     await settleDrafts(visit, id)
     const deed = readDeed(form)
     const sent = readTyped(form)
@@ -271,7 +272,7 @@ async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
     ? words.refused
     : fill(words.otherWriter, { why: reasonWords(speech, error) })
   const shown = {
-    post: readBasis(form).length === 0 ? undefined : await readOwnPost(visit),
+    post: readBasis(form).length === 0 ? undefined : (await readForSave(visit)).post,
     typed: readTyped(form),
     was: form.get('was') ?? '',
     held: form.get('held') ?? '',

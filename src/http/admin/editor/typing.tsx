@@ -10,6 +10,8 @@ import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { demandWriter, postIdOf, readOwnOrNew } from '../common/own-post.ts'
+import { readForSave } from './edit-access.ts'
+import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { inputOf, namesIn, readBasis, readTyped, type Typed, typedOf } from './post-form.ts'
 import { type SaveAnswer, CameInNow, namedSaves } from './save-notice.tsx'
 import { patchesOf } from './text-patches.ts'
@@ -75,7 +77,7 @@ async function savesSince(
   post: PostView,
   was: string,
 ): Promise<readonly RevisionSummary[]> {
-  const found = await web.blog.posts.revisions(post.id, { limit: savesNamed })
+  const found = await web.blog.posts.revisions(post.id, { limit: savesNamed }).catch(ignoreUnsettled)
   const all = found?.revisions ?? []
   const at = all.findIndex(({ id }) => id === was)
   return (at === -1 ? all : all.slice(0, at)).filter(({ parents }) => parents.length < 2)
@@ -85,7 +87,7 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
   const [was, ...others] = readBasis(visit.form)
   // Only a text based on one revision is merged here; else the next save does it.
   if (was === undefined || others.length > 0 || was === post.revision) return { parts: {} }
-  const base = await visit.web.blog.posts.revision(post.id, was)
+  const base = await visit.web.blog.posts.revision(post.id, was).catch(ignoreUnsettled)
   if (base === undefined || post.isPending) return { parts: {} }
   const typed = readTyped(visit.form)
   const saves = await savesSince(visit, post, was)
@@ -111,7 +113,7 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
 export async function keep(visit: AdminForm): Promise<Response> {
   const { c, form } = visit
   demandWriter(visit)
-  const post = await readOwnOrNew(visit, readBasis(form).length === 0)
+  const post = readBasis(form).length === 0 ? await readOwnOrNew(visit, true) : (await readForSave(visit)).post
   // The text of a closed window may be stored already.
   const isLeft = form.has('left')
   const before = isLeft ? await readUnsaved(visit, post) : []
