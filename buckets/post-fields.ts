@@ -259,7 +259,9 @@ export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
 export const partialFieldsSchema = z.looseObject(stored).partial() as z.ZodType<Partial<PostFields>>
 
 /** The fields of a post, and further ones. */
-export function postFieldsWith<More>(more: { readonly [Name in keyof More]-?: z.ZodType<More[Name]> }): z.ZodType<PostFields & More> {
+export function postFieldsWith<More>(more: {
+  readonly [Name in keyof More]-?: z.ZodType<More[Name]>
+}): z.ZodType<PostFields & More> {
   return z.looseObject({ ...stored, ...more }) as unknown as z.ZodType<PostFields & More>
 }
 

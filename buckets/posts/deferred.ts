@@ -20,10 +20,18 @@ import { restrict } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'
 
 /** Who saved, when, and how. */
-export type SaveDetails = Pick<Revision, 'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo'>
+export type SaveDetails = Pick<
+  Revision,
+  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo'
+>
 
 /** The id of the deferred save that a revision is, or is based on. */
-export function findDeferredSave({ id, parents, fields, provisional }: Revision): string | undefined {
+export function findDeferredSave({
+  id,
+  parents,
+  fields,
+  provisional,
+}: Revision): string | undefined {
   return parents.length === 0 && fields.deferred !== undefined ? id : provisional
 }
 
@@ -48,10 +56,16 @@ export interface ReplayBase extends Content {
 
 /** @returns X and M: the same on every server. */
 export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readonly Revision[] {
-  const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
+  const input =
+    edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
   const { fields, conflicts } = applyEdit(base, { ...edit, input }, save)
   const { provisional } = base
-  const content = { fields, conflicts, savedAtMs: save.savedAtMs, ...(provisional && { provisional }) }
+  const content = {
+    fields,
+    conflicts,
+    savedAtMs: save.savedAtMs,
+    ...(provisional && { provisional }),
+  }
   const clock = Math.max(save.clock, base.clock + 1)
   const replayed = makeRevision({ ...save, ...content, parents: base.heads, clock })
   const parents = [save.id, replayed.id]
@@ -66,6 +80,10 @@ export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readon
  */
 export function blankBase(save: Revision, post: PostFields): ReplayBase {
   const isPublishing = save.fields.deferred?.input.status === 'published'
-  const fields = { ...defaultFields, slug: post.slug, publishedAt: isPublishing ? post.publishedAt : null }
+  const fields = {
+    ...defaultFields,
+    slug: post.slug,
+    publishedAt: isPublishing ? post.publishedAt : null,
+  }
   return { fields, conflicts: [], heads: [save.id], clock: save.clock }
 }

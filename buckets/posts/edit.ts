@@ -23,7 +23,9 @@ export function applyEdit(
   const saved = input.revisedAt === undefined ? changedNow : after
   // The same new content on the same base is a retry, and must make the same revision. A bare retraction can equal an
   // earlier one that was reversed since, so each counts as new.
-  const request = isEdited(before, after) ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }] : edit.nonce
+  const request = isEdited(before, after)
+    ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }]
+    : edit.nonce
   const { isIncomplete } = base.fields
   const fields = tagRetractions(base.fields, saved, retracts, request)
   return { fields: { ...fields, ...(isIncomplete && { isIncomplete }) }, conflicts, isChanged }
@@ -60,9 +62,7 @@ function nextFields(
     whenAbsent[name as keyof TypedFields] === 'kept'
   const kept = { ...Object.fromEntries(Object.entries(base).filter(stays)), ...untypedOf(base) }
   const fields =
-    mode === 'change'
-      ? normaliseFields(input, base)
-      : normaliseFields({ ...kept, ...input })
+    mode === 'change' ? normaliseFields(input, base) : normaliseFields({ ...kept, ...input })
   const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
   // Deleting a post of another site is final, because no text is lost with it.
   const isOver = dated.carries !== undefined && dated.status === 'deleted'

@@ -59,7 +59,9 @@ function withTags(
 ): RevisionFields {
   const entries = retractions.flatMap((retraction) => {
     const tags = isInEffect(fields, retraction) ? textSet(choose(retraction)) : []
-    return tags.length === 0 ? [] : [[retraction, tags.length > tagsMax ? [makeTag(tags)] : tags] as const]
+    return tags.length === 0
+      ? []
+      : [[retraction, tags.length > tagsMax ? [makeTag(tags)] : tags] as const]
   })
   return entries.length === 0 ? fields : { ...fields, retractions: Object.fromEntries(entries) }
 }
@@ -67,7 +69,10 @@ function withTags(
 const makeTag = (seed: unknown): string => hashId(seed).slice(0, 16)
 
 /** The retractions that a request states, whether or not its base has these values already. */
-export function statedRetractions(input: Partial<PostFields>, nowMs: number): readonly Retraction[] {
+export function statedRetractions(
+  input: Partial<PostFields>,
+  nowMs: number,
+): readonly Retraction[] {
   return retractions.filter((retraction) =>
     retraction === 'postponed'
       ? Date.parse(input.publishedAt ?? '') > nowMs
@@ -109,7 +114,9 @@ export function mergeTags(
   return withTags(merged, (retraction) => {
     const before = readTags(base, retraction)
     const after = sides.map((side) => readTags(side, retraction))
-    return after.flat().filter((tag) => !before.includes(tag) || after.every((tags) => tags.includes(tag)))
+    return after
+      .flat()
+      .filter((tag) => !before.includes(tag) || after.every((tags) => tags.includes(tag)))
   })
 }
 

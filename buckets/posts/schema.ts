@@ -75,7 +75,13 @@ interface MergeMetadata {
 
 export interface RevisionFields extends PostFields, MergeMetadata {}
 
-const visibilityNames = ['status', 'publishedAt', 'unlisted', 'commentsClosed', 'retractions'] as const
+const visibilityNames = [
+  'status',
+  'publishedAt',
+  'unlisted',
+  'commentsClosed',
+  'retractions',
+] as const
 
 /** The fields that retractions change. */
 export type Visibility = Pick<RevisionFields, (typeof visibilityNames)[number]>
@@ -152,7 +158,11 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   schema: z.literal(1),
   id: hashSchema,
   parents: z.array(hashSchema),
-  fields: postFieldsWith<MergeMetadata>({ retractions: retractionsSchema, deferred: editSchema.exactOptional(), isIncomplete: z.literal(true).exactOptional() }),
+  fields: postFieldsWith<MergeMetadata>({
+    retractions: retractionsSchema,
+    deferred: editSchema.exactOptional(),
+    isIncomplete: z.literal(true).exactOptional(),
+  }),
   author: z.string(),
   conflicts: z.array(openConflictSchema),
   clock: clockSchema,
@@ -177,7 +187,11 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
   const { clock, savedAtMs, together, returnsTo, provisional } = input
-  const marks = { ...(together && { together }), ...(returnsTo && { returnsTo }), ...(provisional && { provisional }) }
+  const marks = {
+    ...(together && { together }),
+    ...(returnsTo && { returnsTo }),
+    ...(provisional && { provisional }),
+  }
   return { ...content, id: hashId(content), clock, savedAtMs, ...marks }
 }
 
@@ -268,13 +282,15 @@ const referenceSchema: z.ZodType<RevisionReference> = z.looseObject({
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   isReference: z.literal(true),
-  visibility: z.looseObject({
-    status: z.enum(['draft', 'published', 'deleted']),
-    publishedAt: timeTextSchema.nullable(),
-    unlisted: z.boolean().exactOptional(),
-    commentsClosed: z.boolean().exactOptional(),
-    retractions: retractionsSchema,
-  }).exactOptional(),
+  visibility: z
+    .looseObject({
+      status: z.enum(['draft', 'published', 'deleted']),
+      publishedAt: timeTextSchema.nullable(),
+      unlisted: z.boolean().exactOptional(),
+      commentsClosed: z.boolean().exactOptional(),
+      retractions: retractionsSchema,
+    })
+    .exactOptional(),
 })
 
 export const postSchema: z.ZodType<PostValue> = z.looseObject({

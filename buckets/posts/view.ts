@@ -63,7 +63,10 @@ export function neededBases(
 }
 
 /** Ids of the deferred saves that must be replayed before the heads can be merged, earliest first. */
-export function unreplayedSaves(value: PostValue, bases: ReadonlyMap<string, Revision>): readonly string[] {
+export function unreplayedSaves(
+  value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
+): readonly string[] {
   const isOrdinary = value.heads.every((head) => !isReference(head) && !findDeferredSave(head))
   return isOrdinary ? [] : new Heads(value, bases).unreplayed()
 }
@@ -80,7 +83,9 @@ export function view(value: PostValue, bases: ReadonlyMap<string, Revision>): Vi
   const latest = value.heads.filter(({ id }) => heads.ids.includes(id))
   const unmerged = latest
     .filter(({ id }) => !shown.includes(id))
-    .flatMap((head) => (isReference(head) ? (bases.get(head.id)?.fields ?? head.visibility ?? []) : head.fields))
+    .flatMap((head) =>
+      isReference(head) ? (bases.get(head.id)?.fields ?? head.visibility ?? []) : head.fields,
+    )
   return {
     fields: unmerged.reduce(restrict, fields),
     conflicts,
@@ -229,7 +234,9 @@ class Heads {
     const undated = ({ fields }: Side): RevisionFields => ({ ...fields, publishedAt: null })
     return () => {
       for (const one of ours.map((read) => read())) {
-        const twin = theirs.map((read) => read()).find((other) => isSameJson(undated(one), undated(other)))
+        const twin = theirs
+          .map((read) => read())
+          .find((other) => isSameJson(undated(one), undated(other)))
         if (twin !== undefined) return isLater(one.fields, twin.fields) ? one : twin
       }
       return emptyBase

@@ -3,7 +3,13 @@
 import { newestFirst } from '../../../buckets/lattice.ts'
 import { changedFields, nameInData, valueIn } from '../../../buckets/posts/changed-fields.ts'
 import { graphOf, reach } from '../../../buckets/posts/graph.ts'
-import { withoutMetadata, type Revision, type OpenConflict, type PostFields, type PostValue } from '../../../buckets/posts/schema.ts'
+import {
+  withoutMetadata,
+  type Revision,
+  type OpenConflict,
+  type PostFields,
+  type PostValue,
+} from '../../../buckets/posts/schema.ts'
 import { splitLines, type Range } from '../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../buckets/text/merge-text.ts'
 import { eachBounded } from '../../kernel/async.ts'
@@ -20,7 +26,14 @@ const cameInMax = 20
 
 export function showRevision(revision: Revision): RevisionView {
   const { id, parents, author, savedAtMs, fields, conflicts } = revision
-  return { id, parents, by: author, savedAt: isoTime(savedAtMs), fields: withoutMetadata(fields), conflicts }
+  return {
+    id,
+    parents,
+    by: author,
+    savedAt: isoTime(savedAtMs),
+    fields: withoutMetadata(fields),
+    conflicts,
+  }
 }
 
 export function showConflicts(

@@ -179,7 +179,8 @@ export class PostDeriver {
     mode: WriteMode,
     onSlugClaimed?: (merged: MergedPost) => void,
   ): Promise<Derived> {
-    if (merged.view.isPending) return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
+    if (merged.view.isPending)
+      return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
     const addressed = await this.#claim(merged, isFresh && mode === 'batched')
     onSlugClaimed?.(addressed.merged)
     const { value, view } = addressed.merged
@@ -213,7 +214,9 @@ export class PostDeriver {
     const flushed = await Promise.all(
       postEntries(merged)
         .filter(([, entry]) => !entry.present)
-        .map(([listing, entry]) => this.#listings.put(listing, entry, 'cached', containedIn(merged.value))),
+        .map(([listing, entry]) =>
+          this.#listings.put(listing, entry, 'cached', containedIn(merged.value)),
+        ),
     )
     const isWritten = flushed.some((each) => each.isWritten)
     if (isWritten) this.#emit(postChange(merged))

@@ -2,7 +2,12 @@
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { knows, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
-import { isReference, withoutMetadata, type Revision, type PostValue } from '../../../buckets/posts/schema.ts'
+import {
+  isReference,
+  withoutMetadata,
+  type Revision,
+  type PostValue,
+} from '../../../buckets/posts/schema.ts'
 import { formerOwner, owner, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'

@@ -89,7 +89,13 @@ export async function planSave(
 
   const provisional = parents.length > 0 && view.provisional
   const make = (publishedAt: string | null): Revision =>
-    makeRevision({ ...details, parents, fields: { ...fields, publishedAt }, conflicts, ...(provisional && { provisional }) })
+    makeRevision({
+      ...details,
+      parents,
+      fields: { ...fields, publishedAt },
+      conflicts,
+      ...(provisional && { provisional }),
+    })
   const saved = make(fields.publishedAt)
   const isTimeOurs =
     input.publishedAt === undefined && fields.publishedAt !== view.fields.publishedAt
@@ -101,12 +107,25 @@ export async function planSave(
 }
 
 /** The provisional revision for a save of a post of which no replica is reachable. */
-export function planUnseenSave(context: SaveContext, input: CheckedPost, options: SaveOptions): Revision {
-  const edit = toEdit(options.ifMatch === '*' ? [] : textSet(options.ifMatch), input, options, context)
+export function planUnseenSave(
+  context: SaveContext,
+  input: CheckedPost,
+  options: SaveOptions,
+): Revision {
+  const edit = toEdit(
+    options.ifMatch === '*' ? [] : textSet(options.ifMatch),
+    input,
+    options,
+    context,
+  )
   return deferSave(edit, undefined, describeSave(options, context.nowMs, []))
 }
 
-function describeSave({ by, together, returnsTo }: SaveOptions, nowMs: number, seenClocks: readonly number[]): SaveDetails {
+function describeSave(
+  { by, together, returnsTo }: SaveOptions,
+  nowMs: number,
+  seenClocks: readonly number[],
+): SaveDetails {
   const times = { clock: nextClock(nowMs, seenClocks), savedAtMs: nowMs }
   return { author: by, ...times, ...(together && { together }), ...(returnsTo && { returnsTo }) }
 }
@@ -142,7 +161,11 @@ async function planMerge(
  * @param ids - empty: a text that was begun without the post.
  * @returns undefined where it cannot be read now.
  */
-async function readBase(context: SaveContext, { value, view }: MergedPost, ids: readonly string[]): Promise<View | undefined> {
+async function readBase(
+  context: SaveContext,
+  { value, view }: MergedPost,
+  ids: readonly string[],
+): Promise<View | undefined> {
   if (ids.length === 0 || ids.join() === view.heads.join()) return view
   const read = await Promise.all(ids.map((id) => readParent(context, value, id)))
   const heads = read.filter((revision) => revision !== undefined)
@@ -172,7 +195,12 @@ async function readParent(
   throw new OperationError('BLOG_NOT_A_REVISION', `${id} is not a revision of post ${value.id}`)
 }
 
-function toEdit(base: readonly string[], input: CheckedPost, options: SaveOptions, { nowMs, random }: SaveContext): Edit {
+function toEdit(
+  base: readonly string[],
+  input: CheckedPost,
+  options: SaveOptions,
+  { nowMs, random }: SaveContext,
+): Edit {
   const { mode, resolves = [], isForm = false, by } = options
   // Imports and forms send values that nobody has touched, so only a change of these is a retraction.
   const stated = by === ownNames.importer ? [] : statedRetractions(input, nowMs)

@@ -261,7 +261,9 @@ function postOf({ value, view }: MergedPost): PostView {
     revision: heads.join('.'),
     conflicts,
     isPending,
-    ...(isPending && fields.isIncomplete && !isRetracted(fields, 'unpublished') && { isIncomplete: true }),
+    ...(isPending &&
+      fields.isIncomplete &&
+      !isRetracted(fields, 'unpublished') && { isIncomplete: true }),
   }
 }
 

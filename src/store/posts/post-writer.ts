@@ -187,8 +187,7 @@ export class PostWriter {
       ),
     )
     const heads = read.filter((head) => head !== undefined)
-    const view =
-      heads.length < ids.length ? undefined : await this.#history.viewAt(value, heads)
+    const view = heads.length < ids.length ? undefined : await this.#history.viewAt(value, heads)
     if (view === undefined || view.isPending) throw unsettled(`a revision of post ${value.id}`)
     return view
   }

@@ -1,9 +1,19 @@
 /** Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable. */
 
 import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
-import { blankBase, findDeferredSave, replaySave, type ReplayBase } from '../../../buckets/posts/deferred.ts'
+import {
+  blankBase,
+  findDeferredSave,
+  replaySave,
+  type ReplayBase,
+} from '../../../buckets/posts/deferred.ts'
 import { graphOf, inOrder, reach } from '../../../buckets/posts/graph.ts'
-import { withoutMetadata, type Edit, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
+import {
+  withoutMetadata,
+  type Edit,
+  type PostValue,
+  type Revision,
+} from '../../../buckets/posts/schema.ts'
 import { unreplayedSaves } from '../../../buckets/posts/view.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { History } from './history.ts'
@@ -34,7 +44,11 @@ export async function replayDeferred(
   }
 }
 
-async function replay(history: History, value: PostValue, id: string): Promise<PostValue | undefined> {
+async function replay(
+  history: History,
+  value: PostValue,
+  id: string,
+): Promise<PostValue | undefined> {
   const save = (await history.find(value, id)) ?? (await substituteSave(history, value, id))
   const edit = save?.fields.deferred
   const base = save && edit && (await readBase(history, value, save, edit))
@@ -46,7 +60,11 @@ async function replay(history: History, value: PostValue, id: string): Promise<P
 }
 
 /** If the deferred save was lost with a disk, a head that is based on it stands for it, as a save without a base. */
-async function substituteSave(history: History, value: PostValue, id: string): Promise<Revision | undefined> {
+async function substituteSave(
+  history: History,
+  value: PostValue,
+  id: string,
+): Promise<Revision | undefined> {
   if (!(await history.isAbsenceProof())) return undefined
   const head = (await readHeads(history, value)).find(({ provisional }) => provisional === id)
   if (head === undefined) return undefined
@@ -58,7 +76,12 @@ async function substituteSave(history: History, value: PostValue, id: string): P
 }
 
 /** @returns undefined while the base is unreadable, but may still exist. */
-async function readBase(history: History, value: PostValue, save: Revision, edit: Edit): Promise<ReplayBase | undefined> {
+async function readBase(
+  history: History,
+  value: PostValue,
+  save: Revision,
+  edit: Edit,
+): Promise<ReplayBase | undefined> {
   if (edit.base.length > 0) {
     const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
     const heads = read.filter((head) => head !== undefined)
@@ -78,7 +101,11 @@ async function readBase(history: History, value: PostValue, save: Revision, edit
 }
 
 /** The latest readable revision among `ids` and their ancestors. */
-async function readAncestor(history: History, value: PostValue, ids: readonly string[]): Promise<Revision | undefined> {
+async function readAncestor(
+  history: History,
+  value: PostValue,
+  ids: readonly string[],
+): Promise<Revision | undefined> {
   const graph = graphOf(value, new Map())
   const latestFirst = [...reach(graph, ids)].sort(inOrder(graph)).reverse()
   for (const id of latestFirst.slice(0, substitutesMax)) {

@@ -18,20 +18,30 @@ const cookieSeconds = 7 * 86_400
 const describeAccess = (visit: AdminVisit): string => `${postIdOf(visit)} ${visit.signedIn.name}`
 
 function readSignatures({ c }: AdminVisit): readonly string[] {
-  return cookieValue(c.req.raw.headers, cookieName)?.match(/[\w-]+/g)?.slice(0, postsMax) ?? []
+  return (
+    cookieValue(c.req.raw.headers, cookieName)
+      ?.match(/[\w-]+/g)
+      ?.slice(0, postsMax) ?? []
+  )
 }
 
 /** Adds the cookie to the response, if the post is this author's. */
 export function recordAccess(visit: AdminVisit, post: PostView | undefined): void {
   const { c, web, signedIn } = visit
-  if (reaches(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post)) return
+  if (reaches(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
+    return
   const signature = signatureOf(purpose, describeAccess(visit), web.config.secret)
   const value = [...new Set([signature, ...readSignatures(visit)])].slice(0, postsMax).join('~')
-  setCookie(c, cookieName, value, { path: '/admin', seconds: cookieSeconds, isHttps: web.links.isHttps })
+  setCookie(c, cookieName, value, {
+    path: '/admin',
+    seconds: cookieSeconds,
+    isHttps: web.links.isHttps,
+  })
 }
 
 function hasAccess(visit: AdminVisit): boolean {
-  const isValid = (signature: string): boolean => isSignedBy(signature, purpose, describeAccess(visit), visit.web.config.secret)
+  const isValid = (signature: string): boolean =>
+    isSignedBy(signature, purpose, describeAccess(visit), visit.web.config.secret)
   return reaches(visit.signedIn.role, 'editor') || readSignatures(visit).some(isValid)
 }
 
@@ -39,7 +49,9 @@ function hasAccess(visit: AdminVisit): boolean {
  * @returns `post`: undefined where it is unreachable, or certainly does not exist (`isAbsent`).
  * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
  */
-export async function readForSave(visit: AdminVisit): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
+export async function readForSave(
+  visit: AdminVisit,
+): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
   const { c, web, signedIn } = visit
   const id = postIdOf(visit)
   try {

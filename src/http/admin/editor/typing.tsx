@@ -77,7 +77,9 @@ async function savesSince(
   post: PostView,
   was: string,
 ): Promise<readonly RevisionSummary[]> {
-  const found = await web.blog.posts.revisions(post.id, { limit: savesNamed }).catch(ignoreUnsettled)
+  const found = await web.blog.posts
+    .revisions(post.id, { limit: savesNamed })
+    .catch(ignoreUnsettled)
   const all = found?.revisions ?? []
   const at = all.findIndex(({ id }) => id === was)
   return (at === -1 ? all : all.slice(0, at)).filter(({ parents }) => parents.length < 2)
@@ -113,7 +115,8 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
 export async function keep(visit: AdminForm): Promise<Response> {
   const { c, form } = visit
   demandWriter(visit)
-  const post = readBasis(form).length === 0 ? await readOwnOrNew(visit, true) : (await readForSave(visit)).post
+  const post =
+    readBasis(form).length === 0 ? await readOwnOrNew(visit, true) : (await readForSave(visit)).post
   // The text of a closed window may be stored already.
   const isLeft = form.has('left')
   const before = isLeft ? await readUnsaved(visit, post) : []
