@@ -363,12 +363,12 @@ export interface Publication extends Pick<PostFields, 'status' | 'publishedAt'> 
   /** Its date is the moment of a save, by the clock of the server that took it: nobody scheduled it. */
   readonly isDatedBySave?: true
   /** Only a save of it is readable, not the post itself: whether readers may see it is unknown. */
-  readonly isIncomplete?: true
+  readonly isUnconfirmed?: true
 }
 
 /** Whether everybody may see a post: it is published, and was not scheduled for a time to come. */
 export function isPublic(post: Publication, nowMs: number): boolean {
-  if (post.status !== 'published' || post.isIncomplete === true) return false
+  if (post.status !== 'published' || post.isUnconfirmed === true) return false
   // Another server's clock may be ahead of ours.
   if (post.publishedAt === null || post.isDatedBySave === true) return true
   return Date.parse(post.publishedAt) <= nowMs

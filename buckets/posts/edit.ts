@@ -2,7 +2,7 @@
 
 import { eachFlag, eachTextField, linefeeds, normaliseFields } from '../post-fields.ts'
 import { untypedOf, type PostFields, type TypedFields } from '../post-fields.ts'
-import { isEdited, tagRetractions } from './retractions.ts'
+import { isEdited, isRetracted, tagRetractions } from './retractions.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
 export type Content = Pick<Revision, 'fields' | 'conflicts'>
@@ -26,9 +26,11 @@ export function applyEdit(
   const request = isEdited(before, after)
     ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }]
     : edit.nonce
-  const { isIncomplete } = base.fields
+  const { isUnconfirmed } = base.fields
+  const wasUnpublished = base.fields.wasUnpublished ?? isRetracted(base.fields, 'unpublished')
+  const inherited = { ...(isUnconfirmed && { isUnconfirmed }), ...(wasUnpublished && { wasUnpublished }) }
   const fields = tagRetractions(base.fields, saved, retracts, request)
-  return { fields: { ...fields, ...(isIncomplete && { isIncomplete }) }, conflicts, isChanged }
+  return { fields: { ...fields, ...inherited }, conflicts, isChanged }
 }
 
 /** What becomes of a field that PUT leaves out. What nobody types is kept. */

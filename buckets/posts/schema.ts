@@ -69,8 +69,10 @@ interface MergeMetadata {
   readonly retractions?: Readonly<Record<string, readonly string[]>>
   /** The request of a save whose base was unreadable (`deferred.ts`). Counts only in a revision without parents. */
   readonly deferred?: Edit
-  /** Provisional content that was saved without any replica of the post: the fields that were not sent are blank. */
-  readonly isIncomplete?: true
+  /** An ancestor was unpublished or deleted. */
+  readonly wasUnpublished?: true
+  /** Provisional content that readers must not see, because its unreadable base may be private. */
+  readonly isUnconfirmed?: true
 }
 
 export interface RevisionFields extends PostFields, MergeMetadata {}
@@ -93,7 +95,7 @@ export function pickVisibility(fields: RevisionFields): Visibility {
 
 /** Keeps fields that a newer version has added. */
 export function withoutMetadata(fields: RevisionFields): PostFields {
-  const { retractions: _tags, deferred: _request, isIncomplete: _flag, ...content } = fields
+  const { retractions: _tags, deferred: _request, isUnconfirmed: _flag, wasUnpublished: _past, ...content } = fields
   return content
 }
 
@@ -161,7 +163,7 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   fields: postFieldsWith<MergeMetadata>({
     retractions: retractionsSchema,
     deferred: editSchema.exactOptional(),
-    isIncomplete: z.literal(true).exactOptional(),
+    wasUnpublished: z.literal(true).exactOptional(), isUnconfirmed: z.literal(true).exactOptional(),
   }),
   author: z.string(),
   conflicts: z.array(openConflictSchema),

@@ -71,12 +71,16 @@ export function unreplayedSaves(
   return isOrdinary ? [] : new Heads(value, bases).unreplayed()
 }
 
-/** @returns undefined where no head's text is known: all heads are references, and none was read. */
-export function view(value: PostValue, bases: ReadonlyMap<string, Revision>): View | undefined {
+/**
+ * @param audience - readers are never shown an unconfirmed head (`deferred.ts`).
+ * @returns undefined where there is no head to show, e.g. because all are references and none was read.
+ */
+export function view(value: PostValue, bases: ReadonlyMap<string, Revision>, audience: 'authors' | 'readers' = 'authors'): View | undefined {
   const heads = new Heads(value, bases)
   const merge = heads.plan()
   const isPending = merge === undefined
-  const shown = isPending ? heads.ids.filter((id) => !heads.missing.has(id)).slice(-1) : heads.ids
+  const canShow = (id: string): boolean => !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id))
+  const shown = isPending ? heads.ids.filter(canShow).slice(-1) : heads.ids
   if (shown[0] === undefined) return undefined
   const provisional = isPending ? heads.deferredSave(shown[0]) : undefined
   const { fields, conflicts } = isPending ? heads.merging(shown)() : merge()
@@ -174,6 +178,10 @@ class Heads {
 
   unreplayed(): readonly string[] {
     return [...new Set(this.#order(this.ids).waiting.flatMap((id) => this.deferredSave(id) ?? []))]
+  }
+
+  isUnconfirmed(id: string): boolean {
+    return this.deferredSave(id) !== undefined && this.#revision(id)?.fields.isUnconfirmed === true
   }
 
   deferredSave(id: string): string | undefined {

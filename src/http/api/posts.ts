@@ -46,14 +46,11 @@ export async function readVisible(
   caller: Caller | undefined,
   tuning?: Parameters<Web['blog']['posts']['read']>[1],
 ): Promise<PostView> {
-  const stored = existing(await web.blog.posts.read(id, tuning))
+  const stored = existing(await web.blog.posts.read(id, caller ? { ...tuning, seen: [] } : tuning))
   // Whoever may write gets what can be written back.
   const post = caller ? stored : await web.crossposts.post(stored)
   // defence: unpublished-posts-of-the-api
   if (caller || isPublic(post, web.clock.nowMs())) return post
-  if (post.isIncomplete === true) {
-    throw new OperationError('BLOG_UNSETTLED', `the replicas of post ${id} are unreachable`)
-  }
   throw new WebError(post.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
 }
 

@@ -77,7 +77,11 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   return {
     async read(id, options) {
       const own = await readOwn(id, options)
-      return own?.isSpreading ? { ...own.merged.post, isSpreading: true } : own?.merged.post
+      if (own === undefined) return undefined
+      // Only authors name the revisions that they have seen.
+      const post = options?.seen === undefined ? own.merged.post : own.merged.forAuthors
+      if (post.isUnconfirmed === true) throw unsettled(`post ${id}`)
+      return own.isSpreading ? { ...post, isSpreading: true } : post
     },
 
     bySlug: (slug, tuning) => answerAddress(options, slug.normalize('NFC'), slug, tuning),
@@ -158,7 +162,7 @@ async function answerAddress(
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }
   const post = found.merged.post
-  if (post.isIncomplete === true) throw unsettled(`post ${post.id}`)
+  if (post.isUnconfirmed === true) throw unsettled(`post ${post.id}`)
   if (post.status === 'deleted') return { kind: 'gone' }
   // defence: unpublished-posts
   if (!isPublic(post, clock.nowMs())) return { kind: 'hidden' }

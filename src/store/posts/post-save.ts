@@ -15,6 +15,7 @@ import { isFlag } from '../../../buckets/post-fields.ts'
 import { addRevision, knows } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
+import { graphOf, reach } from '../../../buckets/posts/graph.ts'
 import { statedRetractions } from '../../../buckets/posts/retractions.ts'
 import {
   makeRevision,
@@ -76,7 +77,11 @@ export async function planSave(
     const planned = await planMerge(context, current, saved)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
-  if (view === undefined) return put(deferSave(edit, current.view, details))
+  if (view === undefined) {
+    const ancestors = reach(graphOf(current.value, current.bases), current.view.heads)
+    const descendsFromBase = parents.every((id) => ancestors.has(id))
+    return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
+  }
 
   const { fields, conflicts, isChanged } = applyEdit(view, edit, details)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not

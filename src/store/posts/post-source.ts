@@ -243,11 +243,22 @@ export class MergedPost {
 
   /** As pages and the API have it. Made once: a search reads the same posts again and again. */
   get post(): PostView {
-    return (this.#post ??= postOf(this))
+    return (this.#post ??= this.#forReaders())
+  }
+
+  /** Includes a deferred save that readers must not see yet. */
+  get forAuthors(): PostView {
+    return this.view.provisional === undefined ? this.post : postOf(this.value, this.view)
+  }
+
+  #forReaders(): PostView {
+    const shown = this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
+    const post = postOf(this.value, shown ?? this.view)
+    return shown !== undefined || isRetracted(this.view.fields, 'unpublished') ? post : { ...post, isUnconfirmed: true }
   }
 }
 
-function postOf({ value, view }: MergedPost): PostView {
+function postOf(value: PostValue, view: View): PostView {
   const { fields, conflicts, heads, updatedAtMs, isPending } = view
   const { startedBy } = value
   return {
@@ -261,9 +272,6 @@ function postOf({ value, view }: MergedPost): PostView {
     revision: heads.join('.'),
     conflicts,
     isPending,
-    ...(isPending &&
-      fields.isIncomplete &&
-      !isRetracted(fields, 'unpublished') && { isIncomplete: true }),
   }
 }
 

@@ -128,7 +128,7 @@ async function follow(
 ): Promise<Followed> {
   const { merged, merge, changed } = written
   const saved = { merge, changed }
-  if (!changed) return { ...saved, post: merged.post, isTrailing: false }
+  if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   emit(postChange(merged))
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined
   const addressed = new Promise<MergedPost>((resolve) => {
@@ -142,7 +142,7 @@ async function follow(
     })
   })
   if (derived.kind === 'done') {
-    return { ...saved, post: derived.value.merged.post, isTrailing: false }
+    return { ...saved, post: derived.value.merged.forAuthors, isTrailing: false }
   }
   const isKnown = slugBefore === merged.view.fields.slug
   const now = await waitAtMost(
@@ -151,7 +151,7 @@ async function follow(
     Promise.race([addressed, deriving.then((done) => done.merged)]),
     () => undefined,
   )
-  const post = (now.kind === 'done' ? now.value : merged).post
+  const post = (now.kind === 'done' ? now.value : merged).forAuthors
   // Another post may get this slug: answer with the address made of the id, which always leads to this
   // post.
   const slug = isKnown || now.kind === 'done' ? post.slug : slugOfId(post.id)
