@@ -36,13 +36,21 @@ export function findDeferredSave({
 }
 
 /** @param known - the post as this server sees it; undefined: no replica of it is reachable. */
-export function deferSave(edit: Edit, known: (Content & { readonly descendsFromBase: boolean }) | undefined, details: SaveDetails): Revision {
+export function deferSave(
+  edit: Edit,
+  known: (Content & { readonly descendsFromBase: boolean }) | undefined,
+  details: SaveDetails,
+): Revision {
   const guess = known ?? { fields: { ...defaultFields, author: details.author }, conflicts: [] }
   const { fields, conflicts } = applyEdit(guess, edit, details)
   // The body is stored once, in the fields.
   const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: '' }
   const isUnconfirmed = known?.descendsFromBase !== true || fields.wasUnpublished
-  const provisional = { ...restrict(fields, guess.fields), ...(isUnconfirmed && { isUnconfirmed }), deferred: { ...edit, input } }
+  const provisional = {
+    ...restrict(fields, guess.fields),
+    ...(isUnconfirmed && { isUnconfirmed }),
+    deferred: { ...edit, input },
+  }
   return makeRevision({ ...details, parents: [], fields: provisional, conflicts })
 }
 

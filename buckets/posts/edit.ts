@@ -28,7 +28,10 @@ export function applyEdit(
     : edit.nonce
   const { isUnconfirmed } = base.fields
   const wasUnpublished = base.fields.wasUnpublished ?? isRetracted(base.fields, 'unpublished')
-  const inherited = { ...(isUnconfirmed && { isUnconfirmed }), ...(wasUnpublished && { wasUnpublished }) }
+  const inherited = {
+    ...(isUnconfirmed && { isUnconfirmed }),
+    ...(wasUnpublished && { wasUnpublished }),
+  }
   const fields = tagRetractions(base.fields, saved, retracts, request)
   return { fields: { ...fields, ...inherited }, conflicts, isChanged }
 }

@@ -95,7 +95,13 @@ export function pickVisibility(fields: RevisionFields): Visibility {
 
 /** Keeps fields that a newer version has added. */
 export function withoutMetadata(fields: RevisionFields): PostFields {
-  const { retractions: _tags, deferred: _request, isUnconfirmed: _flag, wasUnpublished: _past, ...content } = fields
+  const {
+    retractions: _tags,
+    deferred: _request,
+    isUnconfirmed: _flag,
+    wasUnpublished: _past,
+    ...content
+  } = fields
   return content
 }
 
@@ -163,7 +169,8 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   fields: postFieldsWith<MergeMetadata>({
     retractions: retractionsSchema,
     deferred: editSchema.exactOptional(),
-    wasUnpublished: z.literal(true).exactOptional(), isUnconfirmed: z.literal(true).exactOptional(),
+    wasUnpublished: z.literal(true).exactOptional(),
+    isUnconfirmed: z.literal(true).exactOptional(),
   }),
   author: z.string(),
   conflicts: z.array(openConflictSchema),

@@ -75,11 +75,16 @@ export function unreplayedSaves(
  * @param audience - readers are never shown an unconfirmed head (`deferred.ts`).
  * @returns undefined where there is no head to show, e.g. because all are references and none was read.
  */
-export function view(value: PostValue, bases: ReadonlyMap<string, Revision>, audience: 'authors' | 'readers' = 'authors'): View | undefined {
+export function view(
+  value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
+  audience: 'authors' | 'readers' = 'authors',
+): View | undefined {
   const heads = new Heads(value, bases)
   const merge = heads.plan()
   const isPending = merge === undefined
-  const canShow = (id: string): boolean => !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id))
+  const canShow = (id: string): boolean =>
+    !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id))
   const shown = isPending ? heads.ids.filter(canShow).slice(-1) : heads.ids
   if (shown[0] === undefined) return undefined
   const provisional = isPending ? heads.deferredSave(shown[0]) : undefined

@@ -17,6 +17,7 @@ import {
   droppedHeads,
   fitHeads,
   holdSlug,
+  newPost,
   posts as postBucket,
   postClock,
 } from '../../../buckets/posts/bucket.ts'
@@ -24,7 +25,7 @@ import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { isReference, revisions } from '../../../buckets/posts/schema.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import { provenHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
-import { OperationError } from '../../kernel/errors.ts'
+import { assert, OperationError } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
@@ -110,6 +111,14 @@ export class PostSource {
     // All heads are references, and none of their revisions can be read: the post exists without its text.
     if (shown === undefined) throw unsettled(`the text of post ${value.id}`)
     return new MergedPost(current, shown, bases)
+  }
+
+  /** A post of one revision, before it is put. Nothing is read or replayed. */
+  begin(id: string, revision: Revision): MergedPost {
+    const value = newPost(id, revision)
+    const shown = view(value, new Map())
+    assert(shown !== undefined, 'a new post contains its revision')
+    return this.complete(new MergedPost(value, shown, new Map()))
   }
 
   /** Records slugs and places in the value, which must be put before anything is derived from it. */
@@ -252,9 +261,12 @@ export class MergedPost {
   }
 
   #forReaders(): PostView {
-    const shown = this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
+    const shown =
+      this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
     const post = postOf(this.value, shown ?? this.view)
-    return shown !== undefined || isRetracted(this.view.fields, 'unpublished') ? post : { ...post, isUnconfirmed: true }
+    return shown !== undefined || isRetracted(this.view.fields, 'unpublished')
+      ? post
+      : { ...post, isUnconfirmed: true }
   }
 }
 

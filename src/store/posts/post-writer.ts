@@ -4,7 +4,7 @@
  * Not here: how a save is merged (`post-save.ts`), what is derived from a post (`deriver.ts`).
  */
 
-import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
+import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import type { OwnWriteListener } from '../objects/core.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import { isErased, type PostSource, type MergedPost } from './post-source.ts'
@@ -87,7 +87,8 @@ export class PostWriter {
     options: UpdateOptions = {},
   ): Promise<Written | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {
-      const read = await this.#source.read(id, 'edit')
+      // A post whose heads are all unreadable references is treated as not found.
+      const read = await this.#source.read(id, 'edit').catch(ignoreUnsettled)
       if (isErased(read)) throw new ErasedPostError(id)
       const current = read?.merged ?? (await this.#rebuild(id, options.knownRevisions ?? []))
       if (current === undefined) return undefined
@@ -123,7 +124,7 @@ export class PostWriter {
         return unchanged(read.merged)
       }
       await options.beforeNew?.()
-      const next = this.#source.complete(await this.#source.merged(newPost(id, revision)))
+      const next = this.#source.begin(id, revision)
       const fresh = options.isOneOfMany === true ? [] : [revision]
       const planned = { kind: 'put', next, fresh, merge: 'none' } as const
       const written = await this.#put(id, planned, read?.found, options.tuning)

@@ -7,7 +7,7 @@ import {
   replaySave,
   type ReplayBase,
 } from '../../../buckets/posts/deferred.ts'
-import { graphOf, inOrder, reach } from '../../../buckets/posts/graph.ts'
+import { graphOf, reach } from '../../../buckets/posts/graph.ts'
 import {
   withoutMetadata,
   type Edit,
@@ -17,9 +17,6 @@ import {
 import { unreplayedSaves } from '../../../buckets/posts/view.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { History } from './history.ts'
-
-/** Ancestors of a lost base that are tried in its place. */
-const substitutesMax = 16
 
 /**
  * The new revisions are stored immediately, as in a read repair, because responses name them. The post itself is put by
@@ -87,8 +84,8 @@ async function readBase(
     const heads = read.filter((head) => head !== undefined)
     if (heads.length < read.length) {
       if (!(await history.isAbsenceProof())) return undefined
-      const ancestor = await readAncestor(history, value, edit.base)
-      if (ancestor !== undefined) return history.viewAt(value, [ancestor])
+      const descendant = await readDescendant(history, value, edit.base)
+      if (descendant !== undefined) return { ...descendant, heads: edit.base }
     } else {
       const base = await history.viewAt(value, heads)
       // Only an older version names provisional revisions together with others, and those never merge.
@@ -100,19 +97,17 @@ async function readBase(
   return blankBase(save, (post ?? save).fields)
 }
 
-/** The latest readable revision among `ids` and their ancestors. */
-async function readAncestor(
+/** A head that contains the changes of a lost base, and so can supply the fields that were not sent. */
+async function readDescendant(
   history: History,
   value: PostValue,
   ids: readonly string[],
 ): Promise<Revision | undefined> {
   const graph = graphOf(value, new Map())
-  const latestFirst = [...reach(graph, ids)].sort(inOrder(graph)).reverse()
-  for (const id of latestFirst.slice(0, substitutesMax)) {
-    const revision = await history.find(value, id)
-    if (revision !== undefined) return revision
-  }
-  return undefined
+  return (await readHeads(history, value)).findLast((head) => {
+    const ancestors = reach(graph, [head.id])
+    return ids.every((id) => ancestors.has(id))
+  })
 }
 
 async function readHeads(history: History, value: PostValue): Promise<readonly Revision[]> {
