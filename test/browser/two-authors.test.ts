@@ -121,7 +121,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await hers.locator('#do-delete').click()
     await until('it is deleted', 60_000, async () => (await now(ana, id)).status === 'deleted')
     await save(his)
-    expect(await now(ana, id)).toMatchObject({ status: 'published' })
+    expect(await now(ana, id)).toMatchObject({ status: 'draft' })
     const page = await open(ana, id, '/conflicts')
     await page.locator('h2', { hasText: 'ana deleted this, while ben went on writing' }).waitFor()
     await judged(page, 'two-authors-deleted')

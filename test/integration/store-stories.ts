@@ -159,7 +159,7 @@ function mergeStories(on: () => Stage): void {
     await expectOneText(on(), post.id)
   })
 
-  test('delete against edit: the edit survives, and the conflict says so', async () => {
+  test('delete against edit: the edit survives as a draft, and the conflict says so', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Kept', text('a', 'b'))
     bothAtOnce(on(), 'posts')
@@ -168,7 +168,7 @@ function mergeStories(on: () => Stage): void {
       edit(two, post.id, post.revision, { body: text('a', 'b, still wanted') }, 'bob'),
     ])
     const shown = await expectOneText(on(), post.id)
-    expect(shown.status).toBe('published')
+    expect(shown.status).toBe('draft')
     expect(shown.body).toBe(text('a', 'b, still wanted'))
     expect(shown.conflicts.map(({ field }) => field)).toContain('status')
   })
@@ -366,14 +366,12 @@ function unseenStories(on: () => Stage): void {
     const how = { by: 'ann', ifMatch: [post.revision], mode: 'replace' } as const
     const saved = await one.posts.save(post.id, whole, how)
     expect(saved?.merge).toBe('pending')
-    // A change of some fields would be a guess about the others.
-    const partly = one.posts.save(post.id, { body: 'x' }, { ...how, mode: 'change' })
-    await expect(partly).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
+    await one.posts.save(post.id, { summary: 'Partial' }, { ...how, mode: 'change' })
     away.is = false
     await one.sweeper.sweepOnce(0)
     const shown = await expectOneText({ ...on(), one }, post.id)
     expect(shown.body).toBe(text('a1', 'b', 'c2'))
-    expect(shown.conflicts).toEqual([])
+    expect(shown).toMatchObject({ summary: 'Partial', conflicts: [] })
     await one.stop()
   })
 }

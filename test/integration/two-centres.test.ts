@@ -91,12 +91,17 @@ test('edits, comments, addresses, deletions and settings of both centres are one
   expect(inNorth.posts).toMatchObject([
     { post: { id: second.id, slug: 'hello-2' }, address: { kind: 'post' } },
     { post: { id: first.id, slug: 'hello' }, address: { kind: 'post' } },
-    { post: { id: doomed.id, body: 'Still needed.', status: 'published' } },
     {
       post: { title: 'Renamed', body: 'One, north.\n\nTwo.\n\nThree, south.', tags: ['a', 'b'] },
       comments: ['from the north', 'from the south'],
     },
   ])
+  for (const blog of [north, south]) {
+    expect(await blog.posts.read(doomed.id)).toMatchObject({
+      body: 'Still needed.',
+      status: 'draft',
+    })
+  }
   expect(inNorth.settings).toMatchObject({ title: 'One blog', tagline: 'of two centres' })
   expect((await north.media.open(file.hash))?.name).toBe('picture.txt')
   for (const blog of [north, south]) expect(await blog.jobs.verify()).toEqual([])

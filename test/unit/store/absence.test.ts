@@ -269,7 +269,7 @@ const unseen: readonly (readonly [what: string, match: FaultMatch])[] = [
   ].map((type): readonly [string, FaultMatch] => [type, { ...everyGet, type }]),
 ]
 
-describe.each(verbs)('%s', (_, read, whole) => {
+describe.each(verbs)('%s', (name, read, whole) => {
   test('says what is there while the store is settled', async () => {
     expect(await read(await stage())).toEqual(whole)
   })
@@ -300,7 +300,10 @@ describe.each(verbs)('%s', (_, read, whole) => {
     const of = await stage()
     const error = new QuorumUnmetError({ operation: 'read', required: 2, answered: 1 })
     of.riak.faults.inject(everyGet, { kind: 'fail', error })
-    expect(await wholeOr503(read, of, whole)).toMatch(/BLOG_/)
+    // A save needs no read.
+    expect((await wholeOr503(read, of, whole)) ?? 'stored').toMatch(
+      name === 'posts.save' ? /stored/ : /BLOG_/,
+    )
     of.riak.faults.clear()
     // One step of two fails: any vnode that has it is enough.
     of.riak.faults.inject({ call: 'get', times: 1 }, { kind: 'fail', error })

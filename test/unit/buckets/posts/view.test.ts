@@ -5,6 +5,7 @@ import { newestAncestors } from '../../../../buckets/lattice.ts'
 import { addRevision, fitHeads, mergePosts, newPost } from '../../../../buckets/posts/bucket.ts'
 import {
   isGenuine,
+  withoutMetadata,
   type PostFields,
   type PostValue,
   type Revision,
@@ -123,12 +124,12 @@ describe('deleted beside an edit', () => {
   test.each([
     ['the deletion is later', 2_000, 3_000],
     ['the edit is later', 3_000, 2_000],
-  ])('the edit survives and the conflict says so (%s)', (_when, editMs, deletionMs) => {
+  ])('the edit survives as a draft and the conflict says so (%s)', (_when, editMs, deletionMs) => {
     const live = revisionOf({ ...rootFields, status: 'published' })
     const edit = save([live], { title: 'Still here' }, editMs)
     const deletion = save([live], { status: 'deleted' }, deletionMs)
     const seen = see(post(live, edit, deletion), savedOf(live))
-    expect(seen.fields).toMatchObject({ title: 'Still here', status: 'published' })
+    expect(seen.fields).toMatchObject({ title: 'Still here', status: 'draft' })
     expect(seen.conflicts).toMatchObject([
       { field: 'status', hidden: deletion.id, shown: edit.id, base: live.id },
     ])
@@ -396,7 +397,10 @@ describe('the view of any history', () => {
         expect(seen.isPending).toBe(neededBases(value, bases).length > 0)
         if (!seen.isPending) return
         expect(seen.heads).toHaveLength(1)
-        expect(seen.fields).toEqual(saved.get(seen.heads[0]!)?.fields)
+        const { fields } = saved.get(seen.heads[0]!)!
+        const isDeleted = value.heads.some(({ id }) => saved.get(id)?.fields.status === 'deleted')
+        const status = isDeleted && fields.status === 'published' ? 'draft' : fields.status
+        expect(withoutMetadata(seen.fields)).toEqual({ ...fields, status })
       }),
     )
   })

@@ -185,7 +185,7 @@ describe('two halves of a cluster that cannot see each other', () => {
     const [one, two] = await Promise.all(apart.map((blog) => blog.posts.read(post.id)))
     expect(one?.revision).toBe(two?.revision)
     expect(one?.body).toBe('One, she says.\n\nTwo.\n\nThree, he says.\n\nFour.\n\nFive.\n\nEight.')
-    expect(one?.status).toBe('published')
+    expect(one?.status).toBe('draft')
     const page = plainText(await (await dora.get(`/admin/posts/${post.id}/conflicts`)).text())
     expect(page).toContain('emil deleted this, while dora went on writing')
     expect(page).toContain('dora and emil changed the same words')

@@ -1,0 +1,67 @@
+/** The production save and merge code on a map of objects: one side of a partition, without a cluster. */
+
+import type { Bucket } from '../../../buckets/bucket.ts'
+import { KeyedQueue } from '../../../src/kernel/async.ts'
+import type { Posts } from '../../../src/store/blog/blog.ts'
+import { unsettled, type ClusterState } from '../../../src/store/objects/cluster-state.ts'
+import type { Objects } from '../../../src/store/objects/read-merge-write.ts'
+import { History } from '../../../src/store/posts/history.ts'
+import { PostSource, type MergedPost } from '../../../src/store/posts/post-source.ts'
+import { PostWriter } from '../../../src/store/posts/post-writer.ts'
+import { openPosts, type PostsOptions } from '../../../src/store/posts/posts.ts'
+import { seededRandom } from '../prng.ts'
+import { realClock } from '../real-clock.ts'
+
+interface StoredObject {
+  readonly bucket: Bucket<unknown>
+  readonly value: unknown
+}
+
+export type Replica = Map<string, StoredObject>
+
+function store(replica: Replica, key: string, { bucket, value }: StoredObject): void {
+  const before = replica.get(key)?.value ?? value
+  replica.set(key, { bucket, value: before === value ? value : bucket.merge(before, value) })
+}
+
+/** @param type - replicates only this bucket type. */
+export function replicate(from: Replica, to: Replica, type?: string): Replica {
+  const merged = new Map(to)
+  for (const [key, object] of from) {
+    if (type === undefined || object.bucket.type === type) store(merged, key, object)
+  }
+  return merged
+}
+
+/** A server with empty caches, for which "not found" proves nothing. It derives no slugs or listings. */
+export function openServer(replica: Replica, nowMs: number, seed: number): Posts {
+  const read = (_bucket: unknown, key: string) => {
+    const value = replica.get(key)?.value
+    return Promise.resolve(value && { value, isUniform: true, unreadable: [] })
+  }
+  const put = (bucket: Bucket<unknown>, key: string, value: unknown) => {
+    store(replica, key, { bucket, value })
+    return read(bucket, key)
+  }
+  const objects = { read, readSource: read, put, putUnseen: put } as unknown as Objects
+  const cluster = { assertAbsent: () => Promise.reject(partitioned) } as unknown as ClusterState
+  const ignore = (): void => undefined
+  const log = { write: ignore }
+  const history = new History(objects, log, cluster)
+  const parts = {
+    clock: { ...realClock(), nowMs: () => nowMs },
+    random: seededRandom(seed),
+    source: new PostSource({ objects, history, log }),
+    queue: new KeyedQueue(),
+    deriver: { derive: (merged: MergedPost) => Promise.resolve({ merged }) },
+    absence: cluster,
+    emit: ignore,
+    tellOwnWrite: ignore,
+    history,
+    cluster,
+    log,
+  } as unknown as PostsOptions & ConstructorParameters<typeof PostWriter>[0]
+  return openPosts({ ...parts, writer: new PostWriter(parts) })
+}
+
+const partitioned = unsettled('an object')

@@ -1,0 +1,137 @@
+/** Runs one step of a history on the two sides of a partition. States are immutable, so a search can branch from them. */
+
+import { isDeepStrictEqual } from 'node:util'
+
+import type { PostView } from '../../../src/store/blog/blog.ts'
+import { ignoreUnsettled } from '../../../src/kernel/errors.ts'
+import {
+  actions,
+  checkHealed,
+  checkRetractions,
+  initial,
+  withSeen,
+  type ActionName,
+  type Write,
+} from './model.ts'
+import { openServer, replicate, type Replica } from './replica.ts'
+
+export type SideName = 'A' | 'B'
+
+export interface Setup {
+  readonly status: 'draft' | 'published'
+  /** What side B has of the post that was created on side A. */
+  readonly sideB: 'replica' | 'nothing' | 'retried create'
+  /** `frozen`: every step has the same time. */
+  readonly clocks: 'exact' | 'B ahead' | 'B behind' | 'frozen'
+}
+
+export type Step =
+  /** `base`: the step whose response it is based on; 0 is the create. */
+  | {
+      readonly kind: 'save'
+      readonly side: SideName
+      readonly action: ActionName
+      readonly base: number | '*'
+    }
+  | { readonly kind: 'retry'; readonly side: SideName; readonly step: number }
+  /** `post`: the revisions of the other side stay unreadable. */
+  | { readonly kind: 'receive'; readonly side: SideName; readonly what: 'post' | 'everything' }
+
+interface Side {
+  readonly replica: Replica
+  readonly writes: readonly Write[]
+}
+
+interface Response {
+  readonly post: PostView | undefined
+  readonly seen: readonly Write[]
+  readonly write?: Write
+}
+
+export interface World extends Readonly<Record<SideName, Side>> {
+  readonly setup: Setup
+  readonly steps: readonly Step[]
+  /** Of the create, then of each step. */
+  readonly responses: readonly Response[]
+  readonly writes: readonly Write[]
+}
+
+const id = '01HZ0000000000000000000000'
+const by = 'ana'
+
+function serve(replica: Replica, { clocks }: Setup, side: SideName, step: number) {
+  const skewMs = { exact: 3, frozen: 0, 'B ahead': 3_600_000, 'B behind': -3_600_000 }[clocks]
+  const nowMs =
+    1_800_000_000_001 + (clocks === 'frozen' ? 0 : step * 10) + (side === 'B' ? skewMs : 0)
+  return openServer(replica, nowMs, step)
+}
+
+export async function createWorld(setup: Setup): Promise<World> {
+  const create = (replica: Replica, side: SideName) =>
+    serve(replica, setup, side, 0).create({ ...initial, status: setup.status }, { id, by })
+  const a: Replica = new Map()
+  const { post } = await create(a, 'A')
+  const b: Replica = new Map(setup.sideB === 'replica' ? a : [])
+  if (setup.sideB === 'retried create') await create(b, 'B')
+  const sides = { A: { replica: a, writes: [] }, B: { replica: b, writes: [] } }
+  return { ...sides, setup, steps: [], responses: [{ post, seen: [] }], writes: [] }
+}
+
+export async function runStep(world: World, step: Step): Promise<World> {
+  const own = world[step.side]
+  const other = world[step.side === 'A' ? 'B' : 'A']
+  const number = world.responses.length
+  const replica =
+    step.kind === 'receive'
+      ? replicate(other.replica, own.replica, step.what === 'post' ? 'posts' : undefined)
+      : new Map(own.replica)
+  const server = serve(replica, world.setup, step.side, number)
+  const read = () => server.read(id, { seen: [] }).catch(ignoreUnsettled)
+  const finish = (post: PostView | undefined, added: readonly Write[], write?: Write): World => {
+    const writes = [...new Set([...own.writes, ...added])]
+    return {
+      ...world,
+      [step.side]: { replica, writes },
+      steps: [...world.steps, step],
+      responses: [...world.responses, { post, seen: withSeen(writes), ...(write && { write }) }],
+      writes: write === undefined ? world.writes : [...world.writes, write],
+    }
+  }
+  if (step.kind === 'receive') return finish(await read(), other.writes)
+  const send = async ({ input, ifMatch }: Write) =>
+    (await server.save(id, input, { ifMatch, by, mode: 'change' }))!.post
+  if (step.kind === 'retry') {
+    const first = world.responses[step.step]!.write!
+    return finish(await send(first), [first], first)
+  }
+  const { post: shown, seen } =
+    step.base === '*'
+      ? { post: await read(), seen: withSeen(own.writes) }
+      : world.responses[step.base]!
+  const word = `w${number}`
+  const input = actions[step.action].input(shown ?? initial, word)
+  const ifMatch = step.base === '*' || shown === undefined ? '*' : shown.revision.split('.')
+  const write: Write = { word, action: step.action, input, ifMatch, shown, seen }
+  return finish(await send(write), [write], write)
+}
+
+/** Checks what readers see on the side of the last step, and the post as it would be if the partition ended now. */
+export async function findViolation(world: World): Promise<string | undefined> {
+  const { A, B, setup, writes } = world
+  const side = world.steps.at(-1)?.side ?? 'A'
+  const visible = await serve(new Map(world[side].replica), setup, side, 0)
+    .read(id)
+    .catch(ignoreUnsettled)
+  const [early] = visible ? checkRetractions(visible, world[side].writes) : []
+  if (early !== undefined) return `on side ${side}, ${early}`
+  const server = serve(replicate(A.replica, B.replica), setup, 'B', 0)
+  const post = (await server.read(id))!
+  const conflicts = post.conflicts.length === 0 ? [] : (await server.conflicts(id))!
+  const [late] = checkHealed(post, conflicts, writes)
+  if (late !== undefined) {
+    const texts = conflicts.map(({ hidden, shown }) => [hidden.text, shown.text])
+    return `after the partition, ${late}: ${JSON.stringify([post.status, post.title, post.body, texts])}`
+  }
+  const onA = await serve(replicate(B.replica, A.replica), setup, 'A', 0).read(id)
+  return isDeepStrictEqual(post, onA) ? undefined : 'the sides do not converge'
+}

@@ -1,0 +1,32 @@
+/** `POST_SEARCH=<first seed>` searches one step deeper and 100 times as many random histories. */
+import { expect, test } from 'vitest'
+
+import type { ActionName } from '../../support/post-search/model.ts'
+import { searchAll, searchRandom, setups } from '../../support/post-search/search.ts'
+
+const firstSeed = process.env['POST_SEARCH']
+const { depth, seeds, timeout } =
+  firstSeed === undefined
+    ? { depth: 2, seeds: 100, timeout: 120_000 }
+    : { depth: 3, seeds: 10_000, timeout: 3_600_000 }
+
+const skewed = setups.filter(({ clocks }) => clocks === 'B behind')
+
+test.each<[string, readonly ActionName[]]>([
+  ['body edits', ['replace first line', 'replace last line', 'revert first line']],
+  ['status changes', ['publish', 'unpublish', 'delete', 'set title']],
+  ['other retractions', ['unlist', 'list', 'postpone', 'backdate']],
+])(
+  'no short history of %s loses text or undoes a retraction',
+  { timeout },
+  async (_topic, actions) => {
+    const { histories, failure } = await searchAll(skewed, actions, depth)
+    expect(failure, failure).toBeUndefined()
+    expect(histories).toBeGreaterThan(1_000)
+  },
+)
+
+test('no random history of a post loses text or undoes a retraction', { timeout }, async () => {
+  const { failure } = await searchRandom(Number(firstSeed ?? 1), seeds, 10)
+  expect(failure, failure).toBeUndefined()
+})
