@@ -104,9 +104,10 @@ const folders = {
   ],
 
   'src/http/apps/common': [],
+  'src/http/apps/editing': ['common'],
   'src/http/apps/indieauth': ['common'],
-  'src/http/apps/metaweblog': ['common'],
-  'src/http/apps/micropub': ['common'],
+  'src/http/apps/metaweblog': ['common', 'editing'],
+  'src/http/apps/micropub': ['common', 'editing'],
 
   'src/http/admin/common': [],
   'src/http/admin/differences': [],
