@@ -9,6 +9,10 @@ const utf8 = new TextEncoder()
 /** Control and line separator characters; half surrogate pairs, which have no UTF-8 form. */
 const notInPath = /[\p{Surrogate}\p{Cc}\u2028\u2029]/u
 
+/** Such a text is rejected without being normalised, which takes a second for 6 MB. */
+const isFarTooLong = (text: string, limit: number): boolean =>
+  text.length > Math.max(limits.formBytesMax, 2 * limit)
+
 export class Issues {
   readonly #issues: Issue[] = []
 
@@ -30,6 +34,10 @@ export class Issues {
   ): string {
     const text = this.#text(field, value)
     if (text === undefined) return ''
+    if (isFarTooLong(text, limit.charsMax)) {
+      this.add(field, reason('tooLong', { count: limit.charsMax }))
+      return ''
+    }
     const tidied = oneLine(text)
     const line = isBlank(tidied) ? '' : tidied
     if (limit.isRequired === true && line === '') this.add(field, reason('empty'))
@@ -67,6 +75,10 @@ export class Issues {
   ): string {
     const text = this.#text(field, value)
     if (text === undefined) return ''
+    if (isFarTooLong(text, limit.bytesMax)) {
+      this.add(field, reason('bytes', { count: limit.bytesMax }))
+      return ''
+    }
     const block = withPlainLineEnds(text)
     if (limit.isRequired === true && isBlank(block)) this.add(field, reason('empty'))
     // A UTF-16 unit takes at most three bytes: short texts need not be encoded to be measured.

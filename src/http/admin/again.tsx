@@ -3,8 +3,9 @@
 import type { Child } from 'hono/jsx'
 
 import { linefeeds } from '../../../buckets/post-fields.ts'
+import { limits } from '../../kernel/limits.ts'
 import { NotSaved } from '../pages/error-pages.tsx'
-import type { WebError } from '../request/problem.ts'
+import { WebError } from '../request/problem.ts'
 import { reasonWords, useAdminWords } from '../words/speech.ts'
 import { fill, fillWith } from '../words/words.ts'
 import { barePage, type Guest } from './common/admin-page.tsx'
@@ -40,8 +41,24 @@ function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
   )
 }
 
+/** These pages need no session, and escaping 6 MB of quotation marks takes over a second. @throws WebError */
+function limitEscaping(form: URLSearchParams): void {
+  const special = /[&<>"']/g
+  let count = 0
+  for (const text of [...form].flat()) {
+    while (special.test(text)) {
+      if (++count > limits.postBodyBytesMax / 2)
+        throw new WebError(
+          'BLOG_BODY_TOO_LARGE',
+          'Go back, make sure that you are signed in, and submit the form again.',
+        )
+    }
+  }
+}
+
 /** The session ended while the form was filled in. */
 export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+  limitEscaping(form)
   const { c, speech } = guest
   const words = speech.admin.again
   const signIn = (text: string): Child => (
@@ -63,6 +80,7 @@ export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Res
 
 /** 503: the store does not answer. */
 export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+  limitEscaping(form)
   const { web, c, speech } = guest
   const words = speech.admin.again
   const { refusal } = await web.blog.health()

@@ -108,14 +108,14 @@ async function answerBrowser(
   guest: Guest,
   work: () => Promise<Response>,
   instead: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
-  typed = '',
+  form = new URLSearchParams(),
 ): Promise<Response> {
   const { web, c } = guest
   try {
     return await work()
   } catch (error) {
     if (error instanceof WebError && error.code === 'BLOG_ROLE_TOO_LOW') {
-      return forbidden(guest, error, typed)
+      return forbidden(guest, error, wordsTyped(form))
     }
     if (error instanceof WebError && error.code === 'BLOG_SIGNED_OUT') {
       return instead.signedOut(error)
@@ -124,6 +124,8 @@ async function answerBrowser(
       logFailure(web, c, error)
       return instead.away()
     }
+    const isTooLarge = error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE'
+    const typed = isTooLarge ? '' : wordsTyped(form)
     if (typed === '') throw error
     logFailure(web, c, error)
     return web.pages.once(c, errorPage(web, error, <NotSaved typed={typed} />))
@@ -180,7 +182,7 @@ async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): 
     signedOut: () => signedOutAgain(guest, form),
     away: () => awayAgain(guest, form),
   }
-  return answerBrowser(guest, () => carryOut(form), instead, wordsTyped(form))
+  return answerBrowser(guest, () => carryOut(form), instead, form)
 }
 
 /** Refused files cannot be shown again in a form: they must be chosen, or sent by the script, once more. */

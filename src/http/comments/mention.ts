@@ -6,6 +6,8 @@ import { decodeUri, oneLine, parseUrl } from '../../kernel/text.ts'
 
 /** The title of a page that links to a post here. */
 const mentionTitleCharsMax = 200
+/** Of the links that may contain the target's slug. Parsing this many URLs takes about 50 ms. */
+const linksComparedMax = 10_000
 
 export interface MentioningPage {
   readonly bytes: Uint8Array
@@ -28,24 +30,40 @@ function comparableAddress(address: string, base?: string): string | undefined {
   return url && bareHost(url) + decodeUri(url.pathname).replace(/\/+$/, '') + url.search
 }
 
+/** Treats every element but the first title as empty. The parser's time grows with the square of the nesting depth. */
+class FlatParser extends Parser {
+  hasReadTitle = false
+
+  protected override isVoidElement(name: string): boolean {
+    return name !== 'title' || this.hasReadTitle
+  }
+}
+
 /** @returns the title of the page, perhaps empty; undefined where it has no link to `target`. */
 export function titleOfMention(page: MentioningPage, target: string): string | undefined {
   const text = pageText(page)
   const place = comparableAddress(target)
+  const slug = place?.split('?')[0]?.split('/').slice(1).at(-1) ?? ''
+  let compared = 0
   const isTarget = (address: unknown): boolean =>
-    typeof address === 'string' && comparableAddress(address, page.address) === place
+    typeof address === 'string' &&
+    (address.includes(slug) || address.includes('%')) &&
+    ++compared <= linksComparedMax &&
+    comparableAddress(address, page.address) === place
   if (/^[^;]*[/+]json\b/i.test(page.type)) return hasJsonValue(text, isTarget) ? '' : undefined
   if (/^text\/(?!html)/i.test(page.type)) return text.includes(target) ? '' : undefined
   const seen = { isLinked: false, isTitle: false, title: '' }
-  const parser = new Parser({
+  const parser: FlatParser = new FlatParser({
     onopentag(name, attributes) {
-      seen.isTitle = name === 'title' && seen.title === ''
+      if (seen.isTitle) parser.hasReadTitle = true
+      seen.isTitle = name === 'title' && !parser.hasReadTitle
       seen.isLinked ||= linkAttributes.some((each) => isTarget(attributes[each]))
     },
     ontext(text) {
       if (seen.isTitle && seen.title.length < mentionTitleCharsMax) seen.title += text
     },
-    onclosetag() {
+    onclosetag(name) {
+      if (name === 'title') parser.hasReadTitle = true
       seen.isTitle = false
     },
   })

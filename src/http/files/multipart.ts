@@ -10,6 +10,8 @@ import { WebError } from '../request/problem.ts'
 /** Parts of an upload form, and the headers of each. */
 const formPartsMax = 100
 const formPartHeadBytesMax = 16_384
+/** Occurrences of the boundary inside one part. RFC 2046 expects none. */
+const falseBoundariesMax = 1_000
 
 export interface FormPart {
   readonly name: string
@@ -52,7 +54,7 @@ export function partsOf(body: Buffer, boundary: string): readonly FormPart[] {
 /** @returns where the part before it ends, and where it ends itself. */
 function delimiterAt(body: Buffer, boundary: string, from: number) {
   const line = `--${boundary}`
-  for (let at = from; ;) {
+  for (let at = from, count = 0; count <= falseBoundariesMax; count++) {
     const found = body.indexOf(line, at)
     if (found === -1) throw broken('its end is missing')
     at = found + line.length
@@ -63,6 +65,10 @@ function delimiterAt(body: Buffer, boundary: string, from: number) {
     const isLast = rest[1] !== undefined
     return { start: Math.max(0, found - 2), end: at + rest[0].length, isLast }
   }
+  throw new WebError(
+    'BLOG_BAD_FORM',
+    'The multipart boundary occurs inside a part. Use a longer, random boundary.',
+  )
 }
 
 function namesOf(headers: string): Pick<FormPart, 'name' | 'fileName'> {

@@ -12,7 +12,7 @@ import { Worker } from 'node:worker_threads'
 
 import { atATime } from '../../kernel/async.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
-import { renderPostMarkdown } from './markdown.ts'
+import { runTask, type RenderTask } from './render-tasks.ts'
 import type { RenderResult } from './render-worker.ts'
 
 /** The longest time for a worker to render a text. */
@@ -20,7 +20,7 @@ const renderWorkerMsMax = 10_000
 
 export interface RenderWorker {
   /** @throws Error where the text takes too long or the renderer fails on it. */
-  render(source: string): Promise<string>
+  render(source: string, task?: RenderTask): Promise<string>
   /** Ends the worker: texts that wait, and later ones, are refused. Idempotent. */
   close(): Promise<void>
 }
@@ -77,32 +77,32 @@ export function createRenderWorker(
     return started
   }
 
-  async function render(source: string): Promise<string> {
-    if (isUnusable) return renderPostMarkdown(source)
+  async function render(source: string, task: RenderTask): Promise<string> {
+    if (isUnusable) return runTask(task, source)
     const running = (worker ??= start())
     let timer: Timer | undefined
     const answered = new Promise<RenderResult>((resolve) => {
       settle = resolve
-      running.postMessage(source)
+      running.postMessage([task, source])
     })
     void ready.then(() => {
       if (worker !== running) return
       timer = deps.clock.after(msMax, () => void end(running, `not rendered within ${msMax} ms`))
     })
-    const { html, error } = await answered
+    const { output, error } = await answered
     timer?.cancel()
-    if (html !== undefined) return html
+    if (output !== undefined) return output
     if (hasEverStarted || isClosed) throw new Error(error)
     isUnusable = true
     deps.log.write('debug', 'long texts are rendered without a worker', { reason: error })
-    return renderPostMarkdown(source)
+    return runTask(task, source)
   }
 
   return {
-    render: (source) =>
+    render: (source, task = 'markdownToHtml') =>
       inTurn(async () => {
         if (isClosed) throw new Error(closed)
-        return await render(source)
+        return await render(source, task)
       }),
     async close() {
       isClosed = true

@@ -1,23 +1,20 @@
-/** The worker's side of `render-worker-pool.ts`: a Markdown text in, its HTML out. */
+/** The worker's side of `render-worker-pool.ts`. */
 
 import { parentPort } from 'node:worker_threads'
 
-import { renderPostMarkdown } from './markdown.ts'
+import { runTask, type RenderTask } from './render-tasks.ts'
 
 export interface RenderResult {
-  readonly html?: string
+  readonly output?: string
   readonly error?: string
 }
 
-function answer(source: string): RenderResult {
-  try {
-    return { html: renderPostMarkdown(source) }
-  } catch (error) {
-    return { error: String(error) }
-  }
-}
+const respond = (result: RenderResult): void => parentPort?.postMessage(result)
 
-parentPort?.on('message', (source: string) => {
-  parentPort?.postMessage(answer(source))
+parentPort?.on('message', ([task, source]: [RenderTask, string]) => {
+  runTask(task, source).then(
+    (output) => respond({ output }),
+    (error: unknown) => respond({ error: String(error) }),
+  )
 })
 parentPort?.postMessage('started')

@@ -10,18 +10,21 @@ import { gzip } from 'node:zlib'
 import { LRUCache } from 'lru-cache'
 
 import { atATime } from '../../kernel/async.ts'
+import { InvalidInputError } from '../../kernel/errors.ts'
 import type { Clock, Log, Pictures } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { atHome, excerpt, leadText, plainText } from './html-cuts.ts'
 import { isHeavy, renderPostMarkdown } from './markdown.ts'
 import { createPictureSizes } from './picture-sizes.ts'
+import { runTask, type HtmlTask } from './render-tasks.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
 
 /** A text that took longer is tried again after this: the machine may only have been busy. */
 const renderAgainMs = 600_000
 /** Cache of rendered posts. */
 const renderedCacheBytesMax = 67_108_864
+const conversionsWaitingMax = 8
 
 const compress = promisify(gzip)
 
@@ -48,6 +51,8 @@ export interface RenderedPosts {
   render(post: RenderedInput): Promise<RenderedPost>
   /** A text that is still being written: rendered in the same way, and not cached. */
   preview(text: Pick<PostView, 'id' | 'body' | 'summary'>): Promise<RenderedPost>
+  /** Converts submitted HTML to Markdown. @throws InvalidInputError; OperationError BLOG_OVERLOADED */
+  convert(html: string, task: HtmlTask): Promise<string>
   /** Ends the worker: from then on long texts are shown as they were typed. */
   close(): Promise<void>
 }
@@ -74,6 +79,8 @@ export function createRenderedPosts(
   const underway = new Map<string, Promise<Rendering>>()
   const worker = createRenderWorker(deps)
   const inTurn = atATime(1)
+  // One at a time, so that a page waits for at most one conversion.
+  const queueConversion = atATime(1, conversionsWaitingMax, 'too many HTML conversions are waiting')
   const pictures = createPictureSizes({ ...deps, media: deps.blog.media })
 
   async function make(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {
@@ -120,6 +127,19 @@ export function createRenderedPosts(
       return rendered
     },
     preview: async (text) => (await make(text)).rendered,
+    async convert(html, task) {
+      const reject = (error: unknown): never => {
+        throw new InvalidInputError([
+          {
+            field: 'html',
+            message: `cannot be converted (${String(error)}); simplify it or send Markdown`,
+          },
+        ])
+      }
+      if (isHeavy(html)) return queueConversion(() => worker.render(html, task).catch(reject))
+      await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
+      return runTask(task, html).catch(reject)
+    },
     close: () => worker.close(),
   }
 }

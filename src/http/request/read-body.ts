@@ -5,6 +5,7 @@ import type { Context } from 'hono'
 import type { Reason } from '../../kernel/faults.ts'
 import { isJsonObject } from '../../kernel/json.ts'
 import type { Env } from './env.ts'
+import { limitJsonValues, parseForm } from './parse-body.ts'
 import { WebError } from './problem.ts'
 
 /** For an error while a body is read: the connection broke, which is no fault of the server. */
@@ -76,6 +77,7 @@ export async function readJsonObject(
     throw new WebError('BLOG_NOT_JSON', 'Send the header Content-Type: application/json.')
   }
   const bytes = await readWhole(c, bytesMax)
+  limitJsonValues(bytes)
   let value: unknown
   try {
     value = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
@@ -88,7 +90,7 @@ export async function readJsonObject(
 
 /** A form as browsers send it (`application/x-www-form-urlencoded`). */
 export async function readFields(c: Context<Env>, bytesMax: number): Promise<URLSearchParams> {
-  return new URLSearchParams(new TextDecoder().decode(await readWhole(c, bytesMax)))
+  return parseForm(await readWhole(c, bytesMax))
 }
 
 /** The same with the first value of each name. */

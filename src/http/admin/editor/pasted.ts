@@ -9,10 +9,9 @@ import { fileShape, takeFile } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminForm } from '../common/admin-page.tsx'
 
-export async function convert({ c, form }: AdminForm): Promise<Response> {
-  // Loaded by the first who pastes, so that the program starts sooner.
-  const { pastedToMarkdown } = await import('../../../import/html/pasted.ts')
-  return c.json({ markdown: pastedToMarkdown(form.get('html') ?? '') })
+export async function convert({ web, c, form }: AdminForm): Promise<Response> {
+  const markdown = await web.rendered.convert(form.get('html') ?? '', 'pastedToMarkdown')
+  return c.json(markdown === '' ? {} : { markdown })
 }
 
 export function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Response> {

@@ -28,6 +28,7 @@ import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { dataText, dataTyped } from '../../../store/blog/kind-data.ts'
 import { WebError } from '../../request/problem.ts'
+import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
 /** The longest mark of a shared text in a form. */
@@ -121,6 +122,16 @@ export function momentTyped({ at, zone }: Pick<Typed, 'at' | 'zone'>): string | 
 }
 
 export function readTyped(form: URLSearchParams): Typed {
+  for (const name of typedNames) {
+    // Values that are only somewhat too long are shown again with an error.
+    const charsMax = name === 'body' ? limits.importTextCharsMax : 4 * limits.formBytesMax
+    if ((form.get(name) ?? '').length > charsMax) {
+      throw new WebError(
+        'BLOG_BODY_TOO_LARGE',
+        `The field ${name} has more than ${charsMax} characters. Go back and shorten it.`,
+      )
+    }
+  }
   const read = typedNames.map((name) => [name, linefeeds(form.get(name) ?? '')] as const)
   const data = [...form].filter(([name, text]) => name.startsWith('data.') && text.trim() !== '')
   const typed = {

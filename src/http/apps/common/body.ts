@@ -1,17 +1,37 @@
 /** Bodies that may hold files, and may hold their own token. */
 
 import { limits } from '../../../kernel/limits.ts'
+import { decodeUri, unique } from '../../../kernel/text.ts'
+import type { TokenHolder } from '../../../store/blog/blog.ts'
 import type { Web } from '../../common/web.ts'
 import { WebError } from '../../request/problem.ts'
 import { brokeOff } from '../../request/read-body.ts'
 import { bearerToken, demandGrant, demandHolder, toUpload } from './rights.ts'
 
-/** The token of a large body stands within so many bytes of its beginning. */
+/** The token of a body that is larger than a post's form must be within this many bytes of its start. */
 const tokenWithinBytes = 16_384
+/** Some form encoders escape `_` and `-`. */
+const tokenPattern = /ringpost(?:_|%5f)(?:[\w-]|%5f|%2d){43,47}/gi
+/** A post may quote other tokens before its own. */
+const tokensTriedMax = 4
+
+/** Finds a valid token without parsing the body. @throws AppError */
+async function authenticate(web: Web, request: Request, body: Buffer): Promise<TokenHolder> {
+  const inHeader = bearerToken(request.headers)
+  if (inHeader !== undefined) return demandHolder(web, inHeader)
+  const tokens = unique(body.toString('latin1').match(tokenPattern) ?? [])
+    .slice(0, tokensTriedMax)
+    .map(decodeUri)
+  for (const token of tokens.slice(1)) {
+    const holder = await web.blog.apps.holder(token)
+    if (holder !== undefined) return holder
+  }
+  return demandHolder(web, tokens[0])
+}
 
 /**
- * Reads no more than a post's form from a stranger. Beyond that the token must allow uploads, and the bytes count among
- * those of all uploads while `act` runs.
+ * Passes on an unauthenticated body only if it is as small as a comment form. If it is larger than a post's form, the token
+ * must allow uploads, and the bytes count towards the limit for all uploads while `act` runs.
  */
 export async function withBody<T>(
   web: Web,
@@ -34,14 +54,15 @@ export async function withBody<T>(
     }
     return false
   }
-  const whole = (): Promise<T> => act(Buffer.concat(pieces.splice(0)))
-  if (await endsWithin(Math.min(bytesMax, limits.postFormBytesMax))) return whole()
+  if (await endsWithin(Math.min(bytesMax, limits.postFormBytesMax))) {
+    const body = Buffer.concat(pieces.splice(0))
+    if (length > limits.formBytesMax) await authenticate(web, request, body)
+    return act(body)
+  }
   if (length > bytesMax) throw tooLarge
-  const start = Buffer.concat(pieces, tokenWithinBytes).toString('latin1')
-  const token = bearerToken(request.headers) ?? /ringpost_[\w-]{43,47}/.exec(start)?.[0]
-  demandGrant(await demandHolder(web, token), toUpload)
+  demandGrant(await authenticate(web, request, Buffer.concat(pieces, tokenWithinBytes)), toUpload)
   return web.uploads.hold(declared, async () => {
     if (!(await endsWithin(bytesMax))) throw tooLarge
-    return whole()
+    return act(Buffer.concat(pieces.splice(0)))
   })
 }

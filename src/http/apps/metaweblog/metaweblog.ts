@@ -146,7 +146,11 @@ export async function call(web: Web, c: Context<Env>): Promise<Response> {
     (error: unknown) => {
       const { status, code, description } = failureOf(web, c, error)
       return writeFault(
-        code === 'invalid_token' ? 403 : code === 'forbidden' ? 401 : status,
+        code === 'invalid_token' || code === 'unauthorized'
+          ? 403
+          : code === 'forbidden'
+            ? 401
+            : status,
         description,
       )
     },

@@ -10,6 +10,7 @@ import { z } from 'zod'
 import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
 import { namesOfTags } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
+import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../common/links.ts'
@@ -19,15 +20,19 @@ import { addressOf, withOwnPaths } from '../common/app-posts.ts'
 import { rejectPassword } from '../common/rights.ts'
 import { xmlText, type XmlStruct } from './xml-rpc.ts'
 
+/** Rejects what is far too long before it is processed. The store checks the exact limits. */
+const longText = z.string().max(2 * limits.postBodyBytesMax)
+const shortText = z.string().max(limits.formBytesMax)
+
 const postStruct = z
   .object({
-    title: z.string(),
-    description: z.string(),
-    mt_text_more: z.string(),
-    mt_excerpt: z.string(),
-    categories: z.array(z.string()),
-    mt_keywords: z.union([z.string(), z.array(z.string())]),
-    wp_slug: z.string(),
+    title: shortText,
+    description: longText,
+    mt_text_more: longText,
+    mt_excerpt: shortText,
+    categories: z.array(shortText),
+    mt_keywords: z.union([shortText, z.array(shortText)]),
+    wp_slug: shortText,
     wp_password: z.unknown(),
     post_password: z.unknown(),
     post_status: z.string(),

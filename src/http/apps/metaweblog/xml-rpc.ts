@@ -8,6 +8,7 @@
 
 import { Parser } from 'htmlparser2'
 
+import { limits } from '../../../kernel/limits.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { AppError } from '../common/app-error.ts'
 
@@ -24,6 +25,8 @@ interface XmlElement {
 
 const depthMax = 32
 const elementsMax = 10_000
+/** Tags and entities, also in CDATA. */
+const markupMax = limits.postBodyBytesMax + 2 * elementsMax
 
 const malformed = (why: string): AppError =>
   new AppError('invalid_request', `This is no call of XML-RPC: ${why}.`)
@@ -41,15 +44,25 @@ function parse(xml: string): XmlElement {
   // The parser closes what is left open, and half a post must not replace a whole one.
   if (!xml.trimEnd().endsWith('</methodCall>'))
     throw malformed('it does not end with </methodCall>')
+  const markup = /[<&]/g
+  for (let found = 0; markup.test(xml); found++) {
+    if (found > markupMax) throw malformed('it has more markup than a post can hold')
+  }
   const root: XmlElement = { name: '', children: [], text: '' }
   const open = [root]
   let count = 0
+  const countNode = (): void => {
+    if (open.length > depthMax || ++count > elementsMax) throw malformed('it is too complex')
+  }
   const handler: ConstructorParameters<typeof Parser>[0] = {
     onprocessinginstruction(name) {
       if (name.startsWith('!')) throw malformed('it has a DOCTYPE')
+      countNode()
     },
+    onattribute: countNode,
+    oncomment: countNode,
     onopentagname(name) {
-      if (open.length > depthMax || ++count > elementsMax) throw malformed('it is too complex')
+      countNode()
       const element = { name, children: [], text: '' }
       open.at(-1)?.children.push(element)
       open.push(element)

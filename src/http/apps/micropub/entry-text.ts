@@ -8,10 +8,11 @@
  * The angle brackets, and `controls` before `src`, tell these lines from links and pictures that are part of the content.
  */
 
-import { htmlToMarkdown } from '../../../import/html/pasted.ts'
 import { isJsonObject } from '../../../kernel/json.ts'
+import { limits } from '../../../kernel/limits.ts'
 import { decodeUri, oneLine, ownAddress, parseUrl, webAddress } from '../../../kernel/text.ts'
 import { linkSigns as signs } from '../../common/links.ts'
+import type { Web } from '../../common/web.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
 
@@ -47,12 +48,42 @@ function addressIn(property: string, value: unknown): string {
   throw new AppError('invalid_request', `${property} must be a web address.`)
 }
 
-/** Plain text is taken as Markdown, which most apps send. */
-export function markdownIn(value: unknown): string {
-  const html = stringIn(value, 'html')
-  const markdown = html === '' ? stringIn(value) || stringIn(value, 'text') : htmlToMarkdown(html)
-  if (markdown === undefined) throw new AppError('invalid_request', 'content is nested too deeply.')
-  return markdown
+/** Checks sizes, and replaces each value of `content` with its Markdown. Plain text counts as Markdown, which most apps send. */
+export async function convertContent(
+  { rendered }: Web,
+  entry: Properties = {},
+): Promise<Properties> {
+  const { content } = entry
+  const attachments = [...Object.keys(signs), ...mediaProperties, 'mp-photo-alt'].flatMap(
+    (name) => entry[name] ?? [],
+  )
+  const texts = attachments.flatMap((value) =>
+    ['value', 'url', 'name', 'alt'].map((name) => stringIn(value, name)),
+  )
+  if (texts.join('').length > limits.formBytesMax) {
+    throw new AppError(
+      'invalid_request',
+      `The URLs and descriptions of links and media may have at most ${limits.formBytesMax} characters in total.`,
+    )
+  }
+  const source = (value: unknown): string =>
+    stringIn(value, 'html') || stringIn(value) || stringIn(value, 'text')
+  if (content === undefined) return entry
+  if (
+    content.reduce<number>((sum, value) => sum + source(value).length, 0) >
+    limits.importTextCharsMax
+  ) {
+    throw new AppError(
+      'invalid_request',
+      `content is too long: a post may have ${limits.postBodyBytesMax} bytes of Markdown, converted from at most ${limits.importTextCharsMax} characters of HTML.`,
+    )
+  }
+  const converted: string[] = []
+  for (const value of content) {
+    const html = stringIn(value, 'html')
+    converted.push(html === '' ? source(value) : await rendered.convert(html, 'htmlToMarkdown'))
+  }
+  return { ...entry, content: converted }
 }
 
 /**
@@ -76,6 +107,7 @@ function parseVenue(value: unknown, entry: Properties): unknown {
   }
 }
 
+/** @param entry - after `convertContent`. */
 export function joinText(entry: Properties): string {
   const links = Object.entries(signs).flatMap(([property, sign]) =>
     (entry[property] ?? []).map((sent) => {
@@ -96,7 +128,7 @@ export function joinText(entry: Properties): string {
       return `![${escaped(alt)}](<${address}>)`
     }),
   )
-  const content = (entry['content'] ?? []).map(markdownIn)
+  const content = (entry['content'] ?? []).map((value) => stringIn(value))
   return [...links, ...content, ...media].filter((part) => part !== '').join('\n\n')
 }
 

@@ -8,12 +8,12 @@ import type { Web } from '../../common/web.ts'
 import { AppError } from '../common/app-error.ts'
 import { firstWords, withOwnPaths } from '../common/app-posts.ts'
 import { rejectPassword } from '../common/rights.ts'
-import { joinText, markdownIn, splitText, stringIn, textProperties } from './entry-text.ts'
+import { joinText, splitText, stringIn, textProperties } from './entry-text.ts'
 import type { MicropubRequest, Properties } from './request.ts'
 
 /** A note is called by its first words, or by what its photo shows. */
 function noteTitle(entry: Properties): string {
-  const content = markdownIn(entry['content']?.[0])
+  const content = stringIn(entry['content']?.[0])
   const alt = stringIn(entry['photo']?.[0], 'alt') || stringIn(entry['mp-photo-alt']?.[0])
   return firstWords(content) || firstWords(alt) || firstWords(joinText(entry))
 }

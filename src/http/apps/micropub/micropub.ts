@@ -31,7 +31,7 @@ import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
 import { bearerToken, demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
 import { changePost, type AppEdit } from '../editing/change-post.ts'
-import { mediaProperties } from './entry-text.ts'
+import { convertContent, mediaProperties } from './entry-text.ts'
 import { entryOf, fieldsFrom, updated } from './entry.ts'
 import {
   readSubmission,
@@ -131,15 +131,20 @@ async function store({ web, holder }: AppVisit, sent: SentFile): Promise<string>
 
 async function create(visit: AppVisit, sent: Properties, { files }: Submission): Promise<PostView> {
   demandGrant(visit.holder, ['create', 'draft'])
-  const entry = { ...sent }
+  const entry = { ...(await convertContent(visit.web, sent)) }
   for (const file of files.filter(({ property }) => mediaProperties.includes(property))) {
     entry[file.property] = [...(entry[file.property] ?? []), await store(visit, file)]
   }
   return posts.createPost(visit, fieldsFrom(visit.web, entry))
 }
 
-function toEdit({ web, holder }: AppVisit, post: PostView, request: MicropubRequest): AppEdit {
-  const { replace = {}, add = {} } = request
+async function toEdit(
+  { web, holder }: AppVisit,
+  post: PostView,
+  request: MicropubRequest,
+): Promise<AppEdit> {
+  const replace = await convertContent(web, request.replace)
+  const add = await convertContent(web, request.add)
   const isForm = 'content' in replace
   const wasServed = listAccesses(holder, post.id).some(({ revision }) => revision === post.revision)
   return {
@@ -150,7 +155,7 @@ function toEdit({ web, holder }: AppVisit, post: PostView, request: MicropubRequ
       const entry = entryOf(web, base)
       // A stated status counts even if this server already has it: the post may be public elsewhere.
       const stated = ['post-status', 'visibility'].filter((name) => name in replace || name in add)
-      return fieldsFrom(web, updated(entry, request), entry, stated)
+      return fieldsFrom(web, updated(entry, { ...request, replace, add }), entry, stated)
     },
   }
 }
@@ -177,7 +182,7 @@ async function carryOut(visit: AppVisit, submission: Submission): Promise<Respon
   }
   const post = await (action === 'undelete'
     ? posts.undeletePost(visit, before)
-    : changePost(visit, before, toEdit(visit, before, request)))
+    : changePost(visit, before, await toEdit(visit, before, request)))
   const location = posts.addressOf(web, post)
   return location === request.url ? reply(undefined, 204) : reply(undefined, 201, { location })
 }

@@ -3,8 +3,10 @@
 import { z } from 'zod'
 
 import { parsedJson } from '../../../kernel/json.ts'
+import { limits } from '../../../kernel/limits.ts'
 import { boundaryOf, partsOf } from '../../files/multipart.ts'
 import type { SentFile } from '../../files/uploads.ts'
+import { limitJsonValues, parseForm } from '../../request/parse-body.ts'
 import { AppError, checked } from '../common/app-error.ts'
 
 /** As microformats write them in JSON: every property is a list. */
@@ -22,8 +24,9 @@ export interface MicropubRequest {
 }
 
 const propertiesMax = 200
+const valuesMax = 1_000
 
-const properties = z.record(z.string(), z.array(z.unknown()))
+const properties = z.record(z.string(), z.array(z.unknown()).max(valuesMax))
 
 const requestSchema: z.ZodType<MicropubRequest> = z.object({
   action: z.enum(['create', 'update', 'delete', 'undelete']).default('create'),
@@ -68,6 +71,12 @@ export function readSubmission(contentType: string | null, body: Buffer): Submis
   if (boundary !== undefined) {
     const parts = partsOf(body, boundary)
     const texts = parts.filter(({ fileName }) => fileName === undefined)
+    if (texts.reduce((sum, { bytes }) => sum + bytes.length, 0) > limits.postFormBytesMax) {
+      throw new AppError(
+        'invalid_request',
+        `The text fields may have at most ${limits.postFormBytesMax} bytes in total.`,
+      )
+    }
     const files = parts.flatMap(({ name, fileName, bytes }) =>
       // A form sends an empty part where no file was chosen.
       fileName === undefined || bytes.length === 0
@@ -80,11 +89,14 @@ export function readSubmission(contentType: string | null, body: Buffer): Submis
     )
   }
   if (!/^\s*application\/json\b/i.test(contentType ?? '')) {
-    return ofForm(new URLSearchParams(body.toString()), [])
+    return ofForm(parseForm(body), [])
   }
   return {
     token: undefined,
     files: [],
-    request: () => checked(requestSchema, parsedJson(body.toString())),
+    request() {
+      limitJsonValues(body)
+      return checked(requestSchema, parsedJson(body.toString()))
+    },
   }
 }
