@@ -23,6 +23,7 @@ import { limits } from '../kernel/limits.ts'
 import type { Blog, OtherSite } from '../store/blog/blog.ts'
 import type { Environment } from './machine/environment.ts'
 import { siteSecret } from './machine/session-secret.ts'
+import { openStateFile } from './machine/state-file.ts'
 import { startImports } from './server/imports.ts'
 import { startSearch, Searches } from './server/start-search.ts'
 import type { OpenSite } from './server/sites/awake-sites.ts'
@@ -89,7 +90,7 @@ export function openSite(
     ...more,
     spam: { check: spamCheck, mode: environment.akismetMode },
     copies: { file, version },
-    stateFile: wholeFile(join(environment.dataFolder, 'state', `${environment.site}.json`)),
+    stateFile: openStateFile(environment.dataFolder, environment.site),
   })
   const site = { blog, url, secret, spamCheck, rendered: rendererOf(app) }
   const workers = openWorkers(environment, machine, site)

@@ -41,6 +41,7 @@ export function createProgram(terminal: Terminal, version: string): Command {
   addImports(program, terminal)
   addExport(program, terminal, version)
   addIndex(program, terminal)
+  addCache(program, terminal)
   addToken(program, terminal)
   addAuthor(program, terminal)
   addSettings(program, terminal)
@@ -61,7 +62,7 @@ export function createProgram(terminal: Terminal, version: string): Command {
   return program
 }
 
-const ofAnySite = new Set('imports index graph token author settings erase doctor'.split(' '))
+const ofAnySite = new Set('imports index cache graph token author settings erase doctor'.split(' '))
 
 function addSiteOption(command: Command): void {
   if (command.commands.length === 0) command.addOption(siteOption())
@@ -187,6 +188,16 @@ function addIndex(program: Command, terminal: Terminal): void {
     .command('verify')
     .description('compare; prints each difference and exits 1 where there is one')
     .action(onBlog((code) => code.verifyIndexes))
+}
+
+function addCache(program: Command, terminal: Terminal): void {
+  const { onBlog } = actionsOf(terminal, () => import('./cache.ts'))
+  program
+    .command('cache')
+    .description('the pages, settings and search indexes that servers cache')
+    .command('reset')
+    .description('make all servers discard them; run it after a restore from backup')
+    .action(onBlog((code) => code.resetCaches))
 }
 
 function addToken(program: Command, terminal: Terminal): void {

@@ -141,8 +141,8 @@ export class SearchEngine {
     else if (this.#rewriting !== undefined) this.#waiting.push(() => this.handle(request, answer))
     else if (request.kind === 'put') answer(this.#put(request.posts))
     else {
-      const { markMs, isWhole } = request
-      answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole }))
+      const { markMs, isWhole, resetAtMs } = request
+      answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole, resetAtMs }))
     }
   }
 

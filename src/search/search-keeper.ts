@@ -5,6 +5,7 @@
  *                      in pages, resting half of the time while readers come, and save in between
  *     a write          the store passes the post on, also what other servers write while somebody reads: index it
  *     every half hour  read everything that changed since the mark, in case something was missed; save
+ *     a cache reset    end the thread, and ignore the saved index
  *     the thread ends  begin from the start
  *
  * Posts are read in the order of their last change, oldest first. So an interrupted first reading continues
@@ -36,7 +37,8 @@ const searchAwayMsMax = 4_000
 export const searchNewsMax = 1_000
 
 export interface KeeperDeps {
-  readonly blog: Pick<Blog, 'site' | 'walk' | 'listings' | 'changes'>
+  readonly blog: Pick<Blog, 'site' | 'walk' | 'listings' | 'changes'> &
+    Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
   readonly log: Log
   readonly threads: Threads
@@ -75,6 +77,10 @@ export class SearchKeeper {
   #unread = 0
   #archive: number | undefined
   #markMs = 0
+  /** The last cache reset before the index was built; undefined: it is still empty. */
+  #resetAtMs: number | undefined
+  /** The saved index predates a cache reset. */
+  #isFileObsolete = false
   #savedAtMs = -Infinity
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
@@ -214,16 +220,18 @@ export class SearchKeeper {
     this.#index = nothing
     this.#unread = 0
     this.#isBehind = true
+    this.#resetAtMs = undefined
     const bytes = await this.#deps.file.read().catch((error: unknown) => {
       this.#warn('the saved search index cannot be read and is made again', error)
       return undefined
     })
-    if (bytes !== undefined) {
+    if (bytes !== undefined && !this.#isFileObsolete) {
       const { facts, unusable, state } = await thread.ask('load', { bytes })
       this.#index = state
       if (unusable !== undefined) {
         this.#warn('the saved search index is not used and is made again', unusable)
       }
+      this.#resetAtMs = facts && (facts.resetAtMs ?? 0)
       this.#markMs = facts?.markMs ?? 0
       this.#isWhole = facts?.isWhole ?? false
     }
@@ -238,6 +246,7 @@ export class SearchKeeper {
       const sinceSavedMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
       const isDue = sinceSavedMs >= searchSaveMs
       if (this.#isBehind || isDue) await this.#catchUp(thread)
+      if (thread.hasEnded()) return
       await this.#takeNews(thread)
       if (isDue && !this.#isSaved) await this.#save(thread)
       if (isDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
@@ -248,9 +257,19 @@ export class SearchKeeper {
     }
   }
 
+  async #wasReset(): Promise<boolean> {
+    const resetAtMs = (await this.#deps.blog.localState?.resetAtMs()) ?? 0
+    this.#resetAtMs ??= resetAtMs
+    if (resetAtMs <= this.#resetAtMs) return false
+    this.#isFileObsolete = true
+    this.#news.clear()
+    return true
+  }
+
   async #catchUp(thread: SearchThread): Promise<void> {
     const { blog, clock } = this.#deps
     this.#isBehind = false
+    if (await this.#wasReset()) return thread.end()
     const begunMs = clock.nowMs()
     if (!this.#isWhole)
       this.#archive = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
@@ -326,9 +345,14 @@ export class SearchKeeper {
   /** If the disk is full, this is logged, and the search goes on. */
   async #save(thread: SearchThread): Promise<void> {
     this.#savedAtMs = this.#deps.clock.monotonicMs()
-    const bytes = await thread.ask('save', { markMs: this.#markMs, isWhole: this.#isWhole })
+    const bytes = await thread.ask('save', {
+      markMs: this.#markMs,
+      isWhole: this.#isWhole,
+      resetAtMs: this.#resetAtMs,
+    })
     try {
       await this.#deps.file.replace(bytes)
+      this.#isFileObsolete = false
       this.#isSaved = true
     } catch (error) {
       this.#warn('the search index could not be saved', error)

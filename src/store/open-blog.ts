@@ -232,6 +232,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const onErased = erasedListeners.add
   const drafts = openDrafts({ ...core, source })
   const together = openTogether({ ...core, drafts, source, history, absence, onChange, onErased })
+  const others = openOtherSites(core)
   const blog: Blog = {
     site,
     posts,
@@ -304,9 +305,16 @@ export function assembleBlog(options: BlogOptions): Blog {
     newsletter,
     ring,
     mentions: openSentMentions(core),
-    others: openOtherSites(core),
+    others,
     changes,
-    localState: openLocalState({ ...core, settings, onChange }),
+    localState: openLocalState({
+      ...core,
+      settings,
+      others,
+      onChange,
+      onPostSeen: searchListeners.add,
+      invalidateAll: changes.invalidateAll,
+    }),
     siblings: () => objects.siblings(),
     spamReport: () => counter.read(),
     settings: settings.settings,

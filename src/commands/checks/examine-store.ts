@@ -32,6 +32,8 @@ import {
   type NamedFinding,
   type Findings,
 } from './finding.ts'
+import { checkRestore } from './restore.ts'
+import { openStateFile } from '../machine/state-file.ts'
 
 /** The longest time for a check of the store. */
 export const checkMs = 10_000
@@ -58,6 +60,7 @@ const then: readonly Check[] = [
   { name: 'settled', isQuick: false, run: checkSettled },
   { name: 'disks', isQuick: true, run: checkDisks },
   { name: 'centres', isQuick: true, run: ({ blog }) => judgeCentres(blog.ring.state()) },
+  { name: 'restore', isQuick: false, run: checkRestore },
   { name: 'accounts', isQuick: true, run: checkAdministrators },
   { name: 'accounts', isQuick: false, run: checkAccounts },
   { name: 'comments', isQuick: false, run: checkWaiting },
@@ -71,13 +74,24 @@ const then: readonly Check[] = [
 export type Depth = 'quick' | 'usual' | 'whole'
 
 export function storeToExamine(
-  { site, riakAdmin, riakNodes, riakLogin: login }: Environment,
+  { site, riakAdmin, riakNodes, dataFolder, riakLogin: login }: Environment,
   { clock, random }: Machine,
   { riak, blog }: Pick<StoreToExamine, 'riak' | 'blog'>,
   addresses: readonly string[],
 ): StoreToExamine {
   const isEmbedded = riakNodes === undefined
-  return { site, clock, random, addresses, login, riak, blog, isEmbedded, riakAdmin }
+  return {
+    site,
+    clock,
+    random,
+    addresses,
+    login,
+    riak,
+    blog,
+    isEmbedded,
+    stateFile: openStateFile(dataFolder, site),
+    riakAdmin,
+  }
 }
 
 /**

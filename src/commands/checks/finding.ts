@@ -24,6 +24,7 @@ export type CheckName =
   | 'settled'
   | 'disks'
   | 'centres'
+  | 'restore'
   | 'siblings'
   | 'values'
   | 'quarantine'

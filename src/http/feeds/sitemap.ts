@@ -38,6 +38,7 @@ interface SitemapState {
   sinceMs: number
   /** The last import of an export whose posts are known. */
   restoredMs?: number
+  resetAtMs?: number
   /** Posts that changed lately, and when: the next run finds them again, because runs overlap, and skips them. */
   lately: ReadonlyMap<string, number>
   reading?: Promise<void>
@@ -72,6 +73,13 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
   const begunMs = clock.nowMs()
   const lately = new Map<string, number>()
   const { lateSinceMs = Infinity } = blog.ring.state()
+  const resetAtMs = await blog.localState.resetAtMs()
+  if (resetAtMs > (known.resetAtMs ?? 0)) {
+    known.resetAtMs = resetAtMs
+    known.pages.clear()
+    known.lately = new Map()
+    known.sinceMs = 0
+  }
   const restoredMs = await blog.walk.restoredAtMs()
   if (restoredMs > (known.restoredMs ?? 0)) known.sinceMs = 0
   const sinceMs = Math.min(known.sinceMs - limits.sweepOverlapMs, lateSinceMs)

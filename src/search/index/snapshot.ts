@@ -22,6 +22,8 @@ export interface SnapshotFacts {
   readonly markMs: number
   /** False: not all posts were read yet. */
   readonly isWhole: boolean
+  /** The last cache reset before it was built, epoch ms. */
+  readonly resetAtMs?: number | undefined
 }
 
 export interface Snapshot extends SavedIndex {

@@ -49,14 +49,24 @@ export interface Views {
   report(timeZone: string, days: number): Promise<ViewReport>
 }
 
-/** What a server remembers about the site across restarts. The HTTP app calls these methods. */
+/** What a server remembers about the site across restarts. */
 export interface LocalState {
   /** Loads the state, and saves it to this file from now on. Never throws. */
   load(file: WholeFile): Promise<void>
-  /** Updates the state from the store, and saves it. @throws StoreError */
+  /** Discards the caches after a restore or a reset, then updates and saves the state. @throws StoreError */
   sync(): Promise<void>
   /** Never throws. */
   save(): Promise<void>
+  /** When caches were last reset, epoch ms; 0: never. @throws StoreError */
+  resetAtMs(): Promise<number>
+  /** Makes all servers discard their caches and search indexes of this site and its other sites. @returns their names. */
+  reset(): Promise<readonly string[]>
+  /**
+   * Compares a server's state file with the store.
+   *
+   * @returns the time of the last reset (0: none), and a write that the server has seen since and the store lacks.
+   */
+  diagnose(file: WholeFile): Promise<{ readonly resetAtMs: number; readonly lostWrite?: string }>
 }
 
 /** What other servers write, told by `onChange` and `walk.onSeen` within about a second while somebody reads. */

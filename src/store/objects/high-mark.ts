@@ -13,6 +13,8 @@ import type { Objects } from './read-merge-write.ts'
 
 /** Key of the time when an export was last imported. Its posts keep their old times, so no query for changes finds them. */
 export const restoredMark = 'import/restored'
+/** Key of the time of the last cache reset (`../site/local-state.ts`). */
+export const cacheResetKey = 'cache/reset'
 
 /** Several numbers in one object, each with a name. */
 export class HighMarks {

@@ -1,35 +1,49 @@
-/** What a server remembers about a site across restarts: the settings that it saw last. */
+/**
+ * What a server remembers about a site across restarts: the settings and the saves that it saw last.
+ *
+ * Caches and the search index assume that stored values only advance, which a restore from backup violates. A server
+ * that detects one (`lost-writes.ts`) stores a reset time, as `ringpost cache reset` does. Every server that reads a later
+ * reset time than it knows discards what it has cached.
+ */
 
-import { z } from 'zod'
-
-import { siteSchema } from '../../../buckets/sites/bucket.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
 import { atATime } from '../../kernel/async.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { WholeFile } from '../../kernel/ports.ts'
-import type { Blog, LocalState } from '../blog/blog.ts'
+import type { Blog, LocalState, OtherSites, PostWalk } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { cacheResetKey, HighMark } from '../objects/high-mark.ts'
+import { Objects } from '../objects/read-merge-write.ts'
+import { findLostWrite, seenWritesSchema, type SeenWrites } from './lost-writes.ts'
 import type { StoredSite } from './sites.ts'
 
-const stateSchema = z.object({ settings: siteSchema })
-
-type State = z.infer<typeof stateSchema>
+/** Saves that wait for the next comparison with the store. Beyond this, a new one replaces the latest. */
+const savesMax = 8
 
 interface LocalStateOptions extends StoreCore {
   readonly settings: StoredSite
+  readonly others: OtherSites & { forget(): void }
   readonly onChange: Blog['onChange']
+  readonly onPostSeen: PostWalk['onSeen']
+  /** Notifies the page cache and the search index. */
+  readonly invalidateAll: () => void
 }
 
 export function openLocalState(options: LocalStateOptions): LocalState {
-  const { settings, log } = options
+  const { settings, others, site, clock, log } = options
+  const resetMark = new HighMark(options.objects, cacheResetKey)
   const serially = atATime(1)
   let stateFile: WholeFile | undefined
   let savedText = ''
+  let saves: SeenWrites['saves'] = []
+  let resetAtMs: number | undefined
 
-  const snapshot = (): State => ({ settings: settings.lastSeen() })
+  const snapshot = (): SeenWrites => ({ settings: settings.lastSeen(), saves, resetAtMs })
 
-  async function read(file: WholeFile): Promise<State | undefined> {
+  async function read(file: WholeFile): Promise<SeenWrites | undefined> {
     try {
       const bytes = await file.read()
-      return bytes && stateSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
+      return bytes && seenWritesSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
     } catch (error) {
       log.write('warn', 'the state file is unreadable and is ignored', { error: String(error) })
       return undefined
@@ -53,16 +67,79 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     if (kind === 'settings') void save()
   })
 
+  options.onPostSeen(({ post: { id, revision }, changedMs }) => {
+    const latest = saves.at(-1)
+    if (latest !== undefined && (changedMs < latest.atMs || revision === latest.revision)) return
+    // A timestamp in the future must not hide later saves.
+    saves = [
+      ...saves.slice(0, savesMax - 1),
+      { id, revision, atMs: Math.min(changedMs, clock.nowMs()) },
+    ]
+  })
+
+  async function raise(mark: HighMark): Promise<number> {
+    const atMs = nextClock(clock.nowMs(), [await mark.read(), resetAtMs ?? 0])
+    await mark.raise(atMs)
+    return atMs
+  }
+
+  function discardCaches(atMs: number): void {
+    resetAtMs = atMs
+    saves = []
+    settings.forget()
+    others.forget()
+    options.invalidateAll()
+  }
+
+  async function detectRestore(): Promise<void> {
+    const storedAtMs = await resetMark.read('merge')
+    resetAtMs ??= storedAtMs
+    if (storedAtMs > resetAtMs) discardCaches(storedAtMs)
+    if (!options.cluster.isSettled()) return
+    const seen = snapshot()
+    const lostWrite = await findLostWrite(options, seen)
+    if (lostWrite === undefined) saves = saves.slice(Math.max(0, seen.saves.length - 1))
+    else {
+      log.write(
+        'warn',
+        'the store seems to be restored from a backup: resetting caches and search',
+        { site, lostWrite },
+      )
+      discardCaches(await raise(resetMark))
+    }
+  }
+
   return {
     async load(file) {
       const state = await read(file)
-      if (state !== undefined) settings.remember(state.settings)
       stateFile = file
+      if (state === undefined) return
+      saves = state.saves
+      resetAtMs = state.resetAtMs
+      settings.remember(state.settings)
     },
     async sync() {
-      await settings.initialize()
-      await save()
+      try {
+        await detectRestore()
+        await settings.initialize()
+      } finally {
+        await save()
+      }
     },
     save,
+    resetAtMs: () => resetMark.read('merge'),
+    async reset() {
+      const listed = (await others.list().catch(ignoreUnsettled)) ?? []
+      const names = [site, ...listed.map(({ name }) => name)]
+      for (const name of names)
+        await raise(new HighMark(new Objects({ ...options, site: name }), cacheResetKey))
+      return names
+    },
+    async diagnose(file) {
+      const [seen, storedAtMs] = await Promise.all([read(file), resetMark.read()])
+      const isInUse = seen !== undefined && storedAtMs <= (seen.resetAtMs ?? 0)
+      const lostWrite = isInUse ? await findLostWrite(options, seen) : undefined
+      return { resetAtMs: storedAtMs, ...(lostWrite === undefined ? {} : { lostWrite }) }
+    },
   }
 }

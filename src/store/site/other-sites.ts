@@ -25,7 +25,7 @@ export function openOtherSites(
   options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random'> & {
     readonly cluster: Pick<ClusterState, 'isSettled'>
   },
-): OtherSites {
+): OtherSites & { forget(): void } {
   const { site: first, objects, queue, clock, cluster } = options
   const nonce = (): string => options.random.uint32().toString(36)
   let last: OtherSitesValue = { schema: 1, sites: [] }
@@ -52,13 +52,20 @@ export function openOtherSites(
       const found = await objects.readSource(otherSites, key, 'edit')
       const { delta, said } = change(learn(found?.value))
       if (delta !== undefined) {
-        const next = mergeOtherSites(last, delta)
+        // Not merged with `last`: the store may have been restored from a backup.
+        const next = mergeOtherSites(found?.value ?? delta, delta)
         learn((await objects.putUnion(otherSites, key, next, found)).value)
       }
       return said
     })
 
   return {
+    forget() {
+      last = { schema: 1, sites: [] }
+      shown = []
+      seen = undefined
+    },
+
     async list() {
       const found = await objects.read(otherSites, key, 'expectAbsent')
       // Otherwise every site would be taken for the first one while nodes are away.

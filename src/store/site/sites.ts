@@ -55,6 +55,8 @@ export interface StoredSite extends Pick<
   lastSeen(): SiteValue
   /** Adds what this server saw before a restart. */
   remember(value: SiteValue): void
+  /** Discards what this server has seen. */
+  forget(): void
   /**
    * Reads the settings. If the cluster provably has none, stores an empty value, so that a server that starts while a node
    * is down can distinguish defaults from unreachable settings.
@@ -115,11 +117,13 @@ export function openSite(
     return settings
   }
 
+  /** Writes `delta` only, never what is remembered: the store may have been restored from a backup. */
   const store = async (
     delta: SiteValue,
     found: MergedObject<SiteValue> | undefined,
   ): Promise<SiteSettings> => {
-    const next = mergeSites(last, markPartial(delta, true))
+    const isPartial = !isComplete(found) && !(await isAbsenceProven())
+    const next = markPartial(mergeSites(found?.value ?? unknownSettings, delta), isPartial)
     return learn((await objects.putUnion(sites, settingsKey, next, found)).value)
   }
 
@@ -133,6 +137,7 @@ export function openSite(
     const wanted = isGuess ? unsaid(asked, last) : asked
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
+      found?.value?.[name]?.clock !== last[name]?.clock ||
       // Choosing a time zone is stored even if it is the default: then no import guesses another one.
       (name === 'timeZone' && last.timeZone === undefined) ||
       // The other side of a partition may have reversed the retraction that is stored here.
@@ -155,7 +160,7 @@ export function openSite(
       const before = mapRegisters(after, last, (_next, known) => known)
       if (registerCount(after) > 0) await note?.([{ kind: 'settings', before, after }])
       if (found !== undefined && isAsFound(sites, merged, found)) return false
-      await store(merged, found)
+      await store(mergeSites(brought, after), found)
       return true
     })
 
@@ -163,6 +168,9 @@ export function openSite(
     settings: read,
     lastSeen: () => last,
     remember: (value) => void learn(value),
+    forget() {
+      last = unknownSettings
+    },
     async initialize() {
       const found = await objects.read(sites, settingsKey, 'edit')
       await learnFound(found)

@@ -40,7 +40,9 @@ export interface ChangeFeedOptions extends StoreCore {
   readonly readSettings: () => Promise<unknown>
 }
 
-export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Recurring, 'stop'> {
+export function openChangeFeed(
+  options: ChangeFeedOptions,
+): ChangeFeed & Pick<Recurring, 'stop'> & { readonly invalidateAll: () => void } {
   const { clock, cluster, log, source, emit, tellSearch, readSettings } = options
   const many = new Listeners()
   const looked = new Listeners()
@@ -162,5 +164,6 @@ export function openChangeFeed(options: ChangeFeedOptions): ChangeFeed & Pick<Re
     },
 
     onMany: many.add,
+    invalidateAll: many.tell,
   }
 }

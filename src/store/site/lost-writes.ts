@@ -1,0 +1,72 @@
+/** Detects a restore from backup: a settled cluster lacks a write that a server has seen in it. */
+
+import { z } from 'zod'
+
+import { ancestorsMax, knows, posts } from '../../../buckets/posts/bucket.ts'
+import { sites, siteSchema, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import type { ReadTuning } from '../blog/blog.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { settingsKey } from './sites.ts'
+
+export interface SeenWrites {
+  readonly settings: SiteValue
+  /** Recent saves, oldest first. `revision` holds the ids of the heads, joined by dots. */
+  readonly saves: readonly {
+    readonly id: string
+    readonly revision: string
+    readonly atMs: number
+  }[]
+  /** The last cache reset, epoch ms; 0: none. Absent: not read yet. */
+  readonly resetAtMs?: number | undefined
+}
+
+export const seenWritesSchema: z.ZodType<SeenWrites> = z.object({
+  settings: siteSchema,
+  saves: z
+    .array(z.object({ id: z.string().min(1), revision: z.string(), atMs: z.number() }))
+    .default([]),
+  resetAtMs: z.number().optional(),
+})
+
+/**
+ * @returns a description of the first write that no replica has.
+ * @throws StoreError; `BLOG_UNSETTLED` if one is missing while nodes are down or recently back.
+ */
+export async function findLostWrite(
+  core: StoreCore,
+  seen: SeenWrites,
+): Promise<string | undefined> {
+  const suspect = await findMissing(core, seen)
+  if (suspect === undefined) return undefined
+  await core.cluster.assertAbsent(suspect)
+  return findMissing(core, seen, { r: 'all' })
+}
+
+async function findMissing(
+  { objects }: StoreCore,
+  seen: SeenWrites,
+  tuning?: ReadTuning,
+): Promise<string | undefined> {
+  const stored = listClocks((await objects.read(sites, settingsKey, 'merge', tuning))?.value)
+  for (const [name, clock] of listClocks(seen.settings)) {
+    if (clock > (stored.get(name) ?? 0)) return `a change of ${name}`
+  }
+  for (const { id, revision } of seen.saves) {
+    const post = (await objects.read(posts, id, 'merge', tuning))?.value
+    if (post === undefined) return `post ${id}`
+    const hasFullHistory = post.erased === undefined && post.ancestors.length < ancestorsMax
+    if (hasFullHistory && revision.split('.').some((head) => knows(post, head) === undefined)) {
+      return `a revision of post ${id}`
+    }
+  }
+  return undefined
+}
+
+function listClocks(value: SiteValue | undefined): ReadonlyMap<string, number> {
+  return new Map([
+    ...storedSettings.map((name) => [`the setting "${name}"`, value?.[name]?.clock ?? 0] as const),
+    ...(value?.kinds ?? []).map(
+      ({ name, schema }) => [`the content type "${name}"`, schema.clock] as const,
+    ),
+  ])
+}

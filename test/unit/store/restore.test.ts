@@ -1,0 +1,116 @@
+/** The whole store is restored from a backup, while servers hold newer state in memory and on disk. */
+
+import { beforeEach, expect, onTestFinished, test } from 'vitest'
+
+import { checkRestore } from '../../../src/commands/checks/restore.ts'
+import { limits } from '../../../src/kernel/limits.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { memoryRiak } from '../../support/open-blog.ts'
+import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+
+/** A running server notices that its connections changed, and waits for the cluster to settle. */
+const settlingMs = limits.unsettledMs + 15_000
+
+let group: ServerGroup
+let backup: ServerGroup['riak']
+let stateFile: MemoryFile
+let searchFile: MemoryFile
+let server: Awaited<ReturnType<typeof start>>
+let id: string
+
+async function start() {
+  const running = await group.start({ stateFile })
+  const search = searchOn(running.blog, { clock: group.clock, file: searchFile })
+  search.start()
+  const stop = () => group.run(search.stop()).then(() => running.stop())
+  onTestFinished(stop)
+  const count = async (word: string): Promise<number> => {
+    await group.advance(3_000)
+    return (await group.run(search.find(word, { offset: 0, limit: 10 }))).total
+  }
+  return { ...running, stop, count }
+}
+
+const diagnose = async () =>
+  checkRestore({ blog: await group.openBlog(), clock: group.clock, stateFile })
+const storedTitle = async () => (await (await group.openBlog()).settings()).title
+const rename = (blog: Blog, title: string) => blog.changeSettings({ title }, 'ann')
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  stateFile = memoryFile()
+  searchFile = memoryFile()
+  server = await start()
+  id = await group.publish(server.blog, 'Boats')
+  await rename(server.blog, 'Monday')
+  await group.runWorkers(15_000)
+  backup = memoryRiak(group.clock)
+  backup.copyFrom(group.riak)
+  await backup.ping()
+})
+
+test.each(['running', 'stopped'])('search follows a restore on a %s server', async (state) => {
+  await group.save(server.blog, id, { title: 'Zeppelins' })
+  await group.publish(server.blog, 'Trains')
+  expect(await server.count('zeppelins')).toBe(1)
+  if (state === 'stopped') await server.stop()
+  group.riak = backup
+  if (state === 'stopped') server = await start()
+  await group.runWorkers(state === 'stopped' ? 15_000 : settlingMs)
+  expect(await server.count('boats')).toBe(1)
+  expect(await server.count('zeppelins')).toBe(0)
+  expect(await server.count('trains')).toBe(0)
+})
+
+test('a running server neither writes its newer settings back nor continues to show them', async () => {
+  await rename(server.blog, 'Tuesday')
+  await server.read('/')
+  group.riak = backup
+  await server.blog.changeSettings({ tagline: 'restored' }, 'ann')
+  expect(await storedTitle()).toBe('Monday')
+  await group.runWorkers(settlingMs)
+  expect(await server.read('/')).not.toContain('Tuesday')
+})
+
+test('doctor reports a restore until the caches are reset', async () => {
+  await group.save(server.blog, id, { title: 'Zeppelins' })
+  await server.stop()
+  expect(await diagnose()).toEqual([])
+  group.riak = backup
+  const command = await group.openBlog()
+  await group.save(command, id, { body: 'A later edit does not hide the restore.' })
+  expect(await diagnose()).toMatchObject([{ state: 'wrong', advice: 'ringpost cache reset' }])
+  await command.localState.reset()
+  expect(await diagnose()).toMatchObject([{ state: 'note' }])
+})
+
+test('older values are not mistaken for a restore while a node is down, but a reset applies', async () => {
+  await rename(server.blog, 'Tuesday')
+  group.riak = backup
+  backup.setHealth(2, 3)
+  await group.runWorkers(30_000)
+  expect((await server.blog.settings()).title).toBe('Tuesday')
+  await (await group.openBlog()).localState.reset()
+  await group.runWorkers(15_000)
+  expect((await server.blog.settings()).title).toBe('Monday')
+})
+
+test('a site that was added after the backup is not written back, and a reset covers all sites', async () => {
+  const add = (name: string) =>
+    server.blog.others.add({ name, url: `https://${name}.example` }, 'ann')
+  await add('lost')
+  group.riak = backup
+  await add('garden')
+  expect(await (await group.openBlog()).localState.reset()).toEqual(['blog', 'garden'])
+  await group.runWorkers(15_000)
+  expect(await server.blog.others.list()).toMatchObject([{ name: 'garden' }])
+})
+
+test('edits and deletions cause no reset', async () => {
+  for (const input of [{ title: 'Ships' }, { status: 'deleted' }] as const) {
+    await group.save(await group.openBlog(-600_000), id, input)
+    await group.runWorkers(15_000)
+  }
+  expect(await diagnose()).toEqual([])
+})
