@@ -12,6 +12,8 @@ import { adminPage, type AdminVisit, openConflicts, waitingComments } from './co
 import { type Figure, Figures, atLeast } from './common/parts.tsx'
 import { reaches } from './common/signed-in.ts'
 import { draftName } from './editor/unsaved.tsx'
+import { describePause } from './subscribers/delivery.tsx'
+import { path as subscribersPath } from './subscribers/subscribers.tsx'
 import { viewsSection } from './views/views.tsx'
 
 interface Linked {
@@ -72,22 +74,25 @@ function figure(name: string, found: BoundedCount | undefined, path: string): re
   return found === undefined ? [] : [{ name, value: atLeast(found), path }]
 }
 
-/** Tells administrators what is wrong with the store, and that a backup is missing. */
+/** Tells administrators what is wrong with the store and the newsletter, and that a backup is missing. */
 async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]> {
   const { blog, clock } = web
   const words = speech.admin.overview
-  const [backupMs, health, posts, accounts] = await Promise.all([
+  const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
     blog.copies.exportedAtMs().catch(ignoreStoreError),
     blog.health(),
     blog.desk.count('published').catch(ignoreStoreError),
     blog.authors.list().catch(ignoreStoreError),
+    blog.newsletter.read().catch(ignoreStoreError),
   ])
+  const pause = newsletter && describePause(newsletter, speech)
   const path = '/admin/cluster'
   // A blog without a backup is as old as its first account.
   const begun = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...begun)) > limits.exportAgeNoteMs
   return [
     ...(health.isSettled ? [] : [{ words: words.storeAway, path }]),
+    ...(pause === undefined ? [] : [{ words: pause, path: subscribersPath }]),
     // An empty blog has nothing to lose.
     ...(isOld && posts?.count !== 0 ? [{ words: words.noBackup, path }] : []),
   ]

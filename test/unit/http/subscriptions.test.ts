@@ -172,3 +172,35 @@ ${ana},false,2021-04-14T10:00:00.000Z,dropped\r
     expect(await stateOfAna()).toBeUndefined()
   })
 })
+
+describe('newsletter delivery', () => {
+  const pause = { reply: '550 <quota>', attemptMs: 1, probes: 0, isExpired: false }
+
+  test.each([
+    [{ sending: { pause } }, 'five minutes. Mail server: 550 &lt;quota&gt;'],
+    [{ sending: { pause: { ...pause, isExpired: true } } }, 'stopped after five days'],
+    [{ nodeWait: { untilMs: 1, isStalled: true } }, 'a Riak node is down'],
+  ])('shows the pause %j on the dashboard and the subscribers page', async (status, text) => {
+    await app.blog.newsletter.saveStatus(status)
+    for (const page of ['/admin', path]) expect(await open(page, admin)).toContain(text)
+    await app.form(path, { do: 'off' }, admin)
+    expect(await open('/admin', admin)).not.toContain(text)
+  })
+
+  test.each(['all', readerOf(ana)])('restores dropped subscribers: %s', async (restore) => {
+    await upload({ 'a.csv': ana })
+    await app.blog.subscribers.note(readerOf(ana), { isDropped: true })
+    const page = await open(`${path}?state=dropped`, admin)
+    expect(page).toContain(`name="restore" value="${restore}"`)
+    expect(await htmlFaults(page)).toEqual([])
+    expect(await (await app.form(path, { restore }, admin)).text()).toContain(
+      '1 subscriber restored',
+    )
+    expect(await stateOfAna()).toBe('each')
+  })
+
+  test('does not resend a post that was never emailed', async () => {
+    const response = await app.form(path, { resend: 'unknown' }, admin)
+    expect(await response.text()).toContain('Only a published post')
+  })
+})

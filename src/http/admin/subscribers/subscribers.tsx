@@ -11,6 +11,7 @@ import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
+import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
 
@@ -19,8 +20,6 @@ export const filePath = '/admin/subscribers/csv'
 
 const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
-/** The newest posts of which the page says whether they were mailed. */
-const postsMax = 5
 
 /** The subscribers of one state, or the one with the address that was typed. */
 async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: number) {
@@ -33,22 +32,22 @@ async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: numb
   return all
 }
 
-export async function show(visit: AdminVisit, imported?: SubscriberImport): Promise<Response> {
+export async function show(
+  visit: AdminVisit,
+  { imported, notice }: { imported?: SubscriberImport; notice?: string } = {},
+): Promise<Response> {
   const { web, c, speech } = visit
   const { blog } = web
   const { subscribers: words, lists, menu } = speech.admin
   const state = states.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
   const find = c.req.query('find') ?? ''
-  const [{ isOn, posts }, counts, people, { entries }] = await Promise.all([
+  const [newsletter, counts, people] = await Promise.all([
     blog.newsletter.read(),
     Promise.all(states.map((each) => blog.subscribers.count(each))),
     listed(visit, state, skip),
-    blog.listings.page({ kind: 'all' }, { limit: postsMax }),
   ])
-  const announced = entries.flatMap(({ id, title }) =>
-    posts.filter((post) => post.id === id).map(({ isMailed }) => ({ title, isMailed })),
-  )
+  const deliveries = await readDeliveries(visit, newsletter)
   const here = `${path}?state=${state}`
   const hasOlder = find === '' && skip + pageLength < (counts[states.indexOf(state)] ?? 0)
   return adminPage(visit, {
@@ -57,23 +56,14 @@ export async function show(visit: AdminVisit, imported?: SubscriberImport): Prom
     children: (
       <>
         {imported === undefined ? null : <ImportSummary result={imported} />}
+        <Notice>{notice}</Notice>
+        <Notice isNeutral>{describePause(newsletter, speech)}</Notice>
         {web.config.sendsMail === true ? (
-          <Switch isOn={isOn} />
+          <Switch isOn={newsletter.isOn} />
         ) : (
           <Notice isNeutral>{words.noMail}</Notice>
         )}
-        {!isOn || announced.length === 0 ? null : (
-          <ul class="sessions">
-            {announced.map(({ title, isMailed }) => (
-              <li>
-                <p>
-                  <bdi>{title}</bdi>
-                  <small>{isMailed ? words.mailed : words.notMailed}</small>
-                </p>
-              </li>
-            ))}
-          </ul>
-        )}
+        <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
           <label for="find">{speech.words.newsletter.address}</label>
           <input id="find" name="find" type="search" value={find} autocomplete="off" />
@@ -88,6 +78,7 @@ export async function show(visit: AdminVisit, imported?: SubscriberImport): Prom
             count: speech.number(counts[at] ?? 0),
           }))}
         />
+        {state === 'dropped' && people.length > 0 ? <RestoreAll /> : null}
         {people.length === 0 ? <p class="empty">{words.none}</p> : <List people={people} />}
         <Pages
           first={skip > 0 ? [here, lists.newest] : null}
@@ -117,43 +108,71 @@ function Switch({ isOn }: { isOn: boolean }): Child {
   )
 }
 
+function RestoreAll(): Child {
+  const messages = useAdminWords().subscribers
+  return (
+    <form method="post" action={path}>
+      <p>{messages.restoreHint}</p>
+      <p>
+        <Button name="restore" value="all" label={messages.restoreAll} />
+      </p>
+    </form>
+  )
+}
+
+function LastFailure({ state, delivery, missed = [] }: Subscriber): Child {
+  const { admin, dates } = useSpeech()
+  if (delivery.reply === '') return null
+  const retries = [delivery.againMs, ...missed.map(({ retryMs }) => retryMs)].filter(
+    (ms) => ms !== null,
+  )
+  return (
+    <small>
+      {retries.length === 0 || !isFrequency(state)
+        ? admin.subscribers.refused
+        : fill(admin.subscribers.again, {
+            time: dates.exactDate(new Date(Math.min(...retries)).toISOString()),
+          })}{' '}
+      <InEnglish>{delivery.reply}</InEnglish>
+    </small>
+  )
+}
+
 function List({ people }: { people: readonly Subscriber[] }): Child {
-  const { admin, words, dates, comma } = useSpeech()
   return (
     <ul class="sessions">
-      {people.map(({ reader, email, state, createdMs, delivery: { againMs, reply } }) => (
-        <li>
-          <p>
-            <bdi id={`of-${reader}`}>{email}</bdi>
-            <small>
-              {admin.subscribers.states[state]}
-              {comma}
-              {dates.shortDateOfYear(new Date(createdMs).toISOString())}
-            </small>
-            {reply === '' ? null : (
-              <small>
-                {againMs === null || !isFrequency(state)
-                  ? admin.subscribers.refused
-                  : fill(admin.subscribers.again, {
-                      time: dates.exactDate(new Date(againMs).toISOString()),
-                    })}{' '}
-                <InEnglish>{reply}</InEnglish>
-              </small>
-            )}
-          </p>
-          {isFrequency(state) ? (
-            <form method="post" action={path}>
-              <Button
-                name="leave"
-                value={reader}
-                label={words.newsletter.leave}
-                aria-describedby={`of-${reader}`}
-              />
-            </form>
-          ) : null}
-        </li>
+      {people.map((subscriber) => (
+        <Row {...subscriber} />
       ))}
     </ul>
+  )
+}
+
+function Row(subscriber: Subscriber): Child {
+  const { admin, words, dates, comma } = useSpeech()
+  const { reader, email, state, createdMs, isRestorable = false } = subscriber
+  return (
+    <li>
+      <p>
+        <bdi id={`of-${reader}`}>{email}</bdi>
+        <small>
+          {admin.subscribers.states[state]}
+          {comma}
+          {dates.shortDateOfYear(new Date(createdMs).toISOString())}
+        </small>
+        <LastFailure {...subscriber} />
+      </p>
+      {isFrequency(state) || isRestorable ? (
+        <form method="post" action={path}>
+          <Button
+            name={isRestorable ? 'restore' : 'leave'}
+            value={reader}
+            label={isRestorable ? admin.subscribers.restore : words.newsletter.leave}
+            aria-describedby={`of-${reader}`}
+          />
+        </form>
+      ) : null}
+    </li>
   )
 }
 
@@ -183,7 +202,10 @@ function Files(): Child {
   )
 }
 
-export async function act({ web, c, form, signedIn }: AdminForm): Promise<Response> {
+export async function act(request: AdminForm): Promise<Response> {
+  const { web, c, form, signedIn } = request
+  const notice = await restoreOrResend(request)
+  if (notice !== undefined) return show(request, { notice })
   const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
   if (isReader(reader)) {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
@@ -194,7 +216,7 @@ export async function act({ web, c, form, signedIn }: AdminForm): Promise<Respon
 }
 
 export async function takeFiles(visit: AdminVisit): Promise<Response> {
-  return show(visit, await importSubscribers(visit))
+  return show(visit, { imported: await importSubscribers(visit) })
 }
 
 /** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */

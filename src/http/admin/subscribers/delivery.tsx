@@ -1,0 +1,120 @@
+/** The state of newsletter delivery, and an administrator's remedies: restoring subscribers and resending a post. */
+
+import type { Child } from 'hono/jsx'
+
+import { isReader } from '../../../../buckets/sites/reader.ts'
+import type { Announcement, BoundedCount, NewsletterState } from '../../../store/blog/blog.ts'
+import { counted, useSpeech, type Speech } from '../../words/speech.ts'
+import { fill } from '../../words/words.ts'
+import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'
+import { ButtonForm } from '../common/field.tsx'
+import { atLeast } from '../common/parts.tsx'
+import { awaitOrDetach } from './background.ts'
+
+/** The newest posts are always listed; older ones if somebody has missed them. */
+const newestListed = 5
+const postsScanned = 50
+
+interface PostDelivery extends Announcement {
+  readonly title: string
+  readonly undelivered: BoundedCount
+}
+
+/** @returns undefined unless delivery is paused. */
+export function describePause(
+  { isOn, nodeWait, sending }: NewsletterState,
+  locale: Speech,
+): string | undefined {
+  const messages = locale.admin.subscribers
+  if (!isOn) return undefined
+  if (nodeWait?.isStalled === true) return messages.pausedByNode
+  const pause = sending?.pause
+  return pause && fill(pause.isExpired ? messages.expired : messages.paused, { reply: pause.reply })
+}
+
+export async function readDeliveries(
+  { web: { blog } }: AdminVisit,
+  { isOn, posts }: NewsletterState,
+): Promise<readonly PostDelivery[]> {
+  if (!isOn) return []
+  const { entries } = await blog.listings.page({ kind: 'all' }, { limit: postsScanned })
+  const deliveries: PostDelivery[] = []
+  for (const { id, title } of entries) {
+    const post = posts.find((each) => each.id === id)
+    if (post === undefined) continue
+    const undelivered = post.isMailed
+      ? await blog.subscribers.countUndelivered(post)
+      : { count: 0, isMore: false }
+    if (deliveries.length < newestListed || undelivered.count > 0) {
+      deliveries.push({ ...post, title, undelivered })
+    }
+  }
+  return deliveries
+}
+
+export function Deliveries({
+  posts,
+  action,
+}: {
+  posts: readonly PostDelivery[]
+  action: string
+}): Child {
+  const messages = useSpeech().admin.subscribers
+  if (posts.length === 0) return null
+  return (
+    <ul class="sessions">
+      {posts.map(({ id, title, isMailed, undelivered }) => (
+        <li>
+          <p>
+            <bdi id={`post-${id}`}>{title}</bdi>
+            <small>
+              {undelivered.count > 0
+                ? fill(messages.undelivered, { count: atLeast(undelivered) })
+                : messages[isMailed ? 'mailed' : 'notMailed']}
+            </small>
+          </p>
+          {isMailed ? (
+            <ButtonForm
+              action={action}
+              fields={{ resend: id }}
+              label={messages.resend}
+              aria-describedby={`post-${id}`}
+            />
+          ) : null}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Both actions are idempotent. @returns a notice with the result; undefined if the form requests neither. */
+export async function restoreOrResend({
+  web,
+  form,
+  speech: locale,
+}: AdminForm): Promise<string | undefined> {
+  const { subscribers, newsletter } = web.blog
+  const messages = locale.admin.subscribers
+  const [restore, resend] = [form.get('restore') ?? '', form.get('resend') ?? '']
+  if (restore === 'all' || isReader(restore)) {
+    const work = subscribers.restore(restore === 'all' ? undefined : restore)
+    const count = await awaitOrDetach(
+      web,
+      work,
+      'restoring subscribers ended early: restore them again',
+    )
+    return count === undefined ? messages.continues : counted(locale, messages.restored, count)
+  }
+  if (resend === '') return undefined
+  const { isOn, posts } = await newsletter.read()
+  const post = posts.find(({ id, isMailed }) => isOn && isMailed && id === resend)
+  if (post === undefined || (await newsletter.post(post.id)) === undefined)
+    return messages.cannotResend
+  await newsletter.renew(post.id)
+  const count = await awaitOrDetach(
+    web,
+    subscribers.resend(post),
+    'resending a post ended early: resend it again',
+  )
+  return count === undefined ? messages.continues : counted(locale, messages.queued, count)
+}

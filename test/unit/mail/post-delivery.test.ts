@@ -1,0 +1,263 @@
+import { describe, expect, test, vi } from 'vitest'
+
+import { readerOf } from '../../../buckets/sites/reader.ts'
+import {
+  AddressRefused,
+  LetterDeferred,
+  LetterRefused,
+  type MailRate,
+} from '../../../src/mail/mailer.ts'
+import { openNewsletterLab, type NewsletterLab } from '../../support/newsletter-lab.ts'
+
+const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
+const missing = new AddressRefused('550 5.1.1 No such mailbox')
+const rejected = new LetterRefused('554 No')
+const [first, second] = ['r100@example.org', 'r101@example.org']
+
+let lab: NewsletterLab
+let attempts: { to: string; subject: string; atMs: number; isAccepted: boolean }[]
+let fail: (to: string, subject: string) => Error | false
+
+async function start(subscribers: number, failure: typeof fail = () => false, rate?: MailRate) {
+  attempts = []
+  fail = failure
+  const send = ({ subject }: { subject: string }, to: string): Promise<void> => {
+    const error = fail(to, subject)
+    attempts.push({ to, subject, atMs: lab.clock.nowMs(), isAccepted: error === false })
+    return error === false ? Promise.resolve() : Promise.reject(error)
+  }
+  lab = await openNewsletterLab(subscribers, () => ({ send, close: () => undefined }), rate)
+  return lab.publish('Bread')
+}
+
+const recipients = (title = 'Bread'): string[] =>
+  attempts
+    .filter(({ subject, isAccepted }) => isAccepted && subject === title)
+    .map(({ to }) => to)
+    .sort()
+const announcement = async () => (await lab.blog.newsletter.read()).posts[0]!
+const state = async (email: string) => (await lab.blog.subscribers.read(readerOf(email)))?.state
+const recover = (): void => void (fail = () => false)
+async function resend(): Promise<number> {
+  const post = await announcement()
+  await lab.other.newsletter.renew(post.id)
+  return lab.other.subscribers.resend(post)
+}
+
+describe('bad mailboxes', () => {
+  test('that are scattered over the list are retried with backoff and never pause delivery', async () => {
+    await start(60, (to) => to.includes('0@') && rejected)
+    await lab.run(12)
+    expect(await lab.pause()).toBeUndefined()
+    expect(recipients()).toHaveLength(54)
+    expect(attempts.filter(({ to }) => to === first)).toHaveLength(4)
+    await lab.publish('Soup')
+    await lab.run()
+    expect(recipients('Soup')).toHaveLength(54)
+    expect(await lab.blog.subscribers.count('each')).toBe(60)
+  })
+
+  test('at the start of the list only delay the others', async () => {
+    await start(20, (to) => to < 'r110' && rejected)
+    await lab.run(12)
+    expect(recipients()).toEqual(lab.emails.slice(10))
+  })
+
+  test('are dropped once the mail server accepts another recipient, or after a day', async () => {
+    await start(20, (to) => (to < 'r104' || to > 'r116') && missing)
+    await lab.run()
+    expect(await lab.blog.subscribers.count('dropped')).toBe(4)
+    await lab.run(10, 6 * hour)
+    expect(await lab.blog.subscribers.count('dropped')).toBe(8)
+  })
+})
+
+describe('a pause', () => {
+  test('for rejected posts does not delay the next post, and they arrive once they are accepted', async () => {
+    await start(20, (_to, subject) => subject !== 'Tea' && rejected)
+    for (const title of ['Soup', 'Tea']) {
+      await lab.run(2)
+      await lab.publish(title)
+    }
+    await lab.run(1, minute)
+    expect(recipients('Tea')).toEqual(lab.emails)
+    recover()
+    await lab.run(3)
+    expect([recipients(), recipients('Soup')]).toEqual([lab.emails, lab.emails])
+  })
+
+  test.each([
+    [1, rejected],
+    [4, missing],
+  ])('protects a list of %i', async (count, error) => {
+    await start(count, () => error)
+    await lab.run(12, 6 * hour)
+    expect(await lab.pause()).toBe(error.message)
+    recover()
+    await lab.run()
+    expect(recipients()).toEqual(lab.emails)
+  })
+
+  test('ends when the rejected post is unpublished', async () => {
+    const id = await start(10, () => rejected)
+    await lab.run()
+    await lab.blog.posts.save(id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    recover()
+    await lab.run(2)
+    expect([await lab.pause(), recipients()]).toEqual([undefined, []])
+  })
+
+  test('gets past greylisting of every first attempt', async () => {
+    await start(
+      30,
+      (to) => !attempts.some((each) => each.to === to) && new LetterDeferred('450 4.2.0 Later'),
+    )
+    await lab.run(8)
+    expect(recipients()).toEqual(lab.emails)
+  })
+
+  test('does not expire a post while a daily quota lets it progress', async () => {
+    let quota = 0
+    await start(40, () => quota-- <= 0 && rejected)
+    for (let days = 0; days < 20; days++) {
+      quota = 2
+      await lab.run(2, day / 2)
+    }
+    expect(recipients()).toEqual(lab.emails)
+  })
+
+  test('for a node that is down is visible to other servers, also in the middle of a long delivery', async () => {
+    await start(4, undefined, { count: 2, periodMs: hour })
+    await lab.run(2)
+    const down = vi.spyOn(lab.blog.newsletter, 'isUnsettled').mockReturnValue(true)
+    await lab.run(1, 2 * hour)
+    expect((await lab.other.newsletter.read()).nodeWait?.isStalled).toBe(true)
+    expect(recipients()).toHaveLength(2)
+    down.mockRestore()
+    await lab.run()
+    expect((await lab.other.newsletter.read()).nodeWait).toBeUndefined()
+    expect(recipients()).toEqual(lab.emails)
+  })
+})
+
+describe('the configured rate', () => {
+  const expectRate = ({ count, periodMs }: MailRate): void => {
+    expect(recipients()).toEqual(lab.emails)
+    const gaps = attempts.slice(count).map(({ atMs }, at) => atMs - attempts[at]!.atMs)
+    expect(Math.min(...gaps)).toBeGreaterThanOrEqual(periodMs)
+  }
+
+  test('holds across servers and restarts', async () => {
+    const rate = { count: 10, periodMs: hour }
+    await start(25, undefined, rate)
+    await lab.run(27)
+    expectRate(rate)
+  })
+
+  test('per second is kept within one round', async () => {
+    const rate = { count: 3, periodMs: 1_000 }
+    await start(10, undefined, rate)
+    const ticker = setInterval(() => lab.clock.advance(200), 1)
+    await lab.run().finally(() => clearInterval(ticker))
+    expectRate(rate)
+  })
+})
+
+describe('restore and resend', () => {
+  test.each([false, true])(
+    'an expired post reaches only those who missed it (newer post sent: %s)',
+    async (hasNewer) => {
+      await start(20, () => attempts.length >= 5 && rejected)
+      await lab.run()
+      await lab.run(1, 6 * day)
+      await lab.run()
+      expect((await lab.other.newsletter.read()).sending?.pause?.isExpired).toBe(true)
+      recover()
+      if (hasNewer) await lab.publish('Soup')
+      await lab.run()
+      await lab.blog.subscribers.bring({ email: 'new@example.org', state: 'each', createdMs: 1 })
+      expect(await lab.blog.subscribers.countUndelivered(await announcement())).toMatchObject({
+        count: 15,
+      })
+      expect(await resend()).toBe(15)
+      await lab.run()
+      expect(await resend()).toBe(0)
+      await lab.run()
+      expect(recipients()).toEqual(lab.emails)
+    },
+  )
+
+  test.each([false, true])(
+    'recover what an older server dropped or skipped (newer post sent: %s)',
+    async (hasNewer) => {
+      await start(3)
+      await lab.blog.newsletter.announce()
+      const toldMs = (await announcement()).atMs
+      for (const email of [first, second]) {
+        const delivery = { againMs: null, reply: 'Message failed: 550 Too many' }
+        await lab.blog.subscribers.note(readerOf(email), {
+          toldMs,
+          delivery,
+          isDropped: email === first,
+        })
+      }
+      expect(await lab.blog.subscribers.restore()).toBe(1)
+      if (hasNewer) await lab.publish('Soup')
+      await lab.run()
+      expect(await resend()).toBe(2)
+      await lab.run()
+      expect(recipients()).toEqual(lab.emails)
+    },
+  )
+
+  test('keep the weekly frequency, and skip subscribers imported as undeliverable', async () => {
+    await start(1)
+    const { subscribers } = lab.blog
+    await subscribers.choose(readerOf(first), 'weekly', '')
+    await subscribers.note(readerOf(first), { isDropped: true })
+    await subscribers.bring({ email: second, state: 'dropped', createdMs: 1 })
+    await subscribers.restore()
+    expect([await state(first), await state(second)]).toEqual(['weekly', 'dropped'])
+  })
+
+  const retractions = {
+    unsubscribe: () => lab.blog.subscribers.choose(readerOf(first), 'left', ''),
+    'imported unsubscribe': () =>
+      lab.blog.subscribers.bring({ email: first, state: 'left', createdMs: 1 }),
+    erasure: () => lab.blog.erasures.erase({ kind: 'person', id: first }, 'ada'),
+  }
+  describe.each(Object.entries(retractions))('never undo an %s', (name, retract) => {
+    test.each(['earlier', 'during restore', 'during resend'])('%s', async (when) => {
+      await start(1, () => missing)
+      await lab.run()
+      recover()
+      const post = await announcement()
+      const put = lab.riak.put.bind(lab.riak)
+      const retractBeforeNextPut = () =>
+        vi.spyOn(lab.riak, 'put').mockImplementationOnce(async (...write) => {
+          // The retraction has the earlier timestamp.
+          lab.clock.advance(-minute)
+          await retract()
+          return put(...write)
+        })
+      lab.clock.advance(hour)
+      if (when === 'earlier') await retract()
+      if (when === 'during restore') retractBeforeNextPut()
+      await lab.other.subscribers.restore(readerOf(first))
+      if (when === 'during resend') retractBeforeNextPut()
+      await lab.other.subscribers.resend(post)
+      await lab.run()
+      expect(await state(first)).toBe(name === 'erasure' ? undefined : 'left')
+      expect(recipients()).toEqual([])
+    })
+  })
+})
+
+test('an imported subscriber does not get a post that was published just before the import', async () => {
+  await start(1)
+  lab.clock.advance(1_000)
+  await lab.blog.subscribers.bring({ email: second, state: 'each', createdMs: 1 })
+  await lab.publish('Soup')
+  await lab.run()
+  expect([recipients(), recipients('Soup')]).toEqual([[first], [first, second]])
+})
