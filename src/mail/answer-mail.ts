@@ -23,6 +23,7 @@ import {
   type RoundsOptions,
 } from './rounds.ts'
 import { sendSideBySide } from './side-by-side.ts'
+import { isAboutMailbox } from './smtp-replies.ts'
 
 /** Addresses that are counted. */
 const answerReadersMax = 2_000
@@ -80,7 +81,8 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
     } catch (error) {
       if (!(error instanceof LetterRefused || error instanceof LetterDeferred)) throw error
       const about = { comment: comment.id, error: error.message }
-      const isRefused = error instanceof LetterRefused
+      // Any other rejection may be the sender's quota, which a newsletter can use up.
+      const isRefused = error instanceof LetterRefused && isAboutMailbox(error.message)
       log.write(
         'warn',
         `the mail server ${isRefused ? 'refused' : 'deferred'} a mail to a reader`,

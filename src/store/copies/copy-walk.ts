@@ -202,7 +202,7 @@ export class CopyWalk {
         found.value.erasures !== undefined ||
         (found.value.subscription !== undefined && found.value.email !== '')
       ) {
-        const { question: _question, delivery: _delivery, ...value } = found.value
+        const { question: _question, delivery: _delivery, missed: _missed, ...value } = found.value
         yield { kind: 'copy', copy: copyOf('sites', subscribers, key, value) }
       }
     }

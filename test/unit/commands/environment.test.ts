@@ -154,3 +154,10 @@ describe('the environment', () => {
     expect(publicUrl(readEnvironment(from as Record<string, string>), 4000)).toBe(url)
   })
 })
+
+test('MAIL_RATE is a number of emails per period', () => {
+  const account = { SMTP_URL: 'smtp://mail.example', MAIL_FROM: 'me@blog.example' }
+  const read = (MAIL_RATE: string) => readEnvironment({ ...account, MAIL_RATE }).mail?.rate
+  expect(read('30/minute')).toEqual({ count: 30, periodMs: 60_000 })
+  for (const wrong of ['30', '0/day', '1/week']) expect(() => read(wrong)).toThrow('100/hour')
+})

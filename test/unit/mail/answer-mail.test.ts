@@ -325,6 +325,15 @@ describe('while the mail server', () => {
     expect(tries).toBe(1)
   })
 
+  test('rejects an email because of the sender quota, it is retried', async () => {
+    await comment({ email: ana, wantsAnswers: true })
+    failures.set(ana, new LetterRefused('550 5.4.5 Quota used up'))
+    await nextMails()
+    failures.clear()
+    clock.advance(limits.mailRetryMs)
+    expect(await nextMails()).toHaveLength(1)
+  })
+
   test('refuses a letter (550), it is not tried again', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent, wantsAnswers: true })

@@ -286,6 +286,13 @@ describe('the question', () => {
     expect(await after(minute)).toEqual(['ana: Bread'])
   })
 
+  test('is retried after a rejection that is not about the mailbox', async () => {
+    receive = refusing(ben, new LetterRefused('550 5.4.5 Quota used up'))
+    expect(await askAfter(0)).toBe(0)
+    receive = () => undefined
+    expect(await askAfter(limits.mailRetryMs)).toBe(1)
+  })
+
   test('that nobody answers leaves no address behind after a month', async () => {
     await askAfter(0)
     await blog.subscribers.ask(ana, 'each')
