@@ -116,9 +116,10 @@ async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise
 }
 
 /** RFC 8058: the mail program sends a POST there, without a question. */
-function leaveHeaders(address: string): Readonly<Record<string, string>> {
+function leaveHeaders(url: string) {
   return {
-    'list-unsubscribe': `<${address}>`,
+    // Not folded: some DKIM signers fail on a line break after the colon (nodemailer#1654). `URL` strips line breaks.
+    'list-unsubscribe': { prepared: true, value: `<${new URL(url).href}>` },
     'list-unsubscribe-post': 'List-Unsubscribe=One-Click',
   }
 }

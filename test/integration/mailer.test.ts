@@ -57,7 +57,7 @@ test('a letter has a name by which it is recognised, and only text that mail may
 })
 
 test('a reader is written to by name, and can end such mail by a button', async () => {
-  const leave = 'https://blog.example/mail?key=1.2.3'
+  const leave = `https://blog.example/mail?key=${'longer-than-one-line.'.repeat(5)}`
   const mailer = mailerAs('me%40blog.example:a%3Ab%40c')
   await mailer.send({ ...letter, leave }, 'ann@a.example')
   expect(received[0]?.mail).toContain('To: ann@a.example')

@@ -85,14 +85,7 @@ export const appPaths = {
   xmlRpc: '/xmlrpc',
 } as const
 
-/** What stands before a link that a post answers, likes and so on. Signs, not words: they stay when the language changes. */
-export const linkSigns = {
-  'in-reply-to': '↩',
-  'like-of': '★',
-  'repost-of': '↻',
-  'bookmark-of': '🔖',
-  checkin: '📍',
-} as const
+export { linkSigns } from '../../../buckets/link-signs.ts'
 
 /** With whole addresses, and with the two links that IndieAuth had before its metadata: many apps know no others. */
 export function appLinks(links: Links): readonly Readonly<Record<string, string>>[] {

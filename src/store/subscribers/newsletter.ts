@@ -7,6 +7,7 @@
  */
 
 import { byClock, nextClock } from '../../../buckets/lattice.ts'
+import { isReaction } from '../../../buckets/link-signs.ts'
 import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { newsletterKey, newsletters } from '../../../buckets/sites/newsletter.ts'
@@ -163,7 +164,8 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
         const merged = await readListed(id)
         if (merged === undefined) continue
         const first = await firstPublic(merged.value)
-        const isMailed = first !== undefined && isNew(first, sinceMs(known))
+        const isMailed =
+          first !== undefined && isNew(first, sinceMs(known)) && !isReaction(merged.post.body)
         news.push({
           id,
           isMailed,

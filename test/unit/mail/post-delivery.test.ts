@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 
 import { readerOf } from '../../../buckets/sites/reader.ts'
+import { joinText } from '../../../src/http/apps/micropub/entry-text.ts'
 import {
   AddressRefused,
   LetterDeferred,
@@ -260,4 +261,19 @@ test('an imported subscriber does not get a post that was published just before 
   await lab.publish('Soup')
   await lab.run()
   expect([recipients(), recipients('Soup')]).toEqual([[first], [first, second]])
+})
+
+test.each([
+  ['like-of', '', 0],
+  ['like-of', 'Lovely!', 0],
+  ['repost-of', '', 0],
+  ['bookmark-of', '', 0],
+  ['checkin', '', 0],
+  ['bookmark-of', 'Why this is worth reading.', 1],
+  ['in-reply-to', 'I disagree.', 1],
+])('a Micropub %s with the text %j sends %i emails', async (property, text, count) => {
+  await start(1)
+  await lab.publish('Note', joinText({ [property]: ['https://example.org/a'], content: [text] }))
+  await lab.run()
+  expect(recipients('Note')).toHaveLength(count)
 })
