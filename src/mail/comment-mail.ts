@@ -27,7 +27,10 @@ export const mailRestMs = 900_000
 const mailCommentsMax = 20
 
 export interface CommentMailOptions extends RoundsOptions {
-  readonly blog: Pick<Blog, 'answers' | 'authors' | 'comments' | 'health' | 'mailing' | 'settings'>
+  readonly blog: Pick<
+    Blog,
+    'answers' | 'authors' | 'comments' | 'health' | 'mailing' | 'ring' | 'settings'
+  >
   readonly mailer: Mailer
   /** Public address of the blog. */
   readonly url: string
@@ -89,7 +92,10 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
 
   const tell = async ({ rest, isOver, signal }: Round): Promise<void> => {
     const sinceMs = await mailing.doneMs()
-    const untilMs = clock.nowMs() - mailSettleMs
+    // Waits for the comments of another data centre, unless it is unreachable.
+    const { otherCentres = [] } = blog.ring.state()
+    const lagsMs = otherCentres.map(({ ageMs, isSilent }) => (isSilent ? 0 : Math.ceil(ageMs)))
+    const untilMs = clock.nowMs() - mailSettleMs - Math.max(0, ...lagsMs)
     if (sinceMs === 0) {
       // Comments from before the first look are no news. While nodes are away, this may not be the first look.
       if ((await blog.health()).isSettled) await mailing.done(untilMs)

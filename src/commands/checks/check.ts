@@ -26,6 +26,7 @@ export interface StoreToExamine {
   readonly isEmbedded: boolean
   readonly login?: RiakLogin | undefined
   readonly riakAdmin: string | undefined
+  readonly sendingCentre?: string | undefined
   /** What the server on this data folder has seen of the site. */
   readonly stateFile?: WholeFile
 }

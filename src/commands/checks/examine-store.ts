@@ -22,6 +22,7 @@ import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
 import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
+import { checkSendingCentre } from './sending-centre.ts'
 import { checkStored } from './walk.ts'
 import {
   inOneLine,
@@ -61,6 +62,11 @@ const then: readonly Check[] = [
   { name: 'disks', isQuick: true, run: checkDisks },
   { name: 'centres', isQuick: true, run: ({ blog }) => judgeCentres(blog.ring.state()) },
   { name: 'restore', isQuick: false, run: checkRestore },
+  {
+    name: 'centres',
+    isQuick: true,
+    run: ({ sendingCentre, blog }) => checkSendingCentre(sendingCentre, blog.ring.state()),
+  },
   { name: 'accounts', isQuick: true, run: checkAdministrators },
   { name: 'accounts', isQuick: false, run: checkAccounts },
   { name: 'comments', isQuick: false, run: checkWaiting },
@@ -74,7 +80,7 @@ const then: readonly Check[] = [
 export type Depth = 'quick' | 'usual' | 'whole'
 
 export function storeToExamine(
-  { site, riakAdmin, riakNodes, dataFolder, riakLogin: login }: Environment,
+  { site, riakAdmin, riakNodes, dataFolder, sendingCentre, riakLogin: login }: Environment,
   { clock, random }: Machine,
   { riak, blog }: Pick<StoreToExamine, 'riak' | 'blog'>,
   addresses: readonly string[],

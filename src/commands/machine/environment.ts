@@ -33,6 +33,8 @@ export interface Environment {
   readonly site: string
   /** The name of this data centre, if the cluster replicates with others. */
   readonly centre: string | undefined
+  /** The one data centre that sends email and webmentions; undefined: every one does. */
+  readonly sendingCentre?: string | undefined
   /** The public address without a slash at its end; undefined: made from HOST and PORT. */
   readonly url: string | undefined
   /** Number of proxies whose `X-Forwarded-For` is trusted. */
@@ -129,6 +131,7 @@ const variables = {
   ...nodeVariables,
   RINGPOST_SITE: siteName.default(unnamedSite),
   RINGPOST_CENTRE: siteName.optional(),
+  RINGPOST_SENDING_CENTRE: siteName.optional(),
   RINGPOST_URL: origin.optional(),
   TRUST_PROXY: wholeNumber(0, 32, 'a number of proxies from 0 to 32').default(0),
   AKISMET_KEY: z.string().optional(),
@@ -175,6 +178,12 @@ export function readEnvironment(
   from: Readonly<Record<string, string | undefined>> = process.env,
 ): Environment {
   const data = readVariables(variables, from, secrets)
+  if (data.RINGPOST_SENDING_CENTRE !== undefined && data.RINGPOST_CENTRE === undefined) {
+    throw new CommandError(
+      'RINGPOST_CENTRE is missing: with RINGPOST_SENDING_CENTRE, a server needs the name of its own data centre',
+      2,
+    )
+  }
   return {
     port: data.PORT,
     host: data.HOST,
@@ -186,6 +195,7 @@ export function readEnvironment(
     riakHttpPort: data.RINGPOST_RIAK_HTTP_PORT,
     site: data.RINGPOST_SITE,
     centre: data.RINGPOST_CENTRE,
+    sendingCentre: data.RINGPOST_SENDING_CENTRE,
     url: data.RINGPOST_URL,
     trustProxy: data.TRUST_PROXY,
     akismetKey: data.AKISMET_KEY,

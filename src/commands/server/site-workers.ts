@@ -47,10 +47,13 @@ export function openWorkers(
 ): MailRounds {
   const { clock, random, log } = machine
   const { blog, spamCheck: check } = site
+  const { mail, centre, sendingCentre = centre } = environment
+  // A lease cannot exclude a data centre to which it has not replicated yet.
+  const isSender = centre === sendingCentre
   const workers = [
     createReportWorker({ reports: blog.reports, check, clock, random, log }),
-    ...(environment.mail === undefined ? [] : openMail(environment.mail, machine, site)),
-    openMentions(machine, site),
+    ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
+    isSender ? openMentions(machine, site) : undefined,
   ].filter((worker) => worker !== undefined)
   let isStopped = false
   return {

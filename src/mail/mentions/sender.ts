@@ -27,7 +27,7 @@ const overlapMs = 120_000
 const firstLookMs = 600_000
 
 export interface MentionOptions extends RoundsOptions {
-  readonly blog: Pick<Blog, 'mentions' | 'walk' | 'health'>
+  readonly blog: Pick<Blog, 'mentions' | 'walk' | 'health' | 'ring'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
@@ -121,8 +121,9 @@ export function createMentionSender(options: MentionOptions): MailRounds {
       doneMs = clock.nowMs() - firstLookMs
       await mentions.work.done(doneMs)
     }
+    const fromMs = Math.min(doneMs - overlapMs, blog.ring.state().lateSinceMs ?? Infinity)
     const ids = [...(await mentions.due())]
-    for await (const changes of blog.walk.changedSince(Math.max(sinceMs, doneMs - overlapMs))) {
+    for await (const changes of blog.walk.changedSince(Math.max(sinceMs, fromMs))) {
       ids.push(...changes.map(({ id }) => id))
     }
     return unique(ids)
@@ -131,7 +132,9 @@ export function createMentionSender(options: MentionOptions): MailRounds {
   const pass = async (round: Round): Promise<void> => {
     const sinceMs = await mentions.sinceMs()
     if (sinceMs === undefined) return
-    const begunMs = clock.nowMs()
+    // Changes from another data centre arrive late, with their original times.
+    const lagsMs = (blog.ring.state().otherCentres ?? []).map(({ ageMs }) => Math.ceil(ageMs))
+    const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.letterMsMax)
     const ids = await postsToFollow(sinceMs)
     if (ids.length === 0) return
     await withLease(mentions.work, clock, async () => {
@@ -143,7 +146,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
           if (isErased !== true) await follow(post, sinceMs, round)
         }
       }
-      if (isSettled) await mentions.work.done(begunMs)
+      if (isSettled) await mentions.work.done(completeMs)
     })
   }
 

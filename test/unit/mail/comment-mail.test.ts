@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
 import type { Letter } from '../../../src/mail/letters.ts'
@@ -182,4 +182,17 @@ describe('mail about new comments', () => {
     expect(sent[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${id}`)
     expect(sent[0]?.text).not.toContain('Seen.')
   })
+})
+
+test.each([
+  [false, 0],
+  [true, 1],
+])('with a lagging data centre (unreachable: %s), %i emails are sent', async (isSilent, count) => {
+  const otherCentres = [{ name: 'south', ageMs: 120_000, isSilent }]
+  vi.spyOn(blog.ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
+  await comment('One.')
+  await later(limits.mailLookMs)
+  expect(sent).toHaveLength(count)
+  await later(120_000)
+  expect(sent).toHaveLength(1)
 })

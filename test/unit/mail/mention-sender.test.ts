@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 import { openMentions } from '../../../src/commands/server/site-workers.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
@@ -137,4 +137,15 @@ test.each([
   'blog.example',
 ])('a blog at %s sends none', (host) => {
   expect(sender(blog, `http://${host}`)).toBeUndefined()
+})
+
+test('sends webmentions for a post that replicates late from another data centre', async () => {
+  const otherCentres = [{ name: 'south', ageMs: hourMs, isSilent: true }]
+  for (const { ring } of blogs)
+    vi.spyOn(ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
+  await create()
+  await rounds(hourMs)
+  aheadMs -= hourMs / 2
+  await create({ title: 'Late' })
+  expect(await rounds(hourMs)).toEqual([`/posts/late ${one}`])
 })
