@@ -95,6 +95,7 @@ export function storeToExamine(
     riak,
     blog,
     isEmbedded,
+    sendingCentre,
     stateFile: openStateFile(dataFolder, site),
     riakAdmin,
   }
