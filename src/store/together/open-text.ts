@@ -36,7 +36,7 @@ import type { SharedNews, SharedReport, SharedSave, WindowReport } from '../blog
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import type { History } from '../posts/history.ts'
-import type { MergedPost, PostSource } from '../posts/post-source.ts'
+import type { MergedPost } from '../posts/post-source.ts'
 import { hasAll, SavedStates, stateOf, type State } from './saved-states.ts'
 
 /** What was typed, as Yjs encodes it: in base64 it fits into an object. */
@@ -56,7 +56,6 @@ const stampsMax = 16
 
 type Core = Pick<StoreCore, 'objects' | 'clock'> & {
   readonly history: History
-  readonly source: PostSource
 }
 type Report = Pick<WindowReport, 'account' | 'was'> & { readonly shared: SharedReport }
 
@@ -285,13 +284,12 @@ export class OpenText {
     const { value, view } = this.#post
     const now = `${view.heads.join()} ${this.#summarise().stamp}`
     if (now === this.#followed && this.#saves.includes(view.heads)) return
-    const { history, source } = this.#core
+    const { history } = this.#core
     const revision = (id: string): Promise<Revision | undefined> => history.snapshot(value, id)
     const viewAt = async (ids: readonly string[]): Promise<View | undefined> => {
       const heads = (await Promise.all(ids.map(revision))).filter((head) => head !== undefined)
       if (heads.length < ids.length) return undefined
-      const shown = (await source.merged({ ...value, heads })).view
-      return shown.isPending ? undefined : shown
+      return history.viewAt(value, heads)
     }
     await this.#saves.follow(view.heads, { revision, view: viewAt })
     const text = bodyIn(this.#doc)
