@@ -193,7 +193,7 @@ export interface QueuePage {
 export type QueuedPost = Pick<PostFields, 'title' | 'slug' | 'kind' | 'status'>
 
 export interface QueuedComment extends CommentView {
-  /** Identifies the shown text: a decision with it applies to this text only. */
+  /** Identifies what was shown: a decision with it applies to this text only, and reverses no newer retraction. */
   readonly seen: string
   /** The last decision. If the text was edited since, it does not count, and the comment waits. */
   readonly decision: {

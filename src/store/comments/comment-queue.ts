@@ -18,7 +18,8 @@ import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import { countPlaces, keptCounts, readPlaced, walkPlaces } from '../objects/place-walk.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { seenOf, showComment, type CommentSource } from './comment-source.ts'
+import { showComment, type CommentSource } from './comment-source.ts'
+import { seenToken } from './seen-token.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 
 export interface QueueOptions extends StoreCore {
@@ -83,7 +84,7 @@ function showQueued(value: CommentValue, post: QueuedPost | undefined): QueuedCo
   const judged = textHash(value.text)
   return {
     ...showComment(value),
-    seen: seenOf(value),
+    seen: seenToken(value),
     decision: {
       status: moderation.status,
       by: moderation.by,

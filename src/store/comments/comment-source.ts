@@ -4,7 +4,6 @@ import {
   commentClock,
   comments as commentBucket,
   effectiveStatus,
-  textHash,
   withoutErased,
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
@@ -194,9 +193,4 @@ export function updatedAt(createdAtMs: number, clock: number): string {
   // The clock of a new comment is one step later than its time.
   const isNew = clock <= nextClock(createdAtMs, [])
   return new Date(isNew ? createdAtMs : clock).toISOString()
-}
-
-/** Identifies the text of a comment: the beginning of its hash. */
-export function seenOf(value: CommentValue): string {
-  return textHash(value.text).slice(0, 16)
 }

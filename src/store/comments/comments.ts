@@ -40,10 +40,11 @@ import type { PostAbsence, PostSource } from '../posts/post-source.ts'
 import { bringComments } from './bring-comments.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentQueue } from './comment-queue.ts'
-import { seenOf, showComment, type CommentSource, type WrittenComment } from './comment-source.ts'
+import { showComment, type CommentSource, type WrittenComment } from './comment-source.ts'
 import { cursorOf } from './comment-threads.ts'
 import { contentId, findOriginal } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
+import { isStaleDecision } from './seen-token.ts'
 import type { SpamCounter } from './spam-counter.ts'
 
 export interface CommentsOptions extends StoreCore {
@@ -199,9 +200,9 @@ function decideAs(
   return (value, nowMs) => {
     const mayBeOld = cluster.mayReadOldValues()
     const found = effectiveStatus(value)
-    const isOtherText = seen !== undefined && seen !== seenOf(value)
+    const isStale = seen !== undefined && isStaleDecision(value, status, seen)
     const isDecided = was !== undefined && was !== found && !(mayBeOld && found === status)
-    return isOtherText || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld, nonce })
+    return isStale || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld, nonce })
   }
 }
 

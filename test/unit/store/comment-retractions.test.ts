@@ -88,3 +88,24 @@ test.each(['this version', 'an earlier version'])(
     expect(await a.comments.read(id)).toMatchObject({ status: 'deleted', body: 'Edited' })
   },
 )
+
+test.each(['pending', 'spam', 'deleted'] as const)(
+  'a resubmitted approval form does not reverse a newer %s decision',
+  async (status) => {
+    const { a, id } = await setUp(0)
+    const loadForm = async () => {
+      const { comments } = await a.comments.queue({ status, limit: 1 })
+      return [{ id, seen: comments[0]!.seen, was: status }]
+    }
+    await a.comments.moderate(id, status, 'mo')
+    const form = await loadForm()
+    await a.comments.moderateMany(form, 'approved', 'eve')
+    await a.comments.moderate(id, status, 'mo')
+    expect(await a.comments.moderateMany(form, 'approved', 'eve')).toEqual([
+      { id, outcome: 'changed' },
+    ])
+    expect(await a.comments.moderateMany(await loadForm(), 'approved', 'eve')).toEqual([
+      { id, outcome: 'done' },
+    ])
+  },
+)

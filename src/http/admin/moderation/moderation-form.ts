@@ -123,11 +123,16 @@ export function outcomeOf(
   const isDone = new Set(ids('done'))
   return {
     ...about,
-    done: picks.filter(({ id }) => isDone.has(id)),
+    done: picks.filter(({ id }) => isDone.has(id)).map(withTextHashOnly),
     changed: ids('changed'),
     gone: ids('gone'),
     failed: ids('failed'),
   }
+}
+
+/** Undo does not use the rest of the `seen` token, and the outcome has to fit into a URL. */
+function withTextHashOnly(pick: CommentPick): CommentPick {
+  return pick.seen === undefined ? pick : { ...pick, seen: pick.seen.replace(/-.*/, '') }
 }
 
 export function sealOutcome(outcome: ModerationOutcome, secret: string): string {
