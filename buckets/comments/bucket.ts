@@ -1,5 +1,6 @@
 /** Merges comments: the latest text, check and report win; decisions follow `decisions.ts`; an erasure wins over all. */
 
+import { ownNames } from '../../src/kernel/own-names.ts'
 import { commentType } from '../bucket-types.ts'
 import { jsonCodec, erasedShelf, newestFirst, type Bucket, type BucketIndex } from '../bucket.ts'
 import { canonicalBytes, hashId } from '../canonical-json.ts'
@@ -113,6 +114,11 @@ export function moderate(value: CommentValue, decision: Moderation, nonce = ''):
   }
 }
 
+/** Whether a server has deleted the comment as a second copy of another. No moderation list shows it. */
+export function isDuplicate(value: CommentValue): boolean {
+  return value.decisions?.by === ownNames.server && effectiveStatus(value) === 'deleted'
+}
+
 export const queueField = 'queue_bin'
 
 /**
@@ -121,7 +127,8 @@ export const queueField = 'queue_bin'
  * The time is that of the first save, so an edit does not move a comment within its status.
  */
 export function queueTerm(value: CommentValue): string {
-  const shelf = value.erased === undefined ? effectiveStatus(value) : erasedShelf
+  const status = isDuplicate(value) ? 'duplicate' : effectiveStatus(value)
+  const shelf = value.erased === undefined ? status : erasedShelf
   return newestFirst(shelf, value.createdAtMs, value.id)
 }
 

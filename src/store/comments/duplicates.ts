@@ -1,6 +1,7 @@
 /** Recognises retries of a comment that has no idempotency key, by its author, body and time. */
 
-import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
+import { commentClock, isDuplicate, moderate, textHash } from '../../../buckets/comments/bucket.ts'
+import { isRetracted } from '../../../buckets/comments/decisions.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -24,15 +25,24 @@ export function contentId(site: string, { postId, text, createdAtMs }: Submissio
   return derivedId(site, 'comment', postId, text.author, text.body, String(window))
 }
 
-/** Finds the comment in the previous window that this submission repeats. */
+/** Finds an equal comment in the adjacent windows. A server whose clock is ahead may have stored it in the next one. */
 export async function findOriginal(
   { site, source }: Options,
   submission: Submission,
 ): Promise<CommentValue | undefined> {
-  const sinceMs = submission.createdAtMs - sameCommentMs
-  const id = contentId(site, { ...submission, createdAtMs: sinceMs })
-  const original = await source.read(`${submission.postId}/${id}`, 'expectAbsent')
-  return original !== undefined && original.createdAtMs > sinceMs ? original : undefined
+  const { postId, createdAtMs } = submission
+  const found = await Promise.all(
+    [-sameCommentMs, sameCommentMs].map((offsetMs) => {
+      const id = contentId(site, { ...submission, createdAtMs: createdAtMs + offsetMs })
+      return source.read(`${postId}/${id}`, 'expectAbsent')
+    }),
+  )
+  return found.find(
+    (other) =>
+      other !== undefined &&
+      !isDuplicate(other) &&
+      Math.abs(other.createdAtMs - createdAtMs) < sameCommentMs,
+  )
 }
 
 /**
@@ -44,7 +54,12 @@ export async function deleteIfDuplicate(
   value: CommentValue,
 ): Promise<WrittenComment | undefined> {
   if (!isUntouched(value) || value.id !== contentId(options.site, value)) return undefined
-  if ((await findOriginal(options, value)) === undefined) return undefined
+  const other = await findOriginal(options, value)
+  if (other === undefined) return undefined
+  // The later copy is preferred only in states that survive its concurrent deletion as a duplicate by another server.
+  const isOtherPreferred =
+    other.createdAtMs < value.createdAtMs || isRetracted(other) || !isAsSubmitted(other, 'text')
+  if (!isOtherPreferred) return undefined
   return options.source.update(`${value.postId}/${value.id}`, (current, nowMs) => {
     if (!isUntouched(current)) return current
     const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]

@@ -79,6 +79,24 @@ test('a retry without a key appears once when it falls into the next deduplicati
   await expectThread(['Hello'])
 })
 
+test.each([
+  ['before', true],
+  ['after', false],
+])(
+  'a retry in the previous window does not restore a deleted comment when the sides reconnect %s it',
+  async (_when, isConnected) => {
+    const { a, b, heal, id, expectThread } = await setUp(-6 * 60_000)
+    const { comment } = (await a.comments.add(id, hello, approved))!
+    await a.comments.moderate(comment.id, 'deleted', 'mo')
+    if (isConnected) await heal()
+    expect((await b.comments.add(id, hello, approved))?.changed).toBe(!isConnected)
+    await heal()
+    await expectThread([])
+    const { comments } = await a.comments.queue({ status: 'deleted', limit: 9 })
+    expect(comments).toMatchObject([{ id: comment.id }])
+  },
+)
+
 test('a retried comment is counted once when its entries are in different segments', async () => {
   const { a, b, heal, id, expectThread } = await setUp(-60_000)
   const others = await fillThread(a, id)
