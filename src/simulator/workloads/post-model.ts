@@ -83,6 +83,12 @@ export class PostModel {
     return write
   }
 
+  /** A PUT states every field. One that repeats a retracted value of its base may count as a new retraction. */
+  recordPut(label: string, fields: PostFields): void {
+    const retracts = aspects.filter(([, holds]) => !holds(fields)).map(([aspect]) => aspect)
+    this.history.add(label, { retracts })
+  }
+
   /** Holds at all times, also during faults. @param content - of a response to an anonymous reader. */
   checkPrivacy(report: Report, content: string): void {
     for (const word of findMarkers(content)) {

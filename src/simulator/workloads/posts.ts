@@ -145,6 +145,7 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
     request: HttpRequest,
   ): Promise<void> {
     const isEditor = request.form !== undefined
+    if (request.to.startsWith('PUT')) model.recordPut(actor.label, { ...base.post, ...change })
     actor.trace(`${model.name} at ${describe(base.post)}, changing ${describe(change)}`)
     const response = await actor.send(model.recordSave(actor.label, base, change), request, {
       what: isEditor ? 'a save in the editor' : `a save by ${request.to.replace(/ .*/, '')}`,
