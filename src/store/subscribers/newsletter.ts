@@ -10,6 +10,7 @@ import { byClock, nextClock } from '../../../buckets/lattice.ts'
 import { isReaction } from '../../../buckets/link-signs.ts'
 import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import { newsletterKey, newsletters } from '../../../buckets/sites/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/sites/newsletter.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -149,10 +150,9 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     async turn(value, by) {
       await change((known) => {
         if (value && known.isOn.value) return known
-        return {
-          ...known,
-          isOn: { value, clock: nextClock(clock.nowMs(), [known.isOn.clock]), by },
-        }
+        const write = { value, clock: nextClock(clock.nowMs(), []), by }
+        const nonce = options.random.uint32().toString(36)
+        return { ...known, isOn: writeRetractable(known.isOn, write, nonce) }
       })
       options.emit({ kind: 'settings' })
     },

@@ -1,0 +1,94 @@
+/** A site-wide retraction wins over later writes from the other side of a partition. */
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+
+import { writeRetractable } from '../../../buckets/retractable.ts'
+import { mergeSites, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import type { Blog, SettingsChange } from '../../../src/store/blog/blog.ts'
+import { mergeLaws } from '../../support/laws.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { createVirtualClock } from '../../support/virtual-clock.ts'
+
+type Write = (blog: Blog) => Promise<unknown>
+
+/** Runs `retract` and, a minute later, `concurrent` on separate replicas of an object. @returns a blog that sees both. */
+async function diverge(key: string, setUp: Write, retract: Write, concurrent: Write) {
+  const clock = createVirtualClock()
+  const [a, b] = [memoryRiak(), memoryRiak()]
+  await setUp(await blogOn(a, { clock }))
+  b.copyFrom(a)
+  await retract(await blogOn(a, { clock }))
+  clock.advance(60_000)
+  await concurrent(await blogOn(b, { clock }))
+  const at = { type: 'sites', bucket: 'blog', key }
+  await a.put(at, (await b.get(at))!.siblings[0]!, {})
+  return blogOn(a, { clock })
+}
+
+const set =
+  (...changes: SettingsChange[]): Write =>
+  async (blog) => {
+    for (const change of changes) await blog.changeSettings(change, 'ann')
+  }
+
+test.each<[SettingsChange, SettingsChange]>([
+  [{ comments: 'closed' }, { comments: 'open' }],
+  [{ commentDays: 7 }, { commentDays: 30 }],
+  [{ commentDays: 7 }, { commentDays: null }],
+  [{ webmentions: 'off' }, { webmentions: 'on' }],
+  [{ views: 'off' }, { views: 'on' }],
+  [{ about: '' }, { about: 'I live in Bonn.' }],
+  [{ aboutPicture: '' }, { aboutPicture: '/me.png' }],
+])('%j wins over a concurrent %j, and can then be reversed', async (strict, lenient) => {
+  const blog = await diverge('settings', set(lenient), set(strict), set(strict, lenient))
+  expect(await blog.settings()).toMatchObject(strict)
+  expect(await blog.changeSettings(lenient, 'ann')).toMatchObject(lenient)
+})
+
+test('a deleted content type stays deleted after a concurrent edit', async () => {
+  const properties = { steps: { type: 'string' } } as const
+  const define = (title: string) =>
+    set({ kinds: [{ name: 'recipe', schema: { type: 'object', title, properties } }] })
+  const remove = set({ kinds: [{ name: 'recipe', schema: null }] })
+  const blog = await diverge('settings', define('Recipe'), remove, define('Dish'))
+  expect((await blog.settings()).kinds).toEqual([])
+  await define('Meal')(blog)
+  expect((await blog.settings()).kinds).toHaveLength(1)
+})
+
+test('the newsletter stays off after it was switched on concurrently', async () => {
+  const on: Write = (blog) => blog.newsletter.turn(true, 'ann')
+  const off: Write = (blog) => blog.newsletter.turn(false, 'ann')
+  const blog = await diverge('newsletter', on, off, (other) => off(other).then(() => on(other)))
+  expect((await blog.newsletter.read()).isOn).toBe(false)
+  await on(blog)
+  expect((await blog.newsletter.read()).isOn).toBe(true)
+})
+
+test('a removed site stays removed after its URL was changed concurrently', async () => {
+  const add = (url: string) => (blog: Blog) => blog.others.add({ name: 'garden', url }, 'ann')
+  const remove: Write = (blog) => blog.others.remove('garden', 'ann')
+  const blog = await diverge('others', add('https://a.example'), remove, add('https://b.example'))
+  expect(await blog.others.list()).toEqual([])
+  await add('https://c.example')(blog)
+  expect(await blog.others.list()).toEqual([{ name: 'garden', url: 'https://c.example' }])
+})
+
+describe('settings with retractions', () => {
+  const write = fc.record({
+    value: fc.constantFrom(null, 7, 30),
+    clock: fc.integer({ min: 1, max: 5 }),
+    by: fc.constant('ann'),
+  })
+  const commentDays = fc
+    .tuple(write, fc.array(fc.tuple(write, fc.uuid()), { maxLength: 2 }))
+    .map(([first, rest]) =>
+      rest.reduce((seen, [next, nonce]) => writeRetractable(seen, next, nonce), first),
+    )
+  const values: fc.Arbitrary<SiteValue> = fc.record(
+    { schema: fc.constant(1), commentDays, isPartial: fc.constant(true) },
+    { requiredKeys: ['schema'] },
+  )
+  mergeLaws(mergeSites, values)
+})
