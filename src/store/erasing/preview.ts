@@ -4,11 +4,7 @@ import { accountId } from '../../../buckets/authors/bucket.ts'
 import { textSet } from '../../../buckets/lattice.ts'
 import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
 import { byErasure, readerObject, readers } from '../../../buckets/sites/reader.ts'
-import {
-  isErasedSubscriber,
-  subscriberObject,
-  subscribers,
-} from '../../../buckets/sites/subscriber.ts'
+import { subscriberObject, subscribers } from '../../../buckets/sites/subscriber.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { oneLine } from '../../kernel/text.ts'
@@ -151,7 +147,7 @@ async function countEmailSettings({ objects }: EraserOptions, identities: readon
   let choices = 0
   for (const identity of identities) {
     const subscriber = (await objects.read(subscribers, subscriberObject(identity), 'edit'))?.value
-    if (subscriber !== undefined && !isErasedSubscriber(subscriber)) subscriptions += 1
+    if (subscriber !== undefined && subscriber.email !== '') subscriptions += 1
     const reader = (await objects.read(readers, readerObject(identity), 'edit'))?.value
     if (reader !== undefined && reader.wants?.by !== byErasure) choices += 1
   }

@@ -69,6 +69,10 @@ export function openSubscribers(core: StoreCore): Subscribers {
   const isAbsent = async (): Promise<boolean> =>
     (await cluster.assertAbsent('a subscriber').then(() => true, ignoreUnsettled)) === true
 
+  /** A value without an email address only counts while the rest of it may be on a node that is down. */
+  const showIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
+    value?.email === '' && (await isAbsent()) ? undefined : showSubscriber(reader, value)
+
   /** @returns the value as it is now; undefined where nothing was written. */
   const change = (
     reader: string,
@@ -152,7 +156,7 @@ export function openSubscribers(core: StoreCore): Subscribers {
     async read(reader) {
       const value = await readValue(reader)
       if (value === undefined) await cluster.assertAbsent('a subscriber')
-      return showSubscriber(reader, value)
+      return showIfKnown(reader, value)
     },
 
     async ask(email, frequency) {
@@ -171,16 +175,21 @@ export function openSubscribers(core: StoreCore): Subscribers {
     },
 
     async choose(reader, subscription, by) {
-      const written = await change(reader, 'skip', (known, register) => {
-        if (isErasedSubscriber(known) && subscription !== 'left') return undefined
-        const begins = isFrequency(subscription) && !isFrequency(known.subscription?.value)
-        const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
-        return {
-          subscription: replaceSubscription(known, register(subscription, by)),
-          ...(begins ? fresh : {}),
-        }
-      })
-      return showSubscriber(reader, written)
+      // An unsubscribe is always stored: the subscription may not have arrived from another data centre yet.
+      const written = await change(
+        reader,
+        subscription === 'left' ? 'create' : 'skip',
+        (known, register) => {
+          if (isErasedSubscriber(known) && subscription !== 'left') return undefined
+          const begins = isFrequency(subscription) && !isFrequency(known.subscription?.value)
+          const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
+          return {
+            subscription: replaceSubscription(known, register(subscription, by)),
+            ...(begins ? fresh : {}),
+          }
+        },
+      )
+      return showIfKnown(reader, written)
     },
 
     async bring({ email, state, createdMs = clock.nowMs() }, { note, isDryRun } = {}) {

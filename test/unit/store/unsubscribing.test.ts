@@ -43,3 +43,14 @@ test('opting out of reply notifications wins over a concurrent opt-in with a lat
   const after = await answers.choose(reader, 'mail', 'A')
   expect([after.wants, after.stopped.size]).toEqual([true, 0])
 })
+
+test('an unsubscribe counts even if the subscription has not been replicated yet', async () => {
+  const riak = memoryRiak()
+  const { subscribers } = await blogOn(riak)
+  const { other, heal } = await splitOff(riak)
+  await other.subscribers.ask(email, 'each')
+  await other.subscribers.choose(reader, 'each', 'author')
+  expect(await subscribers.choose(reader, 'left', 'author')).toBeUndefined()
+  await heal()
+  expect(await subscribers.read(reader)).toMatchObject({ email, state: 'left' })
+})
