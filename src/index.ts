@@ -34,7 +34,11 @@ export type Dice = Random
 type OfMachine = 'clock' | 'random' | 'log' | 'passwords'
 type OnMachine<T> = Omit<T, OfMachine> & Partial<Pick<T, OfMachine & keyof T>>
 // `dice` and `beside` are the earlier names of `random`, `firstBlog` and `firstApp`.
-type ClientOptions = OnMachine<ConnectOptions> & { readonly dice?: Random }
+type ClientOptions = OnMachine<ConnectOptions> & {
+  readonly dice?: Random
+  /** Ignored. Accepted for compatibility with earlier releases. */
+  readonly callOwn?: (at: { readonly host: string; readonly port: number }) => unknown
+}
 type OpenOptions = OnMachine<BlogOptions> & { readonly dice?: Random; readonly beside?: Blog }
 type AppOptions = OnMachine<AppDeps> & { readonly beside?: BlogApp }
 
@@ -43,7 +47,11 @@ const random = cryptoRandom()
 const passwords = scryptPasswords(random)
 const log = openLog({ level: 'warn' })
 
-export function connectRiak({ dice, ...options }: ClientOptions): Promise<RiakKv> {
+export function connectRiak({
+  dice,
+  callOwn: _ignored,
+  ...options
+}: ClientOptions): Promise<RiakKv> {
   return connect({ clock, random: dice ?? random, log, ...options })
 }
 

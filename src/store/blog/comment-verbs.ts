@@ -275,7 +275,7 @@ export interface SpamReports {
    */
   claim(key: string): Promise<DueReport | undefined>
   /** Akismet has accepted the report. If the decision has changed since, the newer one stays due. */
-  accepted(report: DueReport): Promise<void>
+  accepted(report: Pick<DueReport, 'key' | 'want' | 'clock'> & Partial<DueReport>): Promise<void>
   /**
    * Deletes IP address, browser and referrer of comments that were checked more than `visitorKeptMs` ago, and
    * gives up their unsent reports.
@@ -352,8 +352,8 @@ export interface Answers {
   due(): Promise<readonly string[]>
   /** @returns undefined where nobody needs to be told any more: the comment or its post is not public. */
   read(key: string): Promise<PublishedComment | undefined>
-  /** @param later - absent: nobody needs to be told of it any more. */
-  told(key: string, later?: LaterLetters): Promise<void>
+  /** @param later - a number is the time of the next attempt, epoch ms. Absent: nobody needs to be told of it any more. */
+  told(key: string, later?: LaterLetters | number): Promise<void>
   choicesOf(reader: string): Promise<ReaderChoices>
   /** Notes that they were asked now. */
   asked(reader: string): Promise<void>

@@ -74,7 +74,7 @@ export interface RelatedPosts {
  */
 export interface Relations {
   /** Targets under which a post is named: its address, that of its id, and former ones that still lead to it. */
-  namesOf(post: PostView): Promise<readonly string[]>
+  namesOf(post: Pick<PostView, 'id' | 'slug'> & Partial<PostView>): Promise<readonly string[]>
   /** @param limit - how many `others` are returned. */
   to(targets: readonly string[], limit: number): Promise<RelatedPosts>
   /** The parts of a series before and after one. @param targets - the series. */

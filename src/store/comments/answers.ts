@@ -100,7 +100,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
     },
 
     async told(key, later) {
-      const { atMs = null, mailed } = later ?? {}
+      const { atMs = null, mailed } = typeof later === 'number' ? { atMs: later } : (later ?? {})
       await source.update(key, (value) => ({
         ...value,
         tellAtMs: atMs,

@@ -372,6 +372,15 @@ test('a person who is erased leaves no choice about mail', async () => {
   expect((await blog.answers.choicesOf(reader)).wants).toBeUndefined()
 })
 
+test('`told` with a number schedules a retry for that time', async () => {
+  await comment({ email: ana, wantsAnswers: true })
+  const key = await keyOfLatest()
+  await blog.answers.told(key, clock.nowMs() + 1_000)
+  expect(await blog.answers.due()).toEqual([])
+  clock.advance(1_000)
+  expect(await blog.answers.due()).toEqual([key])
+})
+
 async function keyOfLatest(): Promise<string> {
   const { comments } = await blog.comments.queue({ status: 'approved', limit: 1 })
   return `${postId}/${comments[0]?.id}`
