@@ -1,7 +1,8 @@
 /** Addresses that the blog answers, its API and its metrics, a line each. */
 
 import { createApp } from '../../src/http/app.tsx'
-import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
+import { openBlog } from '../../src/index.ts'
+import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
 import { searchOn } from '../support/open-search.ts'
 import { realClock } from '../support/real-clock.ts'
 import { apiLines } from './api.ts'
@@ -13,10 +14,16 @@ export interface HttpLines {
 }
 
 export async function httpLines(): Promise<HttpLines> {
-  const blog = await blogOn(memoryRiak())
+  const [clock, log] = [realClock(), { write: () => undefined }]
+  const blog = await openBlog({
+    riak: new MemoryRiakKv({ clock }),
+    site: 'blog',
+    isSingleNode: true,
+    log,
+  })
   const search = searchOn(blog)
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
-  const app = createApp({ blog, clock: realClock(), log: recordingLog(), search, config })
+  const app = createApp({ blog, clock, log, search, config })
   const described = await app.request('/api/openapi.json')
   const measured = await app.request('/metrics')
   const lines = {

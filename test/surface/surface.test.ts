@@ -1,35 +1,71 @@
-/**
- * What others rely on is still there: each line of `surface.txt` is one promise to them.
- *
- * `npm run surface` records what is added, and from then on it is held as well.
- */
+/** Everything that a release in `releases/` offered still works. Only additions pass. */
 
-import { readFileSync, writeFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+
+import { DeclarationComparer } from './breaking-changes.ts'
+import { withDeclarations } from './declarations.ts'
 import { surfaceNow } from './surface.ts'
 
-const file = new URL('./surface.txt', import.meta.url)
+/** Types that only the package creates. Programs pass them back, but do not implement them. */
+const handles = ['Blog', 'BlogApp', 'RiakKv', 'Search', 'Library']
 
-const advice =
-  'These lines of test/surface/surface.txt no longer hold. Programs, scripts or bookmarks of others need them: ' +
-  'keep what they name. Where nobody can miss it, delete the line, and say so in CHANGELOG.md.'
+const sitemaps = String.raw`address GET /:{sitemap-(?:site|\d{4})(?:-[1-9]\d{0,4})?\.xml}`
+/** Recorded lines, each with the current line that accepts every request that it accepted. */
+const widened: ReadonlyMap<string, string> = new Map([
+  [String.raw`address GET /:{sitemap-\d{4}\.xml}`, sitemaps],
+  ['address GET /sitemap-site.xml', sitemaps],
+  ['api NewPost.body: string', 'api NewPost.body?: string'],
+  [
+    'api POST /api/posts takes application/json with body title',
+    'api POST /api/posts takes application/json with title',
+  ],
+])
 
-const offered = await surfaceNow()
-const readRecord = (): string[] => readFileSync(file, 'utf8').trimEnd().split('\n')
-if (process.env['SURFACE'] === 'record') {
-  writeFileSync(file, `${[...new Set([...readRecord(), ...offered])].sort().join('\n')}\n`)
-}
-const recorded = readRecord()
+const folder = join(import.meta.dirname, 'releases')
+const releases = readdirSync(folder)
+const declarationFiles = (release: string): readonly string[] =>
+  readdirSync(join(folder, release))
+    .filter((file) => file.endsWith('.d.ts'))
+    .map((file) => join(folder, release, file))
 
-function without(lines: readonly string[], others: readonly string[]): string[] {
-  const known = new Set(others)
-  return lines.filter((line) => !known.has(line))
-}
-
-test('every address, command, flag, variable, metric and format that was offered is offered still', () => {
-  expect(without(recorded, offered), advice).toEqual([])
+const offered = new Set(await surfaceNow())
+const findBreaks = withDeclarations(join(import.meta.dirname, '../..'), (entries) => {
+  const comparer = new DeclarationComparer(
+    [...entries.values(), ...releases.flatMap(declarationFiles)],
+    handles,
+  )
+  return (file: string): readonly string[] => {
+    const current = entries.get(basename(file, '.d.ts'))
+    return current === undefined
+      ? [`${file}: the entry point was removed`]
+      : comparer.breakingChanges(file, current)
+  }
 })
 
-test('what is offered is recorded', () => {
-  expect(without(offered, recorded), 'Run `npm run surface` to record these lines.').toEqual([])
+const advice =
+  'Programs written for this release would break. Restore compatibility; never edit the record.'
+
+describe.each(releases)('release %s', (release) => {
+  test('keeps its routes, API fields, commands, flags, variables, metrics and formats', () => {
+    const recorded = readFileSync(join(folder, release, 'surface.txt'), 'utf8')
+      .trimEnd()
+      .split('\n')
+    expect(
+      recorded.filter((line) => !offered.has(widened.get(line) ?? line)),
+      advice,
+    ).toEqual([])
+  })
+
+  test('keeps its exports, the values that callers receive and the arguments that they pass', () => {
+    expect(declarationFiles(release).flatMap(findBreaks), advice).toEqual([])
+  })
+})
+
+test('the freeze tool refuses to overwrite the record of a release', () => {
+  const command = ['--import', 'tsx', join(import.meta.dirname, 'freeze.ts'), '18d9da53']
+  const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' })
+  expect([status, stderr]).toEqual([1, expect.stringContaining('never overwritten')])
 })
