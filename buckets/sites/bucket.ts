@@ -34,6 +34,8 @@ export interface TagAddress {
   readonly at: string
   /** Its key. */
   readonly tag: string
+  /** Set by a rename: the latest one wins. */
+  readonly clock?: number
 }
 
 /** A setting that was never changed is absent, and has its default. */
@@ -66,7 +68,7 @@ export interface SiteValue {
   readonly look?: Register<Look>
   /** Each merged by itself, by name. */
   readonly kinds?: readonly StoredKind[]
-  /** Addresses that tags had in imported blogs. Sorted; only added to. */
+  /** Redirects from the former URLs of imported and renamed tags. Sorted. */
   readonly tagAddresses?: readonly TagAddress[]
 }
 
@@ -109,7 +111,9 @@ export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   isPartial: z.literal(true).exactOptional(),
   ...settings,
   kinds: storedKindsSchema.exactOptional(),
-  tagAddresses: z.array(z.looseObject({ at: z.string(), tag: z.string() })).exactOptional(),
+  tagAddresses: z
+    .array(z.looseObject({ at: z.string(), tag: z.string(), clock: clockSchema.exactOptional() }))
+    .exactOptional(),
 })
 
 /** The settings that can retract something, with the strictness of a value (`../retractable.ts`). */
@@ -147,7 +151,10 @@ export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
     a.tagAddresses ?? [],
     b.tagAddresses ?? [],
     ({ at }) => at,
-    largerJson,
+    (one, other) => {
+      const age = (one.clock ?? 0) - (other.clock ?? 0)
+      return age === 0 ? largerJson(one, other) : age > 0 ? one : other
+    },
   )
   const value = withUnknown<SiteValue>(a, b, {
     schema: 1,

@@ -123,11 +123,17 @@ export async function nameOfTag(web: Web, tag: string): Promise<string> {
 export async function tagAlike(web: Web, asked: string): Promise<string | undefined> {
   const plain = slugify(asked)
   const { tags } = await web.frames.load()
+  const redirects = await web.blog.tagAddresses()
+  const inUse = new Set(tags.map(({ tag }) => tag))
+  // Iterating a set visits each added tag once, so a cycle ends.
+  const chain = new Set([asked])
+  for (const tag of chain) {
+    if (tag !== asked && inUse.has(tag)) return tag
+    chain.add(redirects.get(tag) ?? tag)
+  }
   const alike =
     plain === '' ? [] : tags.filter(({ tag }) => tag !== asked && slugify(tag) === plain)
-  if (alike.length === 1) return alike[0]?.tag
-  const renamed = (await web.blog.tagAddresses()).get(asked)
-  return tags.find(({ tag }) => tag === renamed && tag !== asked)?.tag
+  return alike.length === 1 ? alike[0]?.tag : undefined
 }
 
 export async function tagPage(web: Web, tag: string, page: number): Promise<Page> {

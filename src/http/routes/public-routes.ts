@@ -174,7 +174,7 @@ async function pageOfTag(
   const page = await show(tag)
   const alike = page.status === 404 ? await tagAlike(web, tag) : undefined
   if (alike === undefined) return page
-  return redirectPage(tagPath(alike) + suffix, [...page.dependsOn, 'tags'])
+  return redirectPage(tagPath(alike) + suffix, [...page.dependsOn, 'tags', 'settings'])
 }
 
 async function tagFeed(web: Web, tag: string, [file, show]: FeedFormat): Promise<Page> {

@@ -448,8 +448,11 @@ export interface Blog {
   ): Promise<SiteSettings>
   /** Where tags of imported blogs stood: the last part of the address, and the key of the tag. */
   tagAddresses(): Promise<ReadonlyMap<string, string>>
-  /** Adds such addresses, up to `limits.tagAddressesMax`. */
-  leadToTags(addresses: ReadonlyMap<string, string>): Promise<void>
+  /** Adds such addresses, up to `limits.tagAddressesMax`. Existing ones change only with `replace`. */
+  leadToTags(
+    addresses: ReadonlyMap<string, string>,
+    options?: { readonly replace?: boolean },
+  ): Promise<void>
   readonly changes: ChangeFeed
   readonly localState: LocalState
   /** Called after every write of this server, and when another's is heard of, so that cached pages can be dropped. */

@@ -185,11 +185,15 @@ export function openSite(
       await read()
       return new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
     },
-    async leadToTags(addresses) {
-      const known = new Set(last.tagAddresses?.map(({ at }) => at))
-      const fresh = [...addresses].flatMap(([at, tag]) => (known.has(at) ? [] : [{ at, tag }]))
-      const added = fresh.slice(0, Math.max(0, limits.tagAddressesMax - known.size))
-      if (added.length > 0) await bring({ schema: 1, tagAddresses: added })
+    async leadToTags(addresses, { replace = false } = {}) {
+      if (replace) learn((await objects.read(sites, settingsKey, 'edit'))?.value)
+      const known = new Map(last.tagAddresses?.map((each) => [each.at, each.clock ?? 0]))
+      const stamp = replace && { clock: nextClock(clock.nowMs(), [...known.values()]) }
+      let room = limits.tagAddressesMax - known.size
+      const tagAddresses = [...addresses]
+        .filter(([at]) => (known.has(at) ? replace : room-- > 0))
+        .map(([at, tag]) => ({ at, tag, ...stamp }))
+      if (tagAddresses.length > 0) await bring({ schema: 1, tagAddresses })
     },
     bring,
     async takeBack({ before, after }, isDryRun) {

@@ -384,6 +384,9 @@ describe('sites', () => {
       aboutPicture: register(word),
       language: register(word),
       spamSince: register(fc.option(fc.nat(3))),
+      tagAddresses: fc.tuple(
+        fc.record({ at: word, tag: word, clock: fc.nat(3) }, { requiredKeys: ['at', 'tag'] }),
+      ),
       spamBefore: register(fc.nat(3)),
       kinds: fc.uniqueArray(fc.record({ name: word, schema: register(kindOrNone) }), {
         selector: ({ name }) => name,

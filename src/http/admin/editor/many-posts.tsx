@@ -15,7 +15,7 @@ import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { mayWrite } from '../common/signed-in.ts'
+import { demandRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 
@@ -124,6 +124,7 @@ async function changeTagged(
 /** A name that another tag has already merges the two. The old address leads to the new one. */
 async function rename(visit: AdminForm, from: string, name: string): Promise<Outcome> {
   const { blog, clock } = visit.web
+  await demandRole(visit.web, visit.c, 'editor')
   const to = tagKey(name)
   // One that took several clicks is undone as a whole.
   const begun = outcomeIn(visit, visit.form.get('begun') ?? '')?.renamed
@@ -132,11 +133,12 @@ async function rename(visit: AdminForm, from: string, name: string): Promise<Out
     Promise.resolve({ untag: from, tag: name }),
   )
   if (outcome.changed === 0) return outcome
-  if (to !== from) await blog.leadToTags(new Map([[from, to]]))
+  if (to !== from) await blog.leadToTags(new Map([[from, to]]), { replace: true })
   return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
 }
 
 async function unrename(visit: AdminVisit, renamed: Renamed): Promise<Outcome> {
+  await demandRole(visit.web, visit.c, 'editor')
   const { posts } = visit.web.blog
   const { from, to, sinceMs, untilMs } = renamed
   const { outcome, cursor } = await changeTagged(
@@ -155,7 +157,18 @@ async function unrename(visit: AdminVisit, renamed: Renamed): Promise<Outcome> {
       return { tag: tagName(before, from), ...(hadBoth ? {} : { untag: to }) }
     },
   )
-  return cursor === undefined ? outcome : { ...outcome, renamed: { ...renamed, cursor } }
+  if (cursor !== undefined) return { ...outcome, renamed: { ...renamed, cursor } }
+  if (from !== to && outcome.changed > 0)
+    await reverseRedirect(visit, renamed).catch(ignoreStoreError)
+  return outcome
+}
+
+/** A redirect to itself cancels the old one. The other tag redirects only if no post has it any more. */
+async function reverseRedirect(visit: AdminVisit, { from, to }: Renamed): Promise<void> {
+  const { posts } = await findPosts(visit, { ...readListView(() => undefined), tag: to })
+  const redirects = new Map([[from, from]])
+  if (posts.length === 0) redirects.set(to, from)
+  await visit.web.blog.leadToTags(redirects, { replace: true })
 }
 
 function changeAsked(form: URLSearchParams): Change {
