@@ -7,6 +7,7 @@
 import type { Child } from 'hono/jsx'
 
 import { namesOfTags, tagKey, tagName } from '../../../../buckets/names.ts'
+import { isPublic } from '../../../../buckets/post-fields.ts'
 import { eachBounded } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
@@ -18,6 +19,7 @@ import { Button } from '../common/field.tsx'
 import { demandRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
+import { tagsTyped, tagsWritten } from './post-form.ts'
 
 /** What a page of the list holds at most. */
 const tickedMax = 2 * limits.deskPagePosts
@@ -26,7 +28,7 @@ const renameMsMax = 20_000
 /** The latest saves of a post among which that of a new name is looked for. */
 const savesLookedAt = 5
 
-/** A change of one post. A tag is added or taken away, so that others stay as they are by then. */
+/** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
 type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
   readonly tag?: string
   readonly untag?: string
@@ -35,6 +37,8 @@ type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
 interface Outcome {
   readonly changed: number
   readonly failed: number
+  /** Posts that were to be published, and wait for a future date. */
+  readonly scheduled?: number
   /** The way back, by post. */
   readonly undo: readonly (readonly [id: string, change: Change])[]
   /** Not all posts have the new name of their tag yet, or the old one again. */
@@ -69,31 +73,40 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
     return { input: publication, back: { status: post.status, ...undated } }
   }
   const names = namesOfTags(post)
-  const old = names.find((name) => tagKey(name) === tagKey(untag))
-  const kept = names.filter((name) => name !== old)
-  const isNew = tag !== '' && !kept.some((name) => tagKey(name) === tagKey(tag))
-  if (old === tag || (old === undefined && !isNew)) return undefined
-  const tags = isNew ? [...kept, tag] : kept
-  const back = { ...(isNew ? { untag: tag } : {}), ...(old === undefined ? {} : { tag: old }) }
-  return { input: { tags, tagNames: tags }, back }
+  // The field suggests existing tags without quotes, also those with a comma.
+  const parse = (text: string): readonly string[] =>
+    names.includes(text) ? [text] : tagsTyped(text).slice(0, limits.tagsMax + 1)
+  const unwanted = new Set(parse(untag).map(tagKey))
+  const removed = names.filter((name) => unwanted.has(tagKey(name)))
+  const kept = names.filter((name) => !removed.includes(name))
+  const keptKeys = new Set(kept.map(tagKey))
+  const added = parse(tag).filter((name) => !keptKeys.has(tagKey(name)))
+  const back = { tag: tagsWritten(removed), untag: tagsWritten(added) }
+  if (back.tag === back.untag) return undefined
+  const tags = [...kept, ...added]
+  // Feed readers would otherwise show every retagged post as updated.
+  return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, back }
 }
 
 async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<Outcome> {
   const { web, signedIn } = visit
   const undo: (readonly [string, Change])[] = []
   let failed = 0
+  let scheduled = 0
   await eachBounded(changes, limits.storeConcurrency, async ([id, change]) => {
     const post = await web.blog.posts.read(id).catch(ignoreStoreError)
     // A post of another site has a page of its own: deleting it cannot be undone.
     if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
       return failed++
+    if (change.status === 'published' && !isPublic({ ...post, ...change }, web.clock.nowMs()))
+      scheduled++
     const planned = plan(post, change)
     if (planned === undefined) return undefined
     const how = { ifMatch: post.revision.split('.'), mode: 'change', by: signedIn.name } as const
     const saved = await web.blog.posts.save(id, planned.input, how).catch(ignoreStoreError)
     return saved === undefined ? failed++ : undo.push([id, planned.back])
   })
-  return { changed: undo.length, failed, undo }
+  return { changed: undo.length, failed, scheduled, undo }
 }
 
 /** Changes the posts of a tag, for a time. @returns `cursor`: where it would go on. */
@@ -130,7 +143,7 @@ async function rename(visit: AdminForm, from: string, name: string): Promise<Out
   const begun = outcomeIn(visit, visit.form.get('begun') ?? '')?.renamed
   const sinceMs = begun?.from === from && begun.to === to ? begun.sinceMs : clock.nowMs()
   const { outcome } = await changeTagged(visit, { tag: from, cursor: undefined }, () =>
-    Promise.resolve({ untag: from, tag: name }),
+    Promise.resolve({ untag: tagsWritten([from]), tag: tagsWritten([name]) }),
   )
   if (outcome.changed === 0) return outcome
   if (to !== from) await blog.leadToTags(new Map([[from, to]]), { replace: true })
@@ -154,7 +167,10 @@ async function unrename(visit: AdminVisit, renamed: Renamed): Promise<Outcome> {
       const before = parent === undefined ? undefined : await posts.revision(id, parent)
       if (before?.tags.includes(from) !== true) return undefined
       const hadBoth = from !== to && before.tags.includes(to)
-      return { tag: tagName(before, from), ...(hadBoth ? {} : { untag: to }) }
+      return {
+        tag: tagsWritten([tagName(before, from)]),
+        ...(hadBoth ? {} : { untag: tagsWritten([to]) }),
+      }
     },
   )
   if (cursor !== undefined) return { ...outcome, renamed: { ...renamed, cursor } }
@@ -211,13 +227,15 @@ export function Done({ visit, view }: { visit: AdminVisit; view: ListView }): Ch
   const sealed = visit.c.req.query('done')
   const outcome = outcomeIn(visit, sealed)
   if (outcome === undefined) return null
-  const { changed, failed, undo, renamed, isMore = false } = outcome
+  const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
   const { speech } = visit
   const { posts: words, moderation } = speech.admin
   return (
     <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>
       <p>
-        {changed + failed === 0 ? words.unchanged : counted(speech, words.changed, changed)}{' '}
+        {changed + failed + scheduled === 0 ? words.unchanged : null}
+        {changed + failed === 0 ? null : counted(speech, words.changed, changed)}{' '}
+        {scheduled === 0 ? null : `${counted(speech, words.stillScheduled, scheduled)} `}
         {failed === 0 ? null : counted(speech, words.failed, failed)}{' '}
         {isMore ? (renamed?.cursor === undefined ? words.renameAgain : words.undoAgain) : null}
       </p>
