@@ -164,10 +164,11 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
       <h2>{words.soFar}</h2>
       <p class="hint">{words.soFarWhat}</p>
       <ul class="people">
-        {records.map(({ at, by, kind, counts }) => (
+        {records.map(({ at, by, kind, counts, isPending }) => (
           <li>
             <strong>{words.kinds[kind]}</strong>: {countsOf(counts, speech)}
             <p class="facts">{fill(words.by, { time: dates.commentDate(at), name: by })}</p>
+            {isPending === true ? <p class="hint">{words.pending}</p> : null}
           </li>
         ))}
       </ul>
@@ -184,7 +185,9 @@ async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Respo
   const words = speech.admin.erasing
   const [records, { isSettled }] = await Promise.all([web.blog.erasures.list(), web.blog.health()])
   const done =
-    c.req.method === 'GET' ? records.find(({ id }) => id === c.req.query('done')) : undefined
+    c.req.method === 'GET'
+      ? records.find(({ id, isPending }) => id === c.req.query('done') && isPending !== true)
+      : undefined
   const notice = done && fill(words.done, { what: countsOf(done.counts, speech) })
   const { found } = outcome
   const isRefused = outcome.refusal !== undefined || outcome.isUnconfirmed === true
@@ -197,7 +200,7 @@ async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Respo
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}
-      {isSettled ? null : <p class="hint">{words.unsettled}</p>}
+      {isSettled && found?.isPartial !== true ? null : <p class="hint">{words.outage}</p>}
       {found === undefined ? (
         <form method="post" action={erasingPath} class="narrow">
           <p>{words.what}</p>

@@ -7,6 +7,7 @@ import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
 
 const mail = 'reader@example.org'
+let riak: ReturnType<typeof memoryRiak>
 let blog: Blog
 let ask: (path: string, fields?: Record<string, string>) => Promise<Response>
 let cookie = ''
@@ -14,7 +15,8 @@ let commentId = ''
 let postId = ''
 
 beforeEach(async () => {
-  blog = await blogOn(memoryRiak())
+  riak = memoryRiak()
+  blog = await blogOn(riak)
   await signIn('ann', 'admin')
   const { post } = await blog.posts.create(
     { title: 'Herons', body: 'A heron', status: 'published' },
@@ -87,6 +89,20 @@ describe('/admin/erasing', () => {
       null,
       expect.stringContaining('Erase it again'),
     ])
+  })
+
+  test('lists an erasure as pending while nodes are down', async () => {
+    await ask('/admin/erasing')
+    riak.setHealth(1, 3)
+    const sent = await ask('/admin/erasing', {
+      do: 'erase',
+      kind: 'comment',
+      id: commentId,
+      sure: 'erase',
+    })
+    const html = await page(await ask(sent.headers.get('location') ?? ''))
+    expect(html).toContain('Pending: this erasure')
+    expect(html).not.toContain('Erased: ')
   })
 
   test('takes the link of a comment or a post as it was copied', async () => {
