@@ -74,8 +74,14 @@ export async function savePost(
   id: string,
   revision: string,
   change: PostInput,
+  resolves: readonly string[] = [],
 ): Promise<Saved> {
-  const options = { ifMatch: revision.split('.'), mode: 'change', by: holder.name } as const
+  const options = {
+    ifMatch: revision.split('.'),
+    mode: 'change',
+    by: holder.name,
+    resolves,
+  } as const
   const saved = await web.blog.posts.save(id, change, options)
   if (saved === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
   return saved

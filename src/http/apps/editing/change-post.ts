@@ -8,6 +8,7 @@
  */
 
 import { normaliseFields, type PostFields } from '../../../../buckets/post-fields.ts'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import type { PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
@@ -173,7 +174,22 @@ async function applyPlan(
   if (!savesText || (!isBaseCurrent && alters(result, state))) {
     result = (await save(post.revision, post, savesText ? dated : state)).post
   }
-  return { result, accesses }
+  return { result: await resolveOwnConflicts(visit, post, result, state), accesses }
+}
+
+/** Setting the visibility on an old base can conflict with the current value, which the request has replaced anyway. */
+async function resolveOwnConflicts(
+  visit: AppVisit,
+  before: PostView,
+  after: PostView,
+  state: PostInput,
+): Promise<PostView> {
+  const ids = after.conflicts
+    .filter(({ id, field }) => field in state && before.conflicts.every((old) => old.id !== id))
+    .map(({ id }) => id)
+  if (ids.length === 0 || alters(after, state)) return after
+  const saved = await savePost(visit, after.id, after.revision, {}, ids).catch(ignoreStoreError)
+  return saved?.post ?? after
 }
 
 export async function changePost(
