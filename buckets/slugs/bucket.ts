@@ -50,14 +50,19 @@ export function claimed(claims: readonly Claim[]): SlugValue {
   return claims.reduce((value, claim) => mergeSlugs(value, { schema: 1, claims: [claim] }), none)
 }
 
-/** The earliest claim that has not ended; of equally early ones, that with the smaller post id. */
-export function owner(value: SlugValue): Claim | undefined {
-  return value.claims.filter(isOpen).sort(byAge)[0]
+/** The claims that have not ended, earliest first. */
+export function openClaims(value: SlugValue): readonly Claim[] {
+  return value.claims.filter(isOpen).sort(byAge)
 }
 
-/** Other posts that claim the address: each must get `<slug>-<n>`. Earliest claim first. */
+/** The earliest claim that has not ended; of equally early ones, that with the smaller post id. */
+export function owner(value: SlugValue): Claim | undefined {
+  return openClaims(value)[0]
+}
+
+/** The later open claims. If there are any, the store decides which post keeps the slug. */
 export function losers(value: SlugValue): readonly Claim[] {
-  return value.claims.filter(isOpen).sort(byAge).slice(1)
+  return openClaims(value).slice(1)
 }
 
 /** If all claims have ended, the post that had the address last: it redirects there. */

@@ -181,7 +181,7 @@ export class PostDeriver {
   ): Promise<Derived> {
     if (merged.view.isPending)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
-    const addressed = await this.#claim(merged, isFresh && mode === 'batched')
+    const addressed = await this.#claim(merged, isFresh && mode === 'batched', mode !== 'fresh')
     onSlugClaimed?.(addressed.merged)
     const { value, view } = addressed.merged
     const { id } = value
@@ -223,12 +223,12 @@ export class PostDeriver {
     return isWritten
   }
 
-  async #claim(start: MergedPost, isBlind: boolean): Promise<Derived> {
+  async #claim(start: MergedPost, isBlind: boolean, isSave: boolean): Promise<Derived> {
     const wanted = start.view.fields.slug
     let merged = start
     let isWritten = false
     for (let losses = 0; ; losses++) {
-      const claimed = await this.#slugs.claimAll(merged, isBlind && losses === 0)
+      const claimed = await this.#slugs.claimAll(merged, this.#source, { isBlind: isBlind && losses === 0, isSave: isSave || losses > 0 })
       isWritten ||= claimed.isWritten
       for (const loser of claimed.losers) this.#rederiveLater(loser)
       if (!claimed.isLost || losses > lossesMax) return { merged, isWritten }

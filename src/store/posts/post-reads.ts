@@ -8,7 +8,7 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { formerOwner, owner, type Claim } from '../../../buckets/slugs/bucket.ts'
+import { formerOwner, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -20,7 +20,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { showConflicts, showRevision } from './conflict-views.ts'
 import { listRevisions, type History } from './history.ts'
 import { type PostAbsence, isErased, type PostSource, type MergedPost } from './post-source.ts'
-import type { Slugs } from './slugs.ts'
+import { chooseOwner, type Slugs } from './slugs.ts'
 
 export interface PostReadsOptions extends StoreCore {
   readonly source: PostSource
@@ -135,7 +135,7 @@ async function claimOf(
       const post = (await source.read(claim.postId, 'page', tuning))?.merged?.post
       if (post !== undefined && post.status !== 'deleted') return claim
     }
-    return owner(claims) ?? formerOwner(claims)
+    return (await chooseOwner(source, key, claims)) ?? formerOwner(claims)
   }
   const id = key.toUpperCase()
   if (isId(id) && (await source.read(id, 'page', tuning)) !== undefined) return { postId: id }

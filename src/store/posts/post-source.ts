@@ -88,6 +88,11 @@ export class PostSource {
     return found !== undefined && isErased({ found })
   }
 
+  /** Whether a post that is not found now does not exist. */
+  isAbsenceProof(): Promise<boolean> {
+    return this.#history.isAbsenceProof()
+  }
+
   /** Whether a quorum finds a readable post. */
   async isThere(id: string): Promise<boolean> {
     return (await this.#objects.read(postBucket, id, 'edit'))?.value !== undefined

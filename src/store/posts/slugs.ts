@@ -1,16 +1,15 @@
 /**
  * Which post has which address. Posts claim slugs; where two claim one, the second gets a numbered slug.
  *
- * Claims are derived from the slugs that a post has recorded. The owner of an address follows from its claims
- * alone, so all servers agree on it.
+ * Claims are derived from the slugs that a post has recorded.
  *
- * An address in use is never taken over, whatever the clocks say: its author has seen it. Only servers that
- * cannot reach each other may both give one away; then the earlier claim wins.
+ * A save never takes a slug that is in use. Only servers that cannot reach each other may both give one away; then the
+ * post that was public there first keeps it, and of two drafts the earlier claim (`chooseOwner`).
  */
 
 import {
   claimed,
-  losers,
+  openClaims,
   owner,
   slugEndingIn,
   slugs as slugBucket,
@@ -21,8 +20,9 @@ import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.
 import { eachBounded, type KeyedQueue } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
-import type { MergedPost } from './post-source.ts'
+import type { MergedPost, PostSource } from './post-source.ts'
 
 /** Numbers that are tried for a slug that is taken (`slug-2` …), before the post's id is appended. */
 const slugNumbersMax = 50
@@ -70,28 +70,28 @@ export class Slugs {
   }
 
   /**
-   * @param isBlind - claims are put without reading first; if the address exists, it comes back as a sibling
+   * @param options.isBlind - claims are put without reading first; if the slug exists, it comes back as a sibling
    *   and is merged. For new posts of an import.
+   * @param options.isSave - the post was just saved, as opposed to being derived again.
    */
-  async claimAll(merged: MergedPost, isBlind: boolean): Promise<Claimed> {
+  async claimAll(merged: MergedPost, source: PostSource, { isBlind, isSave }: { readonly isBlind: boolean; readonly isSave: boolean }): Promise<Claimed> {
+    const { id, slugs } = merged.value
+    const { fields, clock } = merged.view
+    const isNewSlug = isSave && slugs.some(({ slug, sinceMs }) => slug === fields.slug && sinceMs >= clock)
+    // The claim of a published post may only be missing because its replicas have not caught up after a partition.
+    const yields = isNewSlug || fields.status !== 'published'
     const results = await eachBounded(
       claimRows(merged),
       limits.storeConcurrency,
-      ({ key, claim }) => this.#claim(key, claim, isBlind),
+      ({ key, claim }) => this.#claim(key, claim, { isBlind, yields }),
     )
-    const { id } = merged.value
-    const isLost = results.some(
-      ({ key, value, isTaken }) =>
-        key === merged.view.fields.slug && (isTaken || isLoser(value, id)),
-    )
-    const others = results.flatMap(({ value, isTaken }) =>
-      !isTaken && owner(value)?.postId === id ? losers(value).map((claim) => claim.postId) : [],
-    )
-    return {
-      isWritten: results.some((result) => result.isWritten),
-      isLost,
-      losers: [...new Set(others)],
-    }
+    const isWritten = results.some((result) => result.isWritten)
+    const own = results.find(({ key }) => key === fields.slug)
+    if (own?.isTaken === true) return { isWritten, isLost: true, losers: [] }
+    const claimants = own === undefined ? [] : openClaims(own.value).map(({ postId }) => postId)
+    if (own === undefined || !claimants.includes(id)) return { isWritten, isLost: false, losers: [] }
+    const isLost = (await chooseOwner(source, own.key, own.value))?.postId !== id
+    return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
   }
 
   /** The first free `<slug>-<n>`. Where two servers pick the same one, the second post gets the next number. */
@@ -108,7 +108,7 @@ export class Slugs {
   #claim(
     key: string,
     claim: Claim,
-    isBlind: boolean,
+    { isBlind, yields }: { readonly isBlind: boolean; readonly yields: boolean },
   ): Promise<{
     readonly key: string
     readonly value: SlugValue
@@ -119,7 +119,7 @@ export class Slugs {
       claim.untilMs === undefined && there?.claims.some(isSame) !== true
     const isSame = (other: Claim): boolean =>
       other.postId === claim.postId && other.untilMs === undefined
-    const isTakenIn = (there: SlugValue): boolean => isTaken(there, claim.postId)
+    const isTakenIn = (there: SlugValue): boolean => yields && isTaken(there, claim.postId)
     return this.#queue.run(`slugs/${key}`, async () => {
       const delta = claimed([claim])
       if (isBlind) {
@@ -148,6 +148,20 @@ function isTaken({ claims }: SlugValue, postId: string): boolean {
   return claims.some((other) => other.postId !== postId && other.untilMs === undefined)
 }
 
-function isLoser(value: SlugValue, postId: string): boolean {
-  return losers(value).some((claim) => claim.postId === postId)
+/**
+ * The claim that owns a slug. Only if several posts claim it are they read.
+ *
+ * @throws OperationError `BLOG_UNSETTLED` where one of them is unreachable.
+ */
+export async function chooseOwner(source: PostSource, slug: string, value: SlugValue): Promise<Claim | undefined> {
+  const claims = openClaims(value)
+  if (claims.length < 2) return owner(value)
+  const publicSinceMs = await eachBounded(claims, limits.storeConcurrency, async ({ postId, sinceMs }) => {
+    const read = await source.read(postId, 'edit')
+    if (read === undefined && !(await source.isAbsenceProof())) throw unsettled(`post ${postId}`)
+    const post = read?.merged?.post
+    if (post?.status !== 'published' || post.slug !== slug) return Infinity
+    return Math.max(sinceMs, post.publishedAt === null ? 0 : Date.parse(post.publishedAt))
+  })
+  return claims[publicSinceMs.indexOf(Math.min(...publicSinceMs))]
 }
