@@ -6,6 +6,7 @@
 
 import { z } from 'zod'
 
+import { compareText } from '../../src/kernel/text.ts'
 import { draftType } from '../bucket-types.ts'
 import {
   clockSchema,
@@ -62,6 +63,8 @@ export interface DraftValue {
   readonly heads: readonly DraftVersion[]
   /** The last 50, newest first. */
   readonly ancestors: readonly Lineage[]
+  /** Fingerprint → clock of earlier versions, so that a replica that missed many autosaves cannot bring one back. */
+  readonly replaced?: Readonly<Record<string, number>>
 }
 
 const draftSchema: z.ZodType<DraftValue> = z.looseObject({
@@ -86,18 +89,27 @@ const draftSchema: z.ZodType<DraftValue> = z.looseObject({
   ancestors: z.array(
     z.looseObject({ id: hashSchema, parents: z.array(hashSchema), clock: clockSchema }),
   ),
+  replaced: z.record(z.string(), clockSchema).exactOptional(),
 })
 
-/** How many replaced versions are remembered. Few are enough, because each replaces the one before within seconds. */
+/** Replaced versions that are stored with their parents, and further ones that are stored as fingerprints. */
 const ancestorsMax = 50
+const fingerprintsMax = 1_000
+
+/** Hashed, because clients choose the ids. */
+const fingerprint = (id: string): string => hashId(id).slice(0, 12)
 
 /** Merges autosaved texts as revisions of posts are merged: versions that were replaced are removed. */
 export function mergeDrafts(a: DraftValue, b: DraftValue): DraftValue {
+  const replaced = { ...a.replaced }
+  for (const [key, clock] of Object.entries(b.replaced ?? {})) replaced[key] = Math.max(clock, replaced[key] ?? 0)
+  const stale = [...a.heads, ...b.heads].map(({ id }) => id).filter((id) => fingerprint(id) in replaced)
   return withUnknown(a, b, {
     schema: 1,
     postId: a.postId >= b.postId ? a.postId : b.postId,
     author: a.author >= b.author ? a.author : b.author,
-    ...joinHeads(a, b, joinVersions),
+    ...joinHeads(a, b, joinVersions, new Set(stale)),
+    ...((a.replaced ?? b.replaced) && { replaced }),
   })
 }
 
@@ -200,7 +212,7 @@ function join(
   const isKnown = [...before.heads, ...before.ancestors].some(
     ({ id, parents }) => id === version.id || parents.includes(version.id),
   )
-  if (isKnown) return before
+  if (isKnown || before.replaced?.[fingerprint(version.id)] !== undefined) return before
   // Keep only one head without text; it remembers all removed versions.
   const empty = before.heads.filter(({ isSettled }) => isSettled === true).map(({ id }) => id)
   const joined = (gone: readonly string[]): DraftValue => {
@@ -226,7 +238,15 @@ function tooMany(value: DraftValue): readonly string[] {
 
 /** The draft as it is written. */
 export function trimmedDraft(value: DraftValue): DraftValue {
-  return { ...value, ancestors: newestAncestors(value.ancestors, ancestorsMax) }
+  const ancestors = newestAncestors(value.ancestors, ancestorsMax)
+  if (ancestors === value.ancestors) return value
+  const dropped = value.ancestors
+    .filter((ancestor) => !ancestors.includes(ancestor))
+    .flatMap(({ id, parents, clock }) => [id, ...parents].map((each) => [fingerprint(each), clock] as const))
+  const newest = Object.entries({ ...value.replaced, ...Object.fromEntries(dropped) })
+    .sort(([a, aClock], [b, bClock]) => bClock - aClock || compareText(a, b))
+    .slice(0, fingerprintsMax)
+  return { ...value, ancestors, replaced: Object.fromEntries(newest) }
 }
 
 function joinVersions(a: DraftVersion, b: DraftVersion): DraftVersion {
