@@ -162,7 +162,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
     author: signedIn.displayName,
   }
   const hasOlder = older.some((version) => version !== chosen)
-  return page(visit, {
+  const response = await page(visit, {
     post,
     typed: typedOf(chosen?.fields ?? stored, web.frames.known().settings.timeZone),
     was: chosen?.basedOn.join('.') ?? post?.revision ?? '',
@@ -172,6 +172,8 @@ export async function show(visit: AdminVisit): Promise<Response> {
     unsaved: await aboutUnsaved(visit, { versions, post, chosen, hasOlder }),
     notices: post === undefined ? greeting(visit) : postNotices(visit, post),
   })
+  // Adds the cookie.
+  return c.newResponse(response.body, response)
 }
 
 /** The fields to be saved, as far as this person may change them. @throws InvalidInputError */
