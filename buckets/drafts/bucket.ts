@@ -102,8 +102,11 @@ const fingerprint = (id: string): string => hashId(id).slice(0, 12)
 /** Merges autosaved texts as revisions of posts are merged: versions that were replaced are removed. */
 export function mergeDrafts(a: DraftValue, b: DraftValue): DraftValue {
   const replaced = { ...a.replaced }
-  for (const [key, clock] of Object.entries(b.replaced ?? {})) replaced[key] = Math.max(clock, replaced[key] ?? 0)
-  const stale = [...a.heads, ...b.heads].map(({ id }) => id).filter((id) => fingerprint(id) in replaced)
+  for (const [key, clock] of Object.entries(b.replaced ?? {}))
+    replaced[key] = Math.max(clock, replaced[key] ?? 0)
+  const stale = [...a.heads, ...b.heads]
+    .map(({ id }) => id)
+    .filter((id) => fingerprint(id) in replaced)
   return withUnknown(a, b, {
     schema: 1,
     postId: a.postId >= b.postId ? a.postId : b.postId,
@@ -242,7 +245,9 @@ export function trimmedDraft(value: DraftValue): DraftValue {
   if (ancestors === value.ancestors) return value
   const dropped = value.ancestors
     .filter((ancestor) => !ancestors.includes(ancestor))
-    .flatMap(({ id, parents, clock }) => [id, ...parents].map((each) => [fingerprint(each), clock] as const))
+    .flatMap(({ id, parents, clock }) =>
+      [id, ...parents].map((each) => [fingerprint(each), clock] as const),
+    )
   const newest = Object.entries({ ...value.replaced, ...Object.fromEntries(dropped) })
     .sort(([a, aClock], [b, bClock]) => bClock - aClock || compareText(a, b))
     .slice(0, fingerprintsMax)

@@ -19,6 +19,14 @@ import { applyEdit, type Content } from './edit.ts'
 import { restrict } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'
 
+/** Not empty, so that a client can send the response to its save back. */
+const placeholderTitle = 'Untitled'
+
+/** Whether a save without any replica of the post may have left out the title or body. */
+export function hasPlaceholders({ title, body }: PostFields): boolean {
+  return title === placeholderTitle || body === ''
+}
+
 /** Who saved, when, and how. */
 export type SaveDetails = Pick<
   Revision,
@@ -41,7 +49,10 @@ export function deferSave(
   known: (Content & { readonly descendsFromBase: boolean }) | undefined,
   details: SaveDetails,
 ): Revision {
-  const guess = known ?? { fields: { ...defaultFields, author: details.author }, conflicts: [] }
+  const guess = known ?? {
+    fields: { ...defaultFields, title: placeholderTitle, author: details.author },
+    conflicts: [],
+  }
   const { fields, conflicts } = applyEdit(guess, edit, details)
   // The body is stored once, in the fields.
   const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: '' }

@@ -228,7 +228,10 @@ export class PostDeriver {
     let merged = start
     let isWritten = false
     for (let losses = 0; ; losses++) {
-      const claimed = await this.#slugs.claimAll(merged, this.#source, { isBlind: isBlind && losses === 0, isSave: isSave || losses > 0 })
+      const claimed = await this.#slugs.claimAll(merged, this.#source, {
+        isBlind: isBlind && losses === 0,
+        isSave: isSave || losses > 0,
+      })
       isWritten ||= claimed.isWritten
       for (const loser of claimed.losers) this.#rederiveLater(loser)
       if (!claimed.isLost || losses > lossesMax) return { merged, isWritten }

@@ -8,6 +8,7 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
+import { hasPlaceholders } from '../../../buckets/posts/deferred.ts'
 import { formerOwner, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -80,7 +81,8 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       if (own === undefined) return undefined
       // Only authors name the revisions that they have seen.
       const post = options?.seen === undefined ? own.merged.post : own.merged.forAuthors
-      if (post.isUnconfirmed === true) throw unsettled(`post ${id}`)
+      const isBlank = own.merged.post.isUnconfirmed === true && hasPlaceholders(post)
+      if (post.isUnconfirmed === true || isBlank) throw unsettled(`post ${id}`)
       return own.isSpreading ? { ...post, isSpreading: true } : post
     },
 

@@ -85,8 +85,8 @@ export async function planSave(
 
   const { fields, conflicts, isChanged } = applyEdit(view, edit, details)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
-  // apply to the whole current post, sent back as it was read.
-  const isLatest = parents.join() === current.view.heads.join() && !current.view.isPending
+  // apply to the whole current post, sent back as it was read while all nodes are reachable.
+  const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
   const isEcho = isLatest && input.title !== undefined && input.body !== undefined
   if (!isChanged && (edit.retracts.length === 0 || isEcho)) {
     return { kind: 'nothing', known: view.heads, own: view.heads }

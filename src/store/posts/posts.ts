@@ -190,7 +190,15 @@ async function saveUnseen(
       tuning: save,
     })
     const followed = await follow(options, { ...written, isFresh: false })
-    return { ...followed, merge: 'pending', own: [revision.id], cameIn: [] }
+    const { post } = followed
+    const slug = post.isPending && checked.slug === undefined ? slugOfId(id) : post.slug
+    return {
+      ...followed,
+      post: { ...post, slug },
+      merge: 'pending',
+      own: [revision.id],
+      cameIn: [],
+    }
   }
 }
 

@@ -74,10 +74,15 @@ export class Slugs {
    *   and is merged. For new posts of an import.
    * @param options.isSave - the post was just saved, as opposed to being derived again.
    */
-  async claimAll(merged: MergedPost, source: PostSource, { isBlind, isSave }: { readonly isBlind: boolean; readonly isSave: boolean }): Promise<Claimed> {
+  async claimAll(
+    merged: MergedPost,
+    source: PostSource,
+    { isBlind, isSave }: { readonly isBlind: boolean; readonly isSave: boolean },
+  ): Promise<Claimed> {
     const { id, slugs } = merged.value
     const { fields, clock } = merged.view
-    const isNewSlug = isSave && slugs.some(({ slug, sinceMs }) => slug === fields.slug && sinceMs >= clock)
+    const isNewSlug =
+      isSave && slugs.some(({ slug, sinceMs }) => slug === fields.slug && sinceMs >= clock)
     // The claim of a published post may only be missing because its replicas have not caught up after a partition.
     const yields = isNewSlug || fields.status !== 'published'
     const results = await eachBounded(
@@ -89,7 +94,8 @@ export class Slugs {
     const own = results.find(({ key }) => key === fields.slug)
     if (own?.isTaken === true) return { isWritten, isLost: true, losers: [] }
     const claimants = own === undefined ? [] : openClaims(own.value).map(({ postId }) => postId)
-    if (own === undefined || !claimants.includes(id)) return { isWritten, isLost: false, losers: [] }
+    if (own === undefined || !claimants.includes(id))
+      return { isWritten, isLost: false, losers: [] }
     const isLost = (await chooseOwner(source, own.key, own.value))?.postId !== id
     return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
   }
@@ -153,15 +159,23 @@ function isTaken({ claims }: SlugValue, postId: string): boolean {
  *
  * @throws OperationError `BLOG_UNSETTLED` where one of them is unreachable.
  */
-export async function chooseOwner(source: PostSource, slug: string, value: SlugValue): Promise<Claim | undefined> {
+export async function chooseOwner(
+  source: PostSource,
+  slug: string,
+  value: SlugValue,
+): Promise<Claim | undefined> {
   const claims = openClaims(value)
   if (claims.length < 2) return owner(value)
-  const publicSinceMs = await eachBounded(claims, limits.storeConcurrency, async ({ postId, sinceMs }) => {
-    const read = await source.read(postId, 'edit')
-    if (read === undefined && !(await source.isAbsenceProof())) throw unsettled(`post ${postId}`)
-    const post = read?.merged?.post
-    if (post?.status !== 'published' || post.slug !== slug) return Infinity
-    return Math.max(sinceMs, post.publishedAt === null ? 0 : Date.parse(post.publishedAt))
-  })
+  const publicSinceMs = await eachBounded(
+    claims,
+    limits.storeConcurrency,
+    async ({ postId, sinceMs }) => {
+      const read = await source.read(postId, 'edit')
+      if (read === undefined && !(await source.isAbsenceProof())) throw unsettled(`post ${postId}`)
+      const post = read?.merged?.post
+      if (post?.status !== 'published' || post.slug !== slug) return Infinity
+      return Math.max(sinceMs, post.publishedAt === null ? 0 : Date.parse(post.publishedAt))
+    },
+  )
   return claims[publicSinceMs.indexOf(Math.min(...publicSinceMs))]
 }
