@@ -44,7 +44,10 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     return read(bucket, key)
   }
   const objects = { read, readSource: read, put, putUnseen: put } as unknown as Objects
-  const cluster = { assertAbsent: () => Promise.reject(partitioned) } as unknown as ClusterState
+  const cluster = {
+    isSettled: () => false,
+    assertAbsent: () => Promise.reject(partitioned),
+  } as unknown as ClusterState
   const ignore = (): void => undefined
   const log = { write: ignore }
   const history = new History(objects, log, cluster)

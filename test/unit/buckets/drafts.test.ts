@@ -1,0 +1,48 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+
+import {
+  autosave,
+  mergeDrafts,
+  settleDraft,
+  trimmedDraft,
+  unsavedTexts,
+  type DraftValue,
+} from '../../../buckets/drafts/bucket.ts'
+import { defaultFields } from '../../../buckets/post-fields.ts'
+import { mergeLaws } from '../../support/laws.ts'
+
+const of = { postId: 'post', author: 'ana' }
+const id = (n: number): string => String(n).padStart(64, '0')
+
+function type(before: DraftValue | undefined, n: number): DraftValue {
+  const save = { id: id(n), replaces: [id(n - 1)], fields: defaultFields, basedOn: [] }
+  return trimmedDraft(autosave(of, before, { ...save, clock: n, savedAtMs: n }))
+}
+
+const states = [type(undefined, 1)]
+for (let n = 2; n <= 120; n++) states.push(type(states.at(-1), n))
+const discarded = trimmedDraft(
+  settleDraft(of, states.at(-1), { versions: [id(120)], clock: 121, savedAtMs: 121 }),
+)
+const otherTab = type(states[0], 500)
+
+test('a discarded autosave does not return from a replica that missed 120 versions', () => {
+  expect(unsavedTexts(mergeDrafts(discarded, states[0]!))).toEqual([])
+})
+
+test('a discarded autosave does not return through a delayed request', () => {
+  expect(unsavedTexts(type(discarded, 2))).toEqual([])
+})
+
+test('discarding an autosave keeps that of another tab', () => {
+  expect(unsavedTexts(mergeDrafts(discarded, otherTab))).toMatchObject([{ id: id(500) }])
+})
+
+describe('the merge of autosaves with long histories', () => {
+  mergeLaws(
+    mergeDrafts,
+    fc.constantFrom(discarded, otherTab, ...states.filter((_, at) => at % 20 === 0)),
+    40,
+  )
+})
