@@ -1,18 +1,22 @@
 /** Side effects: each published post reaches every subscriber and the site it links to, and each signup gets its email. */
 
+import { readerOf } from '../../../buckets/sites/reader.ts'
 import { createPostRequest } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
-const weights = { publish: 2, subscribe: 1 }
+const weights = { publish: 2, subscribe: 1, throttle: 1, resend: 1 }
+const throttleMs = 120_000
 /** More posts would be combined into a digest. */
 const postsMax = 3
 const subscribers = ['a', 'b', 'c'].map((letter) => `subscriber-${letter}@example.org`)
+const missingMailbox = 'missing@example.org'
 const linkTarget = (word: string): string => `https://linked.example.com/${word}`
 
 export const deliveries: Workload = defineWorkload(weights, async ({ client, token, world }) => {
+  world.services.missingMailboxes.add(missingMailbox)
   await client.store(async (blog) => {
-    for (const email of subscribers)
+    for (const email of [...subscribers, missingMailbox])
       await blog.subscribers.bring({ email, state: 'each', createdMs: undefined })
     await blog.newsletter.turn(true, administrator)
     await blog.changeSettings({ webmentions: 'on' }, administrator)
@@ -32,6 +36,18 @@ export const deliveries: Workload = defineWorkload(weights, async ({ client, tok
           createPostRequest(token, word, { body: `[A link](${linkTarget(word)})` }),
         )
       },
+      throttle() {
+        world.services.throttledUntilMs = world.scheduler.nowMs + throttleMs
+        return Promise.resolve()
+      },
+      resend: (actor) =>
+        actor.execute(new Write(actor.label), async (blog) => {
+          await blog.subscribers.restore(readerOf(missingMailbox))
+          for (const post of (await blog.newsletter.read()).posts) {
+            await blog.newsletter.renew(post.id)
+            await blog.subscribers.resend(post)
+          }
+        }),
       async subscribe(actor) {
         const email = `${actor.word}@example.org`
         const write = new Write(actor.label)

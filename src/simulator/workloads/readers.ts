@@ -5,7 +5,7 @@ import { subscriptionLink } from '../../http/comments/mail-link.ts'
 import type { Actor } from '../clients/actor.ts'
 import { commentsSchema, createPost, eraseRequest } from '../clients/api.ts'
 import type { HttpRequest } from '../clients/client.ts'
-import { History, type Write, type Effect } from '../model/history.ts'
+import { History, Write, type Effect } from '../model/history.ts'
 import { sessionSecret } from '../world/blog-process.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
@@ -15,6 +15,8 @@ const weights = {
   unsubscribe: 2,
   importList: 2,
   recordDelivery: 3,
+  drop: 2,
+  restore: 2,
   enableReplyEmail: 1,
   disableReplyEmail: 1,
   comment: 3,
@@ -88,6 +90,20 @@ export const readers: Workload = defineWorkload(
           actor.execute(write, ({ subscribers }) =>
             subscribers.note(key, { delivery: { againMs: null, reply: '' } }),
           ),
+        ),
+        // Left unacknowledged in the history: a drop explains a missing subscription, but is not binding.
+        drop: onReader({ retracts: ['reader is subscribed'] }, (actor, _write, { key }) =>
+          actor.execute(new Write(actor.label), ({ subscribers }) =>
+            subscribers.note(key, { isDropped: true }),
+          ),
+        ),
+        // It may reverse a drop, but never an unsubscribe or an erasure.
+        restore: onReader({}, (actor, write, { key }) =>
+          actor.send(write, {
+            to: 'POST /admin/subscribers',
+            headers: session,
+            form: { restore: actor.choose.one([key, 'all']) },
+          }),
         ),
         enableReplyEmail: onReader(
           { restores: ['reader gets reply email'] },

@@ -3,7 +3,7 @@
 import { sleep } from '../../kernel/async.ts'
 import type { Clock, PublicWeb } from '../../kernel/ports.ts'
 import type { Letter } from '../../mail/letters.ts'
-import type { BulkMailer, Mailer } from '../../mail/mailer.ts'
+import { AddressRefused, LetterRefused, type BulkMailer, type Mailer } from '../../mail/mailer.ts'
 import { unsetCheck, type SpamCheck } from '../../spam/spam-check.ts'
 
 /** Long enough for a fault to strike between a delivery and its record. */
@@ -13,6 +13,10 @@ export class ExternalServices {
   readonly emails: (Letter & { readonly to: string; readonly atMs: number })[] = []
   /** The target URL of each webmention. */
   readonly webmentions: string[] = []
+  /** Recipients that the SMTP server reports as unknown. */
+  readonly missingMailboxes: Set<string> = new Set()
+  /** The SMTP server rejects every email until then, in scheduler time. */
+  throttledUntilMs: number = -Infinity
 
   /** Accepts every comment and every report. */
   readonly spamCheck: SpamCheck = {
@@ -25,6 +29,9 @@ export class ExternalServices {
   mailer(clock: Clock): Mailer & BulkMailer {
     return {
       send: async (email, to) => {
+        if (clock.monotonicMs() < this.throttledUntilMs)
+          throw new LetterRefused('550 Try again later')
+        if (this.missingMailboxes.has(to)) throw new AddressRefused('550 5.1.1 User unknown')
         this.emails.push({ ...email, to, atMs: clock.monotonicMs() })
         await sleep(clock, responseMs)
       },
