@@ -84,7 +84,8 @@ export class SharedWindow {
 
   async save({ posts, together }: Blog): Promise<PostView | undefined> {
     const { id } = this.#post
-    const mark = this.mark()
+    // A browser submits both in one form, so typing during the save changes neither.
+const [mark, body] = [this.mark(), this.text.toJSON()]
     const ifMatch = this.#was.split('.')
     const { writers, resolves } = await together.aboutSave(id, mark, ifMatch)
     const how = {
@@ -94,7 +95,7 @@ export class SharedWindow {
       together: { mark, writers },
       resolves,
     } as const
-    const saved = await posts.save(id, { body: this.text.toJSON() }, how)
+    const saved = await posts.save(id, { body }, how)
     this.#was = saved?.own.join('.') ?? this.#was
     return saved?.post
   }
