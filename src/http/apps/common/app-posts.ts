@@ -69,6 +69,7 @@ export async function createPost(visit: AppVisit, input: PostInput): Promise<Pos
   return recordSaved(visit, await web.blog.posts.create(fields, { by: holder.name }))
 }
 
+/** @param revision - empty: no base, so the store reports what differs from the post as a conflict. */
 export async function savePost(
   { web, holder }: AppVisit,
   id: string,
@@ -77,7 +78,7 @@ export async function savePost(
   resolves: readonly string[] = [],
 ): Promise<Saved> {
   const options = {
-    ifMatch: revision.split('.'),
+    ifMatch: revision === '' ? [] : revision.split('.'),
     mode: 'change',
     by: holder.name,
     resolves,

@@ -11,7 +11,7 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { isEditable, listAccesses, type Access, type AppVisit } from '../common/accesses.ts'
 import { walkHistory } from '../common/history.ts'
-import { derivesFrom } from './text-evidence.ts'
+import { derivesFrom, findAddedTokens } from './text-evidence.ts'
 
 /** Revisions that are searched when the token's record may be incomplete. */
 const ancestorsMax = 20
@@ -31,6 +31,8 @@ interface Candidate {
 export interface Base extends Candidate {
   /** Recorded revisions with the same text, which the edit could equally be based on. */
   readonly equivalents: readonly Candidate[]
+  /** The real base may be on the other side of a partition, so the edit must not replace this one. */
+  readonly isDoubtful: boolean
 }
 
 const hasSameText = ({ fields: a }: Candidate, { fields: b }: Candidate): boolean =>
@@ -110,6 +112,8 @@ export async function inferBase(visit: AppVisit, post: PostView, change: Change)
   for (const next of older) if (isBetterBase(change, next, base)) base = next
   return {
     ...base,
+    isDoubtful:
+      visit.holder.mayMissAccesses === true && (await dropsRecentEdit(visit, post, base, change)),
     equivalents: candidates.filter((each) => each === base || hasSameText(each, base)),
   }
 }
@@ -124,4 +128,28 @@ function mayLackBase(
   if (access.use === 'saved') return false
   const isFull = accesses.filter(({ use }) => use === access.use).length >= accessesPerUseMax
   return isFull || holder.mayMissAccesses === true
+}
+
+/** Whether the submitted body lacks most of what one of the last saves before the base has added. */
+async function dropsRecentEdit(
+  { web }: AppVisit,
+  post: PostView,
+  { revision, fields }: Candidate,
+  change: Change,
+): Promise<boolean> {
+  if (fields === undefined) return false
+  const dropped = findAddedTokens(fields.body, linefeeds(change(fields).body ?? fields.body))
+  if (dropped.size === 0) return false
+  const history = await walkHistory(web.blog.posts, post.id, [revision], { limit: ancestorsMax })
+  return [...history.values()].some((saved) =>
+    saved?.parents.some((id) => {
+      const parent = history.get(id)
+      // An unavailable revision may have added anything.
+      if (parent === undefined) return history.size <= ancestorsMax
+      const added = [...findAddedTokens(saved.fields.body, parent.fields.body)]
+      return (
+        added.length > 0 && 2 * added.filter((token) => dropped.has(token)).length >= added.length
+      )
+    }),
+  )
 }

@@ -142,7 +142,7 @@ async function applyPlan(
     }
     return saved
   }
-  const isBaseCurrent = base.revision === post.revision
+  const isBaseCurrent = base.revision === post.revision && !base.isDoubtful
   const changesState = alters(post, state)
   if (isForm && !changesText && !changesState) return { result: post, accesses }
   // Two saves that publish must agree on the date.
@@ -154,7 +154,7 @@ async function applyPlan(
   const publishesBase = state.status === 'published' && base.fields?.status === 'draft'
   const savesText = changesText || ((isBaseCurrent || publishesBase) && base.access !== undefined)
   if (savesText) {
-    const saved = await save(base.revision, base.fields ?? post, {
+    const saved = await save(base.isDoubtful ? '' : base.revision, base.fields ?? post, {
       ...text,
       ...(isBaseCurrent ? state : dated),
     })

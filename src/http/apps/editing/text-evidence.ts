@@ -60,3 +60,22 @@ export function derivesFrom(edited: string, version: string, other: string): boo
     (sharesLine || (retainedShare(inEdited, inVersion, new Map()) ?? 0) > 0.5)
   )
 }
+
+/** The tokens that `text` has and `other` lacks, in the lines that differ. */
+export function findAddedTokens(text: string, other: string): ReadonlySet<string> {
+  const countOwn = (one: string, without: string): Counts => {
+    const shared = new Set(without.split('\n'))
+    return countShingles(
+      one
+        .split('\n')
+        .filter((line) => !shared.has(line))
+        .join('\n'),
+    )
+  }
+  const inOther = countOwn(other, text)
+  return new Set(
+    [...countOwn(text, other).keys()].filter(
+      (shingle) => !shingle.includes(' ') && !inOther.has(shingle),
+    ),
+  )
+}

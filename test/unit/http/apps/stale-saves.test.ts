@@ -68,6 +68,15 @@ const readUnrecorded = async (): Promise<void> => {
   await micropubClient(servers[0], await apiToken(blog)).source(url)
 }
 
+/** Applies to the next save. */
+function simulatePartition(): void {
+  const holder = blog.apps.holder.bind(blog.apps)
+  vi.spyOn(other.apps, 'holder').mockImplementationOnce(async (token) => ({
+    ...(await holder(token))!,
+    mayMissAccesses: true,
+  }))
+}
+
 describe("another author's edit", () => {
   test.each([
     ['replacement', byAnn],
@@ -135,11 +144,7 @@ describe("another author's edit", () => {
     await readUnrecorded()
     await annSaves({ body: byAnn(original), status: 'draft' })
     await read()
-    const holder = other.apps.holder.bind(other.apps)
-    vi.spyOn(other.apps, 'holder').mockImplementationOnce(async (token) => ({
-      ...(await holder(token))!,
-      mayMissAccesses: true,
-    }))
+    simulatePartition()
     await saveBody(byApp(original), publish)
     await expectPost({ body: byApp(byAnn(original)), status: 'draft' })
   })
@@ -279,5 +284,19 @@ test.each(['the app', 'another author'])(
     if (who === 'the app') await update({ replace: publish })
     await saveBody(byApp(original))
     await expectPost({ status: 'published', body: byApp(original), conflicts: [] })
+  },
+)
+
+test.each(['published', 'draft'] as const)(
+  'text read across a partition conflicts with the edits that it lacks (%s post)',
+  async (status) => {
+    await annSaves({ body: byAnn(original) })
+    await read()
+    await saveBody(byAnn(original).replace('coat', 'hat'))
+    await annSaves({ status })
+    simulatePartition()
+    await saveBody(byApp(original), publish)
+    await expectPost({ status, body: byApp(original) })
+    expect(JSON.stringify(await blog.posts.conflicts(id))).toContain('pier two')
   },
 )
