@@ -163,7 +163,8 @@ const folders = {
   'src/import/text': [],
   'src/import/html': ['text'],
   'src/import/source': ['text'],
-  'src/import/run': ['text', 'source'],
+  'src/import/check': ['text', 'html', 'source'],
+  'src/import/run': ['text', 'source', 'check'],
   // Texts in it are Markdown before anything else reads them.
   'src/import/rest': ['text', 'html'],
   'src/import/front-matter': ['text', 'html', 'source'],
@@ -210,6 +211,7 @@ const doors = {
   'src/http': [
     'app',
     'admin/merging/settlement',
+    'markdown/(markdown|render-worker-pool)\\.ts',
     'comments/answer-letters',
     'admin/editor/window-report',
     'files/shared-text-scripts',

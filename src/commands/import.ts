@@ -4,6 +4,8 @@ import { setPriority } from 'node:os'
 import { basename, resolve } from 'node:path'
 
 import type { SyncOption } from '../embedded/index.ts'
+import { isHeavy, renderPostMarkdown } from '../http/markdown/markdown.ts'
+import { createRenderWorker } from '../http/markdown/render-worker-pool.ts'
 import { isOwnExport } from '../import/own/own-archive.ts'
 
 import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
@@ -14,6 +16,7 @@ import {
 } from '../import/run/import-run.ts'
 import {
   closedPosts,
+  incompletePosts,
   missingFiles,
   SourceError,
   type ImportFormat,
@@ -29,6 +32,7 @@ import { importOwn, type ImportRun, storeRefused } from './import-own.ts'
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
   readonly format?: ImportFormat | 'json'
   readonly dryRun?: boolean
+  readonly skipCheck?: boolean
   /** Download files from the old site. */
   readonly fetchMedia?: boolean
 }
@@ -37,6 +41,7 @@ export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'
 const shortReadingMs = 1_000
 /** If no post was finished for so long, comments are counted. */
 const longPostMs = 5_000
+const adminExamplesMax = 200
 
 /** @throws CommandError (2) if there is nothing to import, (1) if a text or the store fails. */
 export async function runImport(
@@ -58,7 +63,7 @@ export async function runImport(
   const fetchMedia = flags.fetchMedia === true ? downloads : undefined
   try {
     const opened = await openImport(path, { ...flags, format, fetchMedia })
-    await bring(opened, request, run).finally(() => opened.close())
+    await bring(opened, request, run, flags).finally(() => opened.close())
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
     request.terminal.send?.({ encodings: error.encodings } satisfies ImportNews)
@@ -66,22 +71,38 @@ export async function runImport(
   }
 }
 
-async function bring(opened: OpenedImport, request: StoreRequest, run: ImportRun): Promise<void> {
+async function bring(
+  opened: OpenedImport,
+  request: StoreRequest,
+  run: ImportRun,
+  { skipCheck = false }: ImportFlags,
+): Promise<void> {
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)
   const { listener, end } = showRun(opened, terminal, clock)
+  const worker = createRenderWorker(machine)
+  const render = async (body: string): Promise<string> =>
+    isHeavy(body) ? worker.render(body) : renderPostMarkdown(body)
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {
     const isUpload = terminal.send !== undefined
-    report = await opened.run({ blog: store.blog, clock, listener, isUpload, ...run })
+    report = await opened.run({
+      blog: store.blog,
+      clock,
+      listener,
+      isUpload,
+      ...run,
+      ...(!skipCheck && { render }),
+    })
   } catch (error) {
     if (!(error instanceof ImportStoppedError)) throw error
     stopped = error
     report = error.report
   } finally {
     end()
+    await worker.close()
     await store.close()
   }
   explain(report, terminal)
@@ -100,7 +121,11 @@ function newsOfRun(report: ImportReport, { brings }: OpenedImport, isStopped: bo
   const { created, updated, unchanged, failed, noted } = report
   const count = (kinds: readonly string[]): number =>
     noted.reduce((sum, each) => sum + (kinds.includes(each.kind) ? each.count : 0), 0)
-  const notes = { closed: count([closedPosts]), missingFiles: count(Object.values(missingFiles)) }
+  const notes = {
+    closed: count([closedPosts]),
+    incomplete: count([incompletePosts]),
+    missingFiles: count(Object.values(missingFiles)),
+  }
   return { results: [{ created, updated, unchanged, failed, ...notes, brings, isStopped }] }
 }
 
@@ -158,7 +183,12 @@ function showRun(
 function explain(report: ImportReport, terminal: Terminal): void {
   const { datesFromPath, datesFromFile, files } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
-  for (const { kind, count, examples } of report.noted) {
+  // Incomplete posts come last, next to the summary: the admin page keeps only the end of a long report.
+  const noted = report.noted.toSorted(
+    (a, b) => Number(a.kind === incompletePosts) - Number(b.kind === incompletePosts),
+  )
+  for (const { kind, count, examples: all } of noted) {
+    const examples = terminal.send === undefined ? all : all.slice(0, adminExamplesMax)
     terminal.tell(`${kind}: ${count}`)
     for (const { origin, text } of examples) terminal.tell(`    ${origin}: ${text}`)
     if (count > examples.length) terminal.tell(`    … and ${count - examples.length} more`)

@@ -133,6 +133,10 @@ function addImport(program: Command, terminal: Terminal): void {
       '--encoding <name>',
       'Markdown, Movable Type: the encoding of files that are not UTF-8, such as windows-1252 (default: they are named and left out)',
     )
+    .option(
+      '--skip-check',
+      'does not compare the rendered posts with their sources, which is faster',
+    )
     .addOption(syncOption())
     .action(onStore((code) => code.runImport))
 }

@@ -5,6 +5,7 @@ import { compareText, parseUrl, oneLine } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import type {
   ImportSource,
+  OriginalPost,
   SourceItem,
   SourceListener,
   TargetBlog,
@@ -30,7 +31,7 @@ import { zoneNamed, readDate } from '../text/dates.ts'
 import { TagAddresses } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
-import { plainLine } from '../html/html-tree.ts'
+import { plainLine, wordsInJson } from '../html/html-tree.ts'
 import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
 import { readLexical } from './lexical.ts'
 import { readMobiledoc } from './mobiledoc.ts'
@@ -145,8 +146,23 @@ async function* posts(
     const read = readGhostPost({ ...post, fields }, { hosts, paths }, options.html)
     yield {
       post: read,
+      original: { ...readOriginal(fields), hosts },
       resolveFiles: (there) => resolveFiles(read.body, filesOf(oldSite, read.body, there), inline),
     }
+  }
+}
+
+/** The HTML that Ghost rendered; without it, the Markdown or the strings in the editor's document. */
+function readOriginal(fields: JsonObject): OriginalPost {
+  const field = (name: string): string => stringOf(fields[name]).replace(siteAddress, '')
+  const html = field('html')
+  return {
+    text:
+      html ||
+      field('markdown') ||
+      wordsInJson(parsedJson(field('lexical') || field('mobiledoc'))).join('\n'),
+    syntax: html === '' ? 'markdown' : 'html',
+    fields: [['feature_image', field('feature_image')]],
   }
 }
 

@@ -6,7 +6,12 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import { knownToFeeds, type SourcePost, type Undecoded } from '../source/import-source.ts'
+import {
+  knownToFeeds,
+  type OriginalPost,
+  type SourcePost,
+  type Undecoded,
+} from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { withShownInstead } from '../html/shown-instead.ts'
@@ -55,6 +60,7 @@ export interface SourceText extends FileTimes, DateHabits {
 export interface MarkdownPost {
   readonly kind: 'post'
   readonly post: SourcePost
+  readonly original: OriginalPost
   /** Neither its front matter nor its file's name gives it a slug: its title does. */
   readonly isSlugOfTitle: boolean
   /** Inserted above the text if its file exists. */
@@ -78,7 +84,8 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const notes: Note[] = []
   const { path } = source
   const whole = printable(source.text.replace(/^\uFEFF/, ''), notes)
-  const text = isRest(path, whole) ? markdownOfRest(whole) : whole
+  const isRestFile = isRest(path, whole)
+  const text = isRestFile ? markdownOfRest(whole) : whole
   const read = site?.readHead?.(text, path) ?? readFrontMatter(text)
   if (read.kind === 'none' && !isMarkdownName(path))
     return { kind: 'left out', reason: leftOut.headless }
@@ -93,7 +100,12 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   }
   if (typeof placed === 'string') return { kind: 'left out', reason: placed }
   if (text.trim() === '') return { kind: 'odd', reason: 'the file is empty' }
-  return postOfText(source, placed, body, site, notes)
+  const evaluated = evaluateSource(path, placed.head, body, notes, site)
+  const fields = flattenFields(own ?? noHead)
+  const original: OriginalPost = isRestFile
+    ? { text: whole, syntax: 'rest', fields }
+    : { text: evaluated, syntax: isHtmlName(path) ? 'html' : 'markdown', fields }
+  return { ...postOfText(source, placed, evaluated, site, notes), original }
 }
 
 function postOfText(
@@ -102,10 +114,9 @@ function postOfText(
   text: string,
   site: Site | undefined,
   notes: Note[],
-): MarkdownPost {
+): Omit<MarkdownPost, 'original'> {
   const { head, path, language } = placed
-  const body = evaluateSource(source.path, head, text, notes, site)
-  const plain = markdownOf({ path: source.path, head, body }, notes, site)
+  const plain = markdownOf({ path: source.path, head, body: text }, notes, site)
   const titled = titleOf(head, plain) ?? untitled(path, plain, notes)
   const title = titleLine(titled.title, notes)
   const status = statusOf(head, source.path, source.nowMs, notes)

@@ -179,8 +179,9 @@ async function plan(
     const titleSlug = read.isSlugOfTitle
       ? await slugOfTitle(post.title, post.id, folder.importedSlug)
       : ''
-    const isHeld = heldChars + post.body.length <= heldCharsMax
-    if (isHeld) heldChars += post.body.length
+    const chars = post.body.length + read.original.text.length
+    const isHeld = heldChars + chars <= heldCharsMax
+    if (isHeld) heldChars += chars
     found.push({
       path: file.path,
       date: post.publishedAt ?? '9999',
@@ -224,7 +225,7 @@ async function* inOrder(
       continue
     }
     const { files, site } = folder
-    const { post, picture, oldAddress, inline } = read
+    const { post, original, picture, oldAddress, inline } = read
     const notes = [...post.notes]
     const body = linkedToPosts(post.body, path, addresses, notes)
     yield {
@@ -236,6 +237,7 @@ async function* inOrder(
         notes,
         aliases: withOldAddress(post, slug, oldAddress),
       },
+      original,
       resolveFiles: async () => {
         const shown =
           picture === undefined ? body : await withLeadPicture(files, path, body, picture)

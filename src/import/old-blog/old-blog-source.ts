@@ -152,7 +152,7 @@ async function* posts(
     const inline = new InlineFiles()
     const text = inline.takeFrom(part.post.text)
     const post = readPost({ ...part.post, text }, names, plan, options.html)
-    const { comments = [], commentsLeftOut = 0 } = part.post
+    const { comments = [], commentsLeftOut = 0, customFields = [], isMarkdown = false } = part.post
     if (commentsLeftOut > 0) {
       const mib = limits.wxrCommentsCharsMax / 1_048_576
       const text = `${commentsLeftOut} of its comments: a post brings up to ${mib} MiB of them`
@@ -160,6 +160,12 @@ async function* posts(
     }
     yield {
       post,
+      original: {
+        text,
+        syntax: isMarkdown ? 'markdown' : 'html',
+        fields: customFields,
+        hosts: plan.hosts,
+      },
       resolveFiles: (there) => resolveFiles(post.body, filesOf(oldSite, post.body, there), inline),
       comments: (id) =>
         readComments(comments, { ...post, id }, (note) => listener.noted(post.origin, note)),

@@ -24,14 +24,17 @@ import type { Clock } from '../../kernel/ports.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { checkPostInput } from '../../store/blog/post-input.ts'
+import { checkContent } from '../check/content-check.ts'
 import {
   closedPosts,
+  incompletePosts,
   SourceError,
   type SourceItem,
   type SourceComment,
   type SourcePost,
   type ImportSource,
   type SourceListener,
+  type TextWithFiles,
   type Undecoded,
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
@@ -93,6 +96,8 @@ export interface ImportOptions {
   readonly name?: string
   /** Reads and compares everything, and writes nothing. */
   readonly isDryRun?: boolean
+  /** Renders a body as its page does, for the content check. Without it, posts are not checked. */
+  readonly render?: (markdown: string) => Promise<string>
   /** All uploads pass through one folder, so its path does not identify the source. */
   readonly isUpload?: boolean
 }
@@ -173,6 +178,7 @@ class Run {
   readonly #listener: ImportListener
   readonly #clock: Clock
   readonly #tally: Tally
+  readonly #render: ImportOptions['render']
   #stoppedBy: StoreError | undefined
   /** Posts that are saved and not listed yet. */
   #unlisted = 0
@@ -180,12 +186,13 @@ class Run {
   #isFetching = false
 
   constructor(
-    { blog, clock, listener, name = '', isDryRun = false }: ImportOptions,
+    { blog, clock, listener, render, name = '', isDryRun = false }: ImportOptions,
     folder: string | undefined,
   ) {
     this.#blog = blog
     this.#listener = listener
     this.#clock = clock
+    this.#render = render
     this.#tally = new Tally(listener)
     const isOver = (): boolean => this.#stoppedBy !== undefined
     this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isOver })
@@ -277,6 +284,7 @@ class Run {
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Counted after its comments: a post that fails there counts as failed only.
     this.#tally.counts[outcome] += 1
+    for (const note of await this.#check(item, resolved)) this.#tally.noted(post.origin, note)
     if (outcome === 'unchanged') return
     if (namesake !== undefined) {
       const kind = 'imported as separate posts, because a different post has the same path or id'
@@ -291,6 +299,18 @@ class Run {
     this.#tally.counts.conflicts += 1
     const text = 'the blog and the file changed the same place: a conflict'
     this.#tally.noted(post.origin, { kind: 'conflicts for an author to look at', text })
+  }
+
+  /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */
+  async #check({ post, original }: SourceItem, resolved: TextWithFiles): Promise<readonly Note[]> {
+    if (this.#render === undefined) return []
+    try {
+      const html = await this.#render(resolved.body)
+      return checkContent(original, { ...post, notes: [...post.notes, ...resolved.notes] }, html)
+    } catch (error) {
+      const text = `could not be checked (${String(error)}): compare it with its source`
+      return [{ kind: incompletePosts, text, isIncomplete: true }]
+    }
   }
 
   async #importComments(

@@ -13,6 +13,7 @@
 
 import type { Flags, PostKind, PostStatus, TextFields } from '../../../buckets/post-fields.ts'
 import type { CommentToBring } from '../../store/blog/blog.ts'
+import type { SourceField } from '../text/attachments.ts'
 import type { Note } from '../text/notes.ts'
 
 export const importFormats = [
@@ -90,8 +91,19 @@ export interface TextWithFiles {
   readonly notes: readonly Note[]
 }
 
+/** A post before its conversion, for the content check (`../check/`). */
+export interface OriginalPost {
+  readonly text: string
+  readonly syntax: 'markdown' | 'html' | 'rest'
+  /** Front matter or custom fields. */
+  readonly fields: readonly SourceField[]
+  /** Hosts of the old site, without `www.`: links to them may have been rewritten. */
+  readonly hosts?: ReadonlySet<string>
+}
+
 export interface SourceItem {
   readonly post: SourcePost
+  readonly original: OriginalPost
   /**
    * Finds the files that the text links to. Called once; several posts at the same time.
    *
@@ -104,6 +116,7 @@ export interface SourceItem {
 
 /** Kinds of notes that `/admin/import` counts, too. */
 export const closedPosts = 'posts that take no comments, as in the old blog'
+export const incompletePosts = 'posts with missing content or leftover template syntax'
 export const missingFiles = {
   absent: 'pictures that are not there',
   outside: 'pictures outside the folder',

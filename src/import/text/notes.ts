@@ -8,6 +8,8 @@ export interface Note {
   readonly text: string
   /** It was not imported: the report names each such text, not only the first ones. */
   readonly isLeftOut?: true
+  /** A finding of the content check: the report names each such post. */
+  readonly isIncomplete?: true
 }
 
 /** Kinds of notes about template syntax whose output is missing from the post. */
@@ -19,12 +21,13 @@ export const templateNotes = {
 export interface CountedKind {
   readonly kind: string
   readonly count: number
-  /** The first ones; of texts that were left out, the first 200. */
+  /** The first ones; of texts that were left out, the first 200; of incomplete posts, the first 5,000. */
   readonly examples: readonly { readonly origin: string; readonly text: string }[]
 }
 
 const examplesMax = 3
 const leftOutMax = 200
+const incompleteMax = 5_000
 /** Some kinds contain words of the source, so their number is bounded. */
 const kindsMax = 100
 const otherKinds = 'other notes'
@@ -35,12 +38,16 @@ export class CountedNotes {
     { count: number; readonly examples: { origin: string; text: string }[] }
   >()
 
-  add(origin: string, { kind, text, isLeftOut }: Note): void {
-    const name = this.#kinds.has(kind) || this.#kinds.size < kindsMax ? kind : otherKinds
+  add(origin: string, { kind, text, isLeftOut, isIncomplete }: Note): void {
+    const name =
+      isIncomplete === true || this.#kinds.has(kind) || this.#kinds.size < kindsMax
+        ? kind
+        : otherKinds
     const noted = this.#kinds.get(name) ?? { count: 0, examples: [] }
     noted.count += 1
-    if (noted.examples.length < (isLeftOut === true ? leftOutMax : examplesMax))
-      noted.examples.push({ origin, text })
+    const most =
+      isIncomplete === true ? incompleteMax : isLeftOut === true ? leftOutMax : examplesMax
+    if (noted.examples.length < most) noted.examples.push({ origin, text })
     this.#kinds.set(name, noted)
   }
 

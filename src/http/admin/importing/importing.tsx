@@ -113,7 +113,7 @@ function State({ last }: { last: ImportState }): Child {
           open={
             state === 'failed' ||
             (last.dryRun !== undefined && isMoreThanPosts(results) && last.isUndo !== true) ||
-            results.some(({ missingFiles = 0 }) => missingFiles > 0)
+            results.some(({ missingFiles = 0, incomplete = 0 }) => missingFiles + incomplete > 0)
           }
         >
           <summary>{words.report}</summary>
@@ -203,6 +203,7 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
     [words.notImported, sum('failed')],
     [words.closed, sum('closed')],
     [words.missingPictures, sum('missingFiles')],
+    [words.incomplete, sum('incomplete')],
   ] as const
   const parts = [
     counted(speech, hasComments ? words.newComments : words.newPosts, sum('created')),
