@@ -134,8 +134,9 @@ export interface LeadPicture {
 
 const names = [
   ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover'],
-  ...['featuredimage', 'featured_image', 'feature_image', 'banner'],
+  ...['featuredimage', 'featured_image', 'feature_image', 'banner', 'header'],
 ]
+const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 
 /** @returns undefined where there is none, or the text contains it. */
 export function leadPictureOf(head: HeadTable, body: string): LeadPicture | undefined {
@@ -145,7 +146,7 @@ export function leadPictureOf(head: HeadTable, body: string): LeadPicture | unde
     // A plain `image` is usually a preview for social networks, not shown on the page.
     const isPreview = name === 'image' && table === undefined
     const target =
-      table === undefined ? value : (table.get('src') ?? table.get('url') ?? table.get('image'))
+      table === undefined ? value : sourceNames.map((key) => table.get(key)).find(Boolean)
     if (isPreview || typeof target !== 'string' || !mayBePicture(target)) continue
     const file = target.slice(target.lastIndexOf('/') + 1)
     if (destinationsOf(body).some((shown) => shown.target.includes(file))) return undefined

@@ -240,7 +240,8 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
 }
 
 /** The title of an unknown block around text; undefined: the tag opens no block. */
-function titleOfBox({ name, rest }: Tag, { closed, captions }: Conversion): string | undefined {
+function titleOfBox(tag: Tag, { closed, captions }: Conversion): string | undefined {
+  const { name, rest } = tag
   const plain = name.replace(closing, '')
   if (!closed.has(plain) || control.test(plain)) return undefined
   if (name !== plain) {
@@ -254,7 +255,9 @@ function titleOfBox({ name, rest }: Tag, { closed, captions }: Conversion): stri
   const [stated] = namedIn(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
   const title =
     stated ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? argumentsOf(rest).first : '') ?? ''
-  return title === '' ? (unnamedPicture(rest) ?? '') : `**${title}**\n\n`
+  const image = title === '' ? unnamedPicture(rest) : undefined
+  const heading = title || sentencesIn(tag)
+  return image ?? (heading && `**${heading}**\n\n`)
 }
 
 /** What begins or ends a box, or a button around its words. */

@@ -88,7 +88,7 @@ function withEmoji(text: string): string {
   )
 }
 
-const noteInText = /\^\[((?:[^[\]\n]|\[[^[\]\n]*\](?:\([^()\s]*\))?)*)\](?!\^)/g
+const noteInText = /\^\[((?:[^[\]\n]|\[[^[\]\n]*\](?:\([^()\s]*\))?)*)\](?!\^|\((?:https?:|\/))/g
 
 function withNotesBelow(text: string): string {
   if (!text.includes('^[')) return text

@@ -80,3 +80,14 @@ test('the former permalink of a converted WordPress post is not added as a link'
   const fields = 'link: https://old.example/tides/\nwordpress_id: 4'
   expect(await imported('tides.md', markdown(fields, 'Good.'))).toBe('<p>Good.</p>\n')
 })
+
+test.each(['image:\n  path', 'header:\n  overlay_image'])(
+  'the cover image in %j is shown',
+  async (field) => {
+    const html = await imported(
+      'tides.md',
+      markdown(`${field}: https://cdn.example/a.png`, 'Good.'),
+    )
+    expect(html).toContain('<img src="https://cdn.example/a.png"')
+  },
+)

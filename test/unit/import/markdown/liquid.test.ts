@@ -78,3 +78,13 @@ test('a wrapper keeps its caption', () => {
   const source = '{% figure caption:"At dawn" %}\n![](/a.png)\n{% endfigure %}'
   expect(convert(source, jekyll)).toMatch(/a\.png\)\s+At dawn$/)
 })
+
+test('a wrapper keeps a title that is given without a parameter name', () => {
+  expect(convert('{% panel "By the way" %}Row.{% endpanel %}', jekyll)).toBe(
+    '**By the way**\n\nRow.',
+  )
+})
+
+test('a caret before a link does not start an inline footnote', () => {
+  expect(convert('^[Oars](https://a.example/)')).toBe('^[Oars](https://a.example/)')
+})
