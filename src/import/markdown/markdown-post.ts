@@ -268,7 +268,16 @@ function untitled(path: string, body: string, notes: Note[]): Titled {
 }
 
 function summaryOf(head: HeadTable, notes: Note[]): string {
-  for (const name of ['summary', 'description', 'excerpt', 'abstract', 'lead', 'teaser']) {
+  for (const name of [
+    'summary',
+    'description',
+    'excerpt',
+    'abstract',
+    'lead',
+    'teaser',
+    'subtitle',
+    'subhead',
+  ]) {
     const value = head.get(name)
     if (typeof value !== 'string') continue
     const text = plainWords(value)

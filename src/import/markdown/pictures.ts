@@ -133,7 +133,7 @@ export interface LeadPicture {
 }
 
 const names = [
-  ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover'],
+  ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover-img', 'cover'],
   ...['featuredimage', 'featured_image', 'feature_image', 'banner', 'header'],
 ]
 const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']

@@ -81,7 +81,7 @@ test('the former permalink of a converted WordPress post is not added as a link'
   expect(await imported('tides.md', markdown(fields, 'Good.'))).toBe('<p>Good.</p>\n')
 })
 
-test.each(['image:\n  path', 'header:\n  overlay_image'])(
+test.each(['cover-img', 'image:\n  path', 'header:\n  overlay_image'])(
   'the cover image in %j is shown',
   async (field) => {
     const html = await imported(
@@ -91,3 +91,8 @@ test.each(['image:\n  path', 'header:\n  overlay_image'])(
     expect(html).toContain('<img src="https://cdn.example/a.png"')
   },
 )
+
+test('a subtitle becomes the summary of a post that has none', async () => {
+  await imported('tides.md', markdown('subtitle: Twice a day', 'Good.'))
+  expect((await postAt(blog, 'tides')).summary).toBe('Twice a day')
+})
