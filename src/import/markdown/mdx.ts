@@ -25,7 +25,7 @@ import {
   edited,
 } from '../text/fences.ts'
 import type { Edit } from '../text/fences.ts'
-import { markdownLink } from '../text/links.ts'
+import { playerTag, markdownLink } from '../text/links.ts'
 
 const moduleLine =
   /^import\s+(?:[\w$*{}\s,]+\s+from\s+)?['"][^'"\n]+['"];?[ \t]*(?:\n|$)|^export\s+(?:const|let|var|function|default|async|\*|\{)[^\n]*(?:\n(?![ \t]*\n)[^\n]*)*(?:\n|$)/gm
@@ -155,6 +155,8 @@ function componentText(
     const caption = texts.get('caption') ?? ''
     return [`!${markdownLink(texts.get('alt') ?? caption, source, caption)}`]
   }
+  const player = /^[A-Z]/.test(name) ? playerTag(source ?? '') : undefined
+  if (player !== undefined) return [player]
   const id = texts.get('id') ?? texts.get('videoId') ?? texts.get('videoid') ?? ''
   if (/^(?:\w*YouTube|\w*Youtube)$/.test(name) && /^[\w-]{1,40}$/.test(id)) {
     return [`<https://www.youtube.com/watch?v=${id}>`]
@@ -175,7 +177,9 @@ function componentText(
     const kept = [...texts].map(
       ([key, value]) => ` ${key === 'className' ? 'class' : key}="${value}"`,
     )
-    return [`<${name}${kept.join('')}>`]
+    // An open frame or player would hide the rest of the post as its fallback.
+    const end = tag.isEmpty && /^(?:iframe|video|audio)$/.test(name) ? `</${name}>` : ''
+    return [`<${name}${kept.join('')}>${end}`]
   }
   return [title && `**${title}**\n\n`, '']
 }

@@ -15,6 +15,8 @@ describe('MDX becomes Markdown', () => {
       '![x](<./a.png>)\n',
     ],
     ['<Picture src={import("../b.jpg")} alt="[b]" />', '![\\[b\\]](<../b.jpg>)'],
+    ['<iframe src="/a" height={9} /> After', '<iframe src="/a"></iframe> After'],
+    ['<Clip src="./a.mp4" loop />', '<video src="./a.mp4" controls></video>'],
     ['<Image src="/c.png" />', '![](</c.png>)'],
     ['<Figure src="/c.png" alt="A" caption="B" />', '![A](</c.png> "B")'],
     ['<TabItem value="rye">\n  One\n</TabItem>', '**rye**\n\nOne\n'],
