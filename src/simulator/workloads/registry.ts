@@ -1,6 +1,7 @@
 /** All workloads by name, in the order in which they are set up. */
 
 import { accounts } from './accounts.ts'
+import { apps } from './apps.ts'
 import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
@@ -19,6 +20,7 @@ export const workloads: ReadonlyMap<string, Workload> = new Map(
     comments,
     accounts,
     writing,
+    apps,
     site,
     readers,
     deliveries,

@@ -3,6 +3,7 @@
 import './synchronous-zlib.ts'
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
+import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/tell.ts'
 import '../../store/together/erase-writers.ts'
 import '../../store/together/open-text.ts'
