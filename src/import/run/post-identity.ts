@@ -9,6 +9,7 @@ import { slugify } from '../../../buckets/names.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { SourcePost } from '../source/import-source.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 import { splitWords, wordPairs } from '../text/words.ts'
 
 /** The weight of one field that agrees or differs. Agreement that the shared key already implies counts half. */
@@ -42,9 +43,13 @@ function scoreDate({ publishedAt, dateSource }: SourcePost, stored: PostFields):
   return dateSource === 'path' ? vote / 2 : vote
 }
 
+/** Comments do not count: an earlier import may have left markers and unconverted tags in them. */
+const visiblePairs = (body: string): ReadonlySet<string> =>
+  new Set(wordPairs(splitWords(replaceEnclosed(body, /<!--/g, '-->', () => ' '))))
+
 function scoreBody(body: string, stored: string): number {
-  const ours = new Set(wordPairs(splitWords(body)))
-  const theirs = new Set(wordPairs(splitWords(stored)))
+  const ours = visiblePairs(body)
+  const theirs = visiblePairs(stored)
   const smaller = Math.min(ours.size, theirs.size)
   if (smaller === 0) return 0
   const shared = [...ours].filter((pair) => theirs.has(pair)).length

@@ -68,6 +68,11 @@ test('the same folder updates a post whose title and body were both rewritten', 
   expect(await importFile('one', 'now.md', post('Autumn', '', 'Raking leaves.'))).toBe(updated)
 })
 
+test('a post that gains a title and a date and loses an HTML comment is updated', async () => {
+  await importFile('one', 'issue.md', '<!-- editor: plain -->Sour dough needs a warm night.')
+  expect(await importFile('moved', 'issue.md', rye)).toBe(updated)
+})
+
 test('the folder that all uploads share does not identify a source', async () => {
   await importFile('upload', 'Untitled.md', 'Buy flour.', { isUpload: true })
   expect(await importFile('upload', 'Untitled.md', 'Call Ben.', { isUpload: true })).toBe(created)
