@@ -21,6 +21,11 @@ export function mediaType({ url, type = '' }: Enclosure): string | undefined {
   return candidates.find((each) => /^(?:audio|video)\/[\w.+-]+$/.test(each ?? ''))
 }
 
+/** A file in any other field may not have been public. The content check reports it instead. */
+const mediaField =
+  /audio|sound|podcast|episode|enclosure|media|video|mp[34]|m4a|ogg|^file(?:_?url)?$/i
+const restrictedField = /premium|member|paid|private|patr(?:e)?on/i
+
 /** The first field that names an audio or video file, audio preferred. WordPress adds size and type on further lines. */
 export function findEnclosure(fields: readonly SourceField[]): Enclosure | undefined {
   const size = fields.find(
@@ -31,7 +36,8 @@ export function findEnclosure(fields: readonly SourceField[]): Enclosure | undef
       .trim()
       .split('\n', 3)
       .map((line) => line.trim())
-    const isFile = /^(?:https?:\/)?\/|^\S+$/.test(url) && !/^(?:title|slug|tags|guid)$/.test(name)
+    const isFile =
+      /^(?:https?:\/)?\/|^\S+$/.test(url) && mediaField.test(name) && !restrictedField.test(name)
     return isFile && mediaType({ url, type }) !== undefined ? [{ url, bytes, type }] : []
   })
   return files.find((file) => mediaType(file)?.startsWith('audio') === true) ?? files[0]

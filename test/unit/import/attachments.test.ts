@@ -96,3 +96,10 @@ test('a subtitle becomes the summary of a post that has none', async () => {
   await imported('tides.md', markdown('subtitle: Twice a day', 'Good.'))
   expect((await postAt(blog, 'tides')).summary).toBe('Twice a day')
 })
+
+test.each(['raw_interview', '_premium:enclosure'])(
+  'audio in the field %s is not published',
+  async (key) => {
+    expect(await imported('a.xml', wxr(key, url))).not.toContain(url)
+  },
+)
