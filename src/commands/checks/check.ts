@@ -26,6 +26,8 @@ export interface StoreToExamine {
   readonly isEmbedded: boolean
   readonly login?: RiakLogin | undefined
   readonly riakAdmin: string | undefined
+  /** As configured: the ring state of a single node has no centre. */
+  readonly centre?: string | undefined
   readonly sendingCentre?: string | undefined
   /** What the server on this data folder has seen of the site. */
   readonly stateFile?: WholeFile

@@ -65,7 +65,11 @@ const then: readonly Check[] = [
   {
     name: 'centres',
     isQuick: true,
-    run: ({ sendingCentre, blog }) => checkSendingCentre(sendingCentre, blog.ring.state()),
+    run: ({ centre, sendingCentre, blog }) =>
+      checkSendingCentre(sendingCentre, {
+        ...blog.ring.state(),
+        ...(centre !== undefined && { centre }),
+      }),
   },
   { name: 'accounts', isQuick: true, run: checkAdministrators },
   { name: 'accounts', isQuick: false, run: checkAccounts },
@@ -80,7 +84,7 @@ const then: readonly Check[] = [
 export type Depth = 'quick' | 'usual' | 'whole'
 
 export function storeToExamine(
-  { site, riakAdmin, riakNodes, dataFolder, sendingCentre, riakLogin: login }: Environment,
+  { site, riakAdmin, riakNodes, dataFolder, centre, sendingCentre, riakLogin: login }: Environment,
   { clock, random }: Machine,
   { riak, blog }: Pick<StoreToExamine, 'riak' | 'blog'>,
   addresses: readonly string[],
@@ -95,6 +99,7 @@ export function storeToExamine(
     riak,
     blog,
     isEmbedded,
+    centre,
     sendingCentre,
     stateFile: openStateFile(dataFolder, site),
     riakAdmin,
