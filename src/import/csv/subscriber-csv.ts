@@ -61,7 +61,7 @@ function parseDate(cell: string, isDayFirst: boolean | undefined): number | unde
   if (cell.length > dateCharsMax) return undefined
   // Go writes both the offset and the zone: `+0000 UTC`.
   const date = readDate(cell.replace(/(?<=[+-]\d{4}) [A-Z]+$/, ''), isDayFirst)
-  const ms = date === undefined || date.readAs !== undefined ? -1 : Date.parse(date.iso)
+  const ms = date === undefined || date.readAs === 'month/day/year' ? -1 : Date.parse(date.iso)
   return ms >= 0 ? ms : undefined
 }
 
