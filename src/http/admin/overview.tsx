@@ -17,6 +17,8 @@ import { path as subscribersPath } from './subscribers/subscribers.tsx'
 import { viewsSection } from './views/views.tsx'
 
 interface Linked {
+  /** Shown after the link. */
+  readonly detail?: string
   readonly words: string
   readonly path: string
 }
@@ -92,7 +94,9 @@ async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...begun)) > limits.exportAgeNoteMs
   return [
     ...(health.isSettled ? [] : [{ words: words.storeAway, path }]),
-    ...(pause === undefined ? [] : [{ words: pause, path: subscribersPath }]),
+    ...(pause === undefined
+      ? []
+      : [{ words: speech.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
     // An empty blog has nothing to lose.
     ...(isOld && posts?.count !== 0 ? [{ words: words.noBackup, path }] : []),
   ]
@@ -103,9 +107,10 @@ function Attention({ needs }: { needs: readonly Linked[] }): Child {
   return (
     <div class="notice ask">
       <ul>
-        {needs.map(({ words, path }) => (
+        {needs.map(({ words, path, detail }) => (
           <li>
             <a href={path}>{words}</a>
+            {detail === undefined ? null : `: ${detail}`}
           </li>
         ))}
       </ul>
