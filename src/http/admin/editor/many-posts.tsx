@@ -101,10 +101,13 @@ async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<
     if (change.status === 'published' && !isPublic({ ...post, ...change }, web.clock.nowMs()))
       scheduled++
     const planned = plan(post, change)
-    if (planned === undefined) return undefined
+    // The post may be public on replicas that this server has not read.
+    const { status = 'published' } = change
+    const input = planned?.input ?? (status === 'published' ? undefined : { status })
+    if (input === undefined) return undefined
     const how = { ifMatch: post.revision.split('.'), mode: 'change', by: signedIn.name } as const
-    const saved = await web.blog.posts.save(id, planned.input, how).catch(ignoreStoreError)
-    return saved === undefined ? failed++ : undo.push([id, planned.back])
+    const saved = await web.blog.posts.save(id, input, how).catch(ignoreStoreError)
+    return saved === undefined ? failed++ : planned && undo.push([id, planned.back])
   })
   return { changed: undo.length, failed, scheduled, undo }
 }
