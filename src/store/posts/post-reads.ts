@@ -8,7 +8,6 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { hasPlaceholders } from '../../../buckets/posts/deferred.ts'
 import { formerOwner, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -81,8 +80,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       if (own === undefined) return undefined
       // Only authors name the revisions that they have seen.
       const post = options?.seen === undefined ? own.merged.post : own.merged.forAuthors
-      const isBlank = own.merged.post.isUnconfirmed === true && hasPlaceholders(post)
-      if (post.isUnconfirmed === true || isBlank) throw unsettled(`post ${id}`)
+      if (post.isUnconfirmed === true || own.merged.isBlank) throw unsettled(`post ${id}`)
       return own.isSpreading ? { ...post, isSpreading: true } : post
     },
 

@@ -68,7 +68,9 @@ export async function planSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Promise<AuthorsPlan> {
-  const parents = options.ifMatch === '*' ? current.view.heads : textSet(options.ifMatch)
+  // `*` must not replace a save that its author could not read.
+  const latest = current.isBlank ? [] : current.view.heads
+  const parents = options.ifMatch === '*' ? latest : textSet(options.ifMatch)
   const edit = toEdit(parents, input, options, context)
   const view = await readBase(context, current, parents)
   // Later than everything that this server has seen, so that of two saves the later one is shown.
@@ -168,10 +170,11 @@ async function planMerge(
  */
 async function readBase(
   context: SaveContext,
-  { value, view }: MergedPost,
+  { value, view, isBlank }: MergedPost,
   ids: readonly string[],
 ): Promise<View | undefined> {
-  if (ids.length === 0 || ids.join() === view.heads.join()) return view
+  if (ids.length === 0) return isBlank ? undefined : view
+  if (ids.join() === view.heads.join()) return view
   const read = await Promise.all(ids.map((id) => readParent(context, value, id)))
   const heads = read.filter((revision) => revision !== undefined)
   return heads.length < ids.length ? undefined : context.history.viewAt(value, heads)

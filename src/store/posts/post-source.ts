@@ -21,6 +21,7 @@ import {
   posts as postBucket,
   postClock,
 } from '../../../buckets/posts/bucket.ts'
+import { hasPlaceholders } from '../../../buckets/posts/deferred.ts'
 import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { isReference, revisions } from '../../../buckets/posts/schema.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
@@ -263,6 +264,11 @@ export class MergedPost {
   /** Includes a deferred save that readers must not see yet. */
   get forAuthors(): PostView {
     return this.view.provisional === undefined ? this.post : postOf(this.value, this.view)
+  }
+
+  /** Only partial saves are readable, so not even authors are shown the post. */
+  get isBlank(): boolean {
+    return this.post.isUnconfirmed === true && hasPlaceholders(this.view.fields)
   }
 
   #forReaders(): PostView {

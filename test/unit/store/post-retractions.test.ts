@@ -84,6 +84,14 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     })
   })
 
+  test('a save without a base revision does not replace a save that its author could not read', async () => {
+    const { post, isolate, healed } = await setUp('published')
+    const b = await isolate()
+    await save(b, post, { title: 'First' })
+    await save(b, post, { title: 'Second' }, '*')
+    expect((await healed()).conflicts).toMatchObject([{ field: 'title' }])
+  })
+
   test('an unpublish without a base revision applies from a side without a replica', async () => {
     const { post, isolate, healed } = await setUp('published')
     await save(await isolate(), post, { status: 'draft' }, '*')
