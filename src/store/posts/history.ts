@@ -201,6 +201,8 @@ export class History {
   }
 
   #remember(key: string, revision: Revision): void {
+    // Keep the earlier clock, as the store does: the clocks of replayed saves depend on it.
+    if ((this.#snapshots.get(key)?.clock ?? Infinity) < revision.clock) return
     if (revision.fields.body.length <= rememberedCharsMax) this.#snapshots.set(key, revision)
   }
 

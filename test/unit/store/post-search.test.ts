@@ -30,3 +30,8 @@ test('no random history of a post loses text or undoes a retraction', { timeout 
   const { failure } = await searchRandom(Number(firstSeed ?? 1), seeds, 10)
   expect(failure, failure).toBeUndefined()
 })
+
+test('a post and its conflicts agree after retries of deferred saves are replayed', async () => {
+  const { failure } = await searchRandom(6_851, 1, 14)
+  expect(failure, failure).toBeUndefined()
+})
