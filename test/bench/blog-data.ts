@@ -7,7 +7,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 /** A whole number from 0 to below `n`. */
 export type Below = (n: number) => number

@@ -17,7 +17,7 @@ import type { Location } from '../../src/kernel/location.ts'
 import type { Disk, DiskChange } from '../../src/kernel/ports.ts'
 import type { IndexEntry } from '../../src/riak/riak-kv.ts'
 import { openLevelDisk } from '../../src/runtime/level-disk.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 const ringSize = 64
 const copies = 3

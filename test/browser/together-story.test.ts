@@ -9,7 +9,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { Laboratory } from '../support/laboratory.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createToken, freshFolder, until } from '../support/program.ts'
 import { isWhole, rounds } from '../support/rounds.ts'
 import { open, publish, read, save, sitDown, type Author, type Headers } from './authors.ts'

@@ -1,6 +1,6 @@
 import { startPbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { openRiakNode } from '../../src/embedded/node/node.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Log } from '../../src/kernel/ports.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'

@@ -1,7 +1,7 @@
 /** Clocks of objects, long and short, and those of machines that are wrong. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { expectAccounted, expectInvariants } from '../support/lab-invariants.ts'
 import { LabCluster, patiently } from '../support/lab-cluster.ts'
 import { LabHistory, type Attempt } from '../support/lab-history.ts'

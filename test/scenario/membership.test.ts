@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { statusOf } from '../../src/embedded/ring/ring-state.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket, patiently } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'

@@ -17,7 +17,7 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import { LabCluster, patiently } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 const by = { by: 'ann' }
 const host = '127.0.0.1'

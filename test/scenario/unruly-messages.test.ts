@@ -1,7 +1,7 @@
 /** Messages between nodes that come late, twice, in another order, or never. */
 
 import { expect, test } from 'vitest'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Random } from '../../src/kernel/ports.ts'
 import type { Attempt } from '../support/lab-history.ts'
 import { expectAccounted } from '../support/lab-invariants.ts'

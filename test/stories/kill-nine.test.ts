@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { rounds } from '../support/rounds.ts'
 
 const kills = rounds(3, 20)

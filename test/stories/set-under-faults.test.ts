@@ -10,7 +10,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { StoreError } from '../../src/kernel/errors.ts'
-import { seededRandom } from '../support/prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { stage } from '../support/program.ts'

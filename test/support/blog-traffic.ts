@@ -7,7 +7,7 @@
  * marked copy; never 404, 410 or a redirect to elsewhere.
  */
 
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { until } from './program.ts'
 
 /** `pages` are those of posts; a listing may be short for as long as its index follows the writes. */

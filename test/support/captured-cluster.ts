@@ -7,7 +7,7 @@ import { startHttpListener } from '../../src/embedded/listen/http/http-listener.
 import { startPbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { ringIndex } from '../../src/embedded/ring/preflist.ts'
 import { makeRing } from '../../src/embedded/ring/ring.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { httpNetwork } from '../../src/runtime/http-network.ts'
 import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
 import { dev } from './captured-rings.ts'

@@ -10,7 +10,7 @@ import type { RingSurvey } from '../../src/embedded/ring/membership.ts'
 import { ClusterMetadata } from '../../src/embedded/ring/cluster-metadata.ts'
 import { Security } from '../../src/embedded/security/security.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { fakeRiakNode } from './fake-riak-node.ts'
 import { addressOf } from './ring-states.ts'
 

@@ -4,7 +4,7 @@ import { startHttpListener } from '../../src/embedded/listen/http/http-listener.
 import { startPbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
 import type { NodeOptions } from '../../src/embedded/node/node-options.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Log } from '../../src/kernel/ports.ts'
 import { httpNetwork } from '../../src/runtime/http-network.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'

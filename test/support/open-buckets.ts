@@ -3,7 +3,7 @@
 import { Buckets } from '../../src/embedded/ring/buckets.ts'
 import { ClusterMetadata } from '../../src/embedded/ring/cluster-metadata.ts'
 import type { Disk } from '../../src/kernel/ports.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 
 export async function openBuckets(disk: Disk = new MemoryDisk(), node = 'a'): Promise<Buckets> {

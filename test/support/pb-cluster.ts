@@ -4,7 +4,7 @@ import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-map
 import { blogTenant } from '../../src/commands/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import type { EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'

@@ -1,7 +1,7 @@
 /** The facade over real sockets, for tests: quiet, seeded, stopped when the test ends. */
 
 import { onTestFinished } from 'vitest'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { connectRiak, type ConnectOptions } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'

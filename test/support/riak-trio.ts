@@ -23,7 +23,7 @@ import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-map
 import { startPbListener, type PbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { openRiakNode, type EmbeddedRiakNode, type RiakNode } from '../../src/embedded/node/node.ts'
 import { RiakError } from '../../src/embedded/objects/requests.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Clock, Log } from '../../src/kernel/ports.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'

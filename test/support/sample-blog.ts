@@ -1,7 +1,7 @@
 /** A blog with something to show: every kind of text the pages must carry well. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock } from './virtual-clock.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
 

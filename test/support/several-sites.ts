@@ -6,11 +6,11 @@ import type { Clock } from '../../src/kernel/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, OtherSite } from '../../src/store/blog/blog.ts'
 import { openBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from './cheap-passwords.ts'
+import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { blogOn, recordingLog } from './open-blog.ts'
 import { searchOn } from './open-search.ts'
 import { patientClock } from './patient-clock.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 export interface TestSite {
   readonly blog: Blog

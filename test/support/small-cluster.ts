@@ -29,7 +29,7 @@ import type {
   VnodePut,
   VnodeTransport,
 } from '../../src/embedded/vnode/vnode-transport.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Random, DiskChange } from '../../src/kernel/ports.ts'
 import { LabDisk } from './lab-disk.ts'
 import { expectIndexes } from './lab-invariants.ts'

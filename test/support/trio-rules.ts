@@ -25,7 +25,7 @@ import type {
   NodeGetOptions,
   NodePutOptions,
 } from '../../src/embedded/objects/requests.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Random } from '../../src/kernel/ports.ts'
 
 const replicas = 3

@@ -16,9 +16,9 @@ import type {
   StoreChange,
 } from '../../src/store/blog/blog.ts'
 import { assembleBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from './cheap-passwords.ts'
+import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { patientClock } from './patient-clock.ts'
-import { seededRandom } from './prng.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 export const testPassword = 'a good long password'
 

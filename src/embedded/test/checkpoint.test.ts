@@ -7,7 +7,7 @@ import { copyDisk } from '../node/checkpoint.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import type { Disk } from '../../kernel/ports.ts'
-import { seededRandom } from '../../../test/support/prng.ts'
+import { seededRandom } from '../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../runtime/memory-disk.ts'
 import {
   bucketId,

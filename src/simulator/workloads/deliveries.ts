@@ -38,7 +38,6 @@ export const deliveries: Workload = defineWorkload(weights, async ({ client, tok
       },
       throttle() {
         world.services.throttledUntilMs = world.scheduler.nowMs + throttleMs
-        return Promise.resolve()
       },
       resend: (actor) =>
         actor.execute(new Write(actor.label), async (blog) => {

@@ -1,13 +1,13 @@
-/** Password hashes that cost nothing: for tests of everything but their cost. */
+/** Fast, insecure password hashes for tests and simulations. */
 
 import { createHash } from 'node:crypto'
 
 import type { Passwords } from '../../kernel/ports.ts'
 
 export interface CheapPasswords extends Passwords {
-  /** New hashes are of this kind; older ones are dated. */
+  /** Recorded in new hashes. A hash with a lower strength is outdated. */
   strength: number
-  /** Hashes made, of whatever. */
+  /** How many hashes were computed. */
   made(): number
 }
 

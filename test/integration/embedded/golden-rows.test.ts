@@ -7,7 +7,7 @@ import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-
 import { blogTenant } from '../../../src/commands/store/tenant.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../../src/embedded/javascript/open-javascript-engine.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
 import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { workerThreads } from '../../../src/runtime/worker-threads.ts'

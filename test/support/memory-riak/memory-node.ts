@@ -16,7 +16,7 @@ import { Answers, type Command, type Connection } from '../../../src/riak/client
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { MemoryDisk } from '../../../src/runtime/memory-disk.ts'
-import { seededRandom } from '../prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 
 export interface MemoryNodeOptions {
   /** Dates what is stored. */

@@ -9,7 +9,7 @@ import { History } from '../../../src/store/posts/history.ts'
 import { PostSource, type MergedPost } from '../../../src/store/posts/post-source.ts'
 import { PostWriter } from '../../../src/store/posts/post-writer.ts'
 import { openPosts, type PostsOptions } from '../../../src/store/posts/posts.ts'
-import { seededRandom } from '../prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../real-clock.ts'
 
 interface StoredObject {

@@ -8,7 +8,7 @@ import {
   readEnvironment,
 } from '../../../src/commands/machine/environment.ts'
 import { createAuthority } from '../../../src/embedded/testing/authority.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { freshFolder } from '../../support/program.ts'
 
 const messageOf = (from: Record<string, string>): string => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { missingPagesBytesMax, pageRegularMs } from '../../../src/http/cache/page-shelf.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Page } from '../../../src/http/cache/cached-page.ts'
 import {
   createPageCache,

@@ -8,7 +8,7 @@ import type { MailRounds } from '../../../src/mail/rounds.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 

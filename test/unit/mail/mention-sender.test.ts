@@ -7,7 +7,7 @@ import type { Clock, NotFetched, PublicWeb } from '../../../src/kernel/ports.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 
 const home = 'https://blog.example.org'
 const [one, two] = ['https://one.example/a?b=1&c=2', 'https://two.example/']

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { OperationError } from '../../../src/kernel/errors.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { MemoryRiakKv, type MemoryRiakOptions } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Content, Fetched } from '../../../src/riak/riak-kv.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import {
   scryptPasswords,
   passwordsAtOnce,

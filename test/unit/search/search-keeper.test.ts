@@ -6,13 +6,8 @@ import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog, type LogLine } from '../../support/open-blog.ts'
-import {
-  memoryFile,
-  searchOn,
-  searchThreads,
-  type MemoryFile,
-  type SearchThreads,
-} from '../../support/open-search.ts'
+import { searchThreads, type SearchThreads } from '../../../src/simulator/world/search-threads.ts'
+import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { brought, exported, exportsFolder } from '../../support/round-trip.ts'

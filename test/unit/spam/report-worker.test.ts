@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { visitorKeptMs } from '../../../src/store/comments/spam-reports.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import {
   createReportWorker,

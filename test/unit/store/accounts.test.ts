@@ -7,7 +7,10 @@ import { sessionIdleMs } from '../../../src/store/accounts/sessions.ts'
 import { tokenCacheMs, sessionAwayMs } from '../../../src/store/accounts/credentials.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
-import { cheapPasswords, type CheapPasswords } from '../../support/cheap-passwords.ts'
+import {
+  cheapPasswords,
+  type CheapPasswords,
+} from '../../../src/simulator/world/cheap-passwords.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 

@@ -11,7 +11,7 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { SharedWindow } from '../../support/shared-window.ts'
+import { SharedWindow } from '../../../src/simulator/clients/shared-window.ts'
 import { splitOff } from '../../support/split-blog.ts'
 import { objectsWith } from '../../support/stored-bytes.ts'
 

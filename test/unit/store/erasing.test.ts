@@ -7,7 +7,7 @@ import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { by, fillErasable, word, type FilledBlog } from '../../support/erasable-blog.ts'
 import { blogOn } from '../../support/open-blog.ts'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { objectsWith } from '../../support/stored-bytes.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { seededRandom } from '../../support/prng.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Scope } from '../../../src/store/blog/blog.ts'
 import { KeyedQueue, waitAtMost } from '../../../src/kernel/async.ts'
 import { derivedId, freshId, isId } from '../../../src/kernel/ids.ts'

@@ -12,7 +12,7 @@ import { sharedQuietMs } from '../../../src/store/together/together.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { SharedWindow } from '../../support/shared-window.ts'
+import { SharedWindow } from '../../../src/simulator/clients/shared-window.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { clusterCookie, ownCookieFile } from '../../laboratory/place.ts'
 import { nodeNamed, portsOf } from '../../commands/node-file.ts'
-import { seededRandom } from '../../../../test/support/prng.ts'
+import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 
 describe('nodes of a laboratory', () => {
   test('one node has three names', () => {

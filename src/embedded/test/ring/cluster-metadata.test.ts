@@ -4,7 +4,7 @@ import { type Peers, service } from '../../peers/peers.ts'
 import type { PropValue } from '../../ring/bucket-props.ts'
 import { Buckets } from '../../ring/buckets.ts'
 import { ClusterMetadata } from '../../ring/cluster-metadata.ts'
-import { seededRandom } from '../../../../test/support/prng.ts'
+import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
 import { peerWorld, type PeerWorld } from '../../../../test/support/peer-world.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { VnodeActors, hasAmnesia, highestActor } from '../../vnode/actor.ts'
 import type { Disk, DiskChange } from '../../../kernel/ports.ts'
-import { seededRandom } from '../../../../test/support/prng.ts'
+import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')

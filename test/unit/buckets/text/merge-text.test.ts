@@ -10,7 +10,7 @@ import {
   type Hunk,
 } from '../../../../buckets/text/hunks.ts'
 import { lineMap, linesOf, mergeText, threeWay } from '../../../../buckets/text/merge-text.ts'
-import { seededRandom } from '../../../support/prng.ts'
+import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
 /** Few different lines, so that texts share many and edits meet often. */
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat', 'x')

@@ -10,7 +10,7 @@ import {
 import { readEnvironment } from '../../../../src/commands/machine/environment.ts'
 import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
 import { freshFolder } from '../../../support/program.ts'
-import { seededRandom } from '../../../support/prng.ts'
+import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
 const judge = (variables: Readonly<Record<string, string>>, mode?: number, freeMb = 9_000) =>
   judgeConfiguration(readEnvironment(variables), mode === undefined ? mode : { mode, freeMb }, 0)

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { openSetup, setupLinkMs } from '../../../../src/commands/machine/first-account.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import { seededRandom } from '../../../support/prng.ts'
+import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'

@@ -7,7 +7,7 @@ import {
   picturesSized,
 } from '../../../../src/http/markdown/picture-sizes.ts'
 import { createRenderedPosts } from '../../../../src/http/markdown/rendered-posts.ts'
-import { seededRandom } from '../../../support/prng.ts'
+import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 

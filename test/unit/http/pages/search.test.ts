@@ -4,7 +4,11 @@ import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { SearchAwayError } from '../../../../src/search/search-thread.ts'
 import type { Search } from '../../../../src/search/search.ts'
-import { searchOn, searchThreads, type SearchThreads } from '../../../support/open-search.ts'
+import {
+  searchThreads,
+  type SearchThreads,
+} from '../../../../src/simulator/world/search-threads.ts'
+import { searchOn } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 

@@ -13,7 +13,7 @@ import {
   loginNameBurst,
   loginNameRefillMs,
 } from '../../../../src/http/admin/common/login-limit.ts'
-import { seededRandom } from '../../../support/prng.ts'
+import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
