@@ -6,6 +6,7 @@ import type { TestSpecification } from 'vitest/node'
 const long = [
   'live/live',
   'stories/commands',
+  'simulator/simulator',
   'browser/pages',
   'browser/walk',
   'browser/leaving',
@@ -92,6 +93,7 @@ export default defineConfig({
           isolate: false,
         },
       },
+      project('simulator', ['test/simulator/**/*.test.ts'], 600_000),
       project('containers', ['test/containers/**/*.test.ts'], 600_000),
       {
         test: {

@@ -85,7 +85,7 @@ export class SharedWindow {
   async save({ posts, together }: Blog): Promise<PostView | undefined> {
     const { id } = this.#post
     // A browser submits both in one form, so typing during the save changes neither.
-const [mark, body] = [this.mark(), this.text.toJSON()]
+    const [mark, body] = [this.mark(), this.text.toJSON()]
     const ifMatch = this.#was.split('.')
     const { writers, resolves } = await together.aboutSave(id, mark, ifMatch)
     const how = {
