@@ -1,7 +1,7 @@
 /**
  * What a post is about, for search engines: the fields of its kind as schema.org has them.
  *
- * Which properties a search engine needs to show an event, a job, a recipe or a review as such is said in docs/writing.md.
+ * docs/content-types.md lists the properties that search engines require for rich results.
  */
 
 import type { DataValue } from '../../../buckets/post-fields.ts'
