@@ -347,8 +347,9 @@ stored_claim_row(Key, #{<<"postId">> := PostId, <<"sinceMs">> := SinceMs} = Clai
 
 comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
                <<"parent">> := Parent, <<"createdAtMs">> := CreatedAtMs, <<"text">> := Text,
-               <<"moderation">> := Moderation}) ->
+               <<"moderation">> := Moderation} = Comment) ->
     1 = whole(Schema, 1, 1),
+    maybe_member(<<"decisions">>, Comment, fun single_decision/1, none),
     null_or(fun text/1, Parent),
     {TextClock, TextHash, TextJson} = text_register(Text),
     {Decided, Judged, ModerationClock, ModerationJson} = moderation(Moderation),
@@ -384,11 +385,24 @@ text_register(#{<<"author">> := Author, <<"email">> := Email, <<"url">> := Url,
 
 moderation(#{<<"status">> := Status, <<"judged">> := Judged, <<"by">> := By,
              <<"clock">> := Clock} = Register) when map_size(Register) =:= 4 ->
-    one_of(Status, [<<"approved">>, <<"pending">>, <<"spam">>, <<"deleted">>]),
+    comment_status(Status),
     At = clock(Clock),
     {Status, hash(Judged), At,
      [<<"{\"by\":">>, quote(text(By)), <<",\"clock\":">>, integer_to_binary(At),
       <<",\"judged\":">>, quote(Judged), <<",\"status\":">>, quote(Status), $}]}.
+
+comment_status(Status) ->
+    one_of(Status, [<<"approved">>, <<"pending">>, <<"spam">>, <<"deleted">>]).
+
+%% A register with concurrent decisions, or one that undoes an import, is left to the store.
+single_decision(#{<<"status">> := Status, <<"by">> := By, <<"clock">> := Clock,
+                  <<"causal">> := Causal} = Register) when map_size(Causal) =:= 3 ->
+    #{<<"id">> := Id, <<"replaced">> := Replaced, <<"floor">> := Floor} = Causal,
+    false = maps:is_key(<<"returnsTo">>, Register),
+    comment_status(Status),
+    maybe_member(<<"judged">>, Register, fun hash/1, none),
+    texts([By, Id | list(Replaced)]),
+    {clock(Clock), clock(Floor)}.
 
 %% ---- rows
 

@@ -240,7 +240,8 @@ export function readComment(bytes: Uint8Array): CommentValue | undefined {
     (comment['parent'] === null || isText(comment['parent'])) &&
     isPlaceTime(comment['createdAtMs']) &&
     isTextRegister(comment['text']) &&
-    isModeration(comment['moderation'])
+    isModeration(comment['moderation']) &&
+    (comment['decisions'] === undefined || isSingleDecision(comment['decisions']))
   return isWhole ? (comment as unknown as CommentValue) : undefined
 }
 
@@ -260,13 +261,29 @@ function isModeration(moderation: unknown): boolean {
   return (
     isJsonObject(moderation) &&
     Object.keys(moderation).length === 4 &&
-    (moderation['status'] === 'approved' ||
-      moderation['status'] === 'pending' ||
-      moderation['status'] === 'spam' ||
-      moderation['status'] === 'deleted') &&
     isHash(moderation['judged']) &&
-    isText(moderation['by']) &&
-    isClock(moderation['clock'])
+    isDecision(moderation)
+  )
+}
+
+function isDecision({ status, by, clock }: JsonObject): boolean {
+  const isStatus =
+    status === 'approved' || status === 'pending' || status === 'spam' || status === 'deleted'
+  return isStatus && isText(by) && isClock(clock)
+}
+
+/** A register with concurrent decisions, or one that undoes an import, is rare and is left to the store. */
+function isSingleDecision(register: unknown): boolean {
+  if (!isJsonObject(register) || !isDecision(register)) return false
+  const { judged, returnsTo, causal } = register
+  return (
+    (judged === undefined || isHash(judged)) &&
+    returnsTo === undefined &&
+    isJsonObject(causal) &&
+    Object.keys(causal).length === 3 &&
+    isText(causal['id']) &&
+    isListOf(causal['replaced'], isText) &&
+    isClock(causal['floor'])
   )
 }
 

@@ -8,6 +8,8 @@
 export const pieces = [
   mapThreads,
   readComment,
+  isDecision,
+  checkSingleDecision,
   sizeOf,
   commentRows,
   quote,
@@ -34,10 +36,23 @@ function readComment(text) {
   must(isObject(words) && sizeOf(words) === 5 && isText(words.author) && isText(words.email))
   must(isText(words.url) && isText(words.body) && isClock(words.clock))
   var decision = comment.moderation
-  must(isObject(decision) && sizeOf(decision) === 4 && isText(decision.by))
-  must(isOneOf(decision.status, ['approved', 'pending', 'spam', 'deleted']))
-  must(isHash(decision.judged) && isClock(decision.clock))
+  must(isObject(decision) && sizeOf(decision) === 4)
+  must(isDecision(decision) && isHash(decision.judged))
+  if (comment.decisions !== undefined) checkSingleDecision(comment.decisions)
   return comment
+}
+
+function isDecision(decision) {
+  var isStatus = isOneOf(decision.status, ['approved', 'pending', 'spam', 'deleted'])
+  return isStatus && isText(decision.by) && isClock(decision.clock)
+}
+
+function checkSingleDecision(register) {
+  must(isObject(register) && isDecision(register) && register.returnsTo === undefined)
+  must(register.judged === undefined || isHash(register.judged))
+  var causal = register.causal
+  must(isObject(causal) && sizeOf(causal) === 3 && isText(causal.id))
+  must(isListOf(causal.replaced, isText) && isClock(causal.floor))
 }
 
 function sizeOf(object) {
