@@ -31,14 +31,26 @@ const remove: Act = { deed: 'delete', name: 'delete', look: 'danger' }
 /** Offered only where other sites may show the post. It stays deleted even after a concurrent edit. */
 const withdraw: Act = { deed: 'withdraw', name: 'withdraw', look: 'danger' }
 
+const unpublish: Act = { deed: 'draft', name: 'unpublish' }
+
+/**
+ * A save that reached no replica of its post has `draft` as a placeholder. Offering "Save draft" for it would unpublish
+ * a post that is in fact public.
+ */
+function shownStatus(post: PostView | undefined, nowMs: number): Shelf | 'unknown' {
+  const isPlaceholder = post?.isPending === true && post.startedBy === undefined
+  return isPlaceholder && post.status === 'draft' ? 'unknown' : shelfOf(post, nowMs)
+}
+
 /** Buttons by status; `far`: those in the menu "More". */
 const acts: Readonly<
-  Record<Shelf, { readonly near: readonly Act[]; readonly far: readonly Act[] }>
+  Record<Shelf | 'unknown', { readonly near: readonly Act[]; readonly far: readonly Act[] }>
 > = {
   new: { near: [{ deed: 'draft', name: 'saveDraft' }, publish], far: [] },
   draft: { near: [{ deed: 'draft', name: 'saveDraft' }, publish], far: [remove] },
   scheduled: { near: [update], far: [{ deed: 'draft', name: 'backToDraft' }, remove] },
-  published: { near: [update], far: [{ deed: 'draft', name: 'unpublish' }, remove] },
+  published: { near: [update], far: [unpublish, remove] },
+  unknown: { near: [update], far: [publish, unpublish, remove] },
   deleted: { near: [restore], far: [] },
 }
 
@@ -81,7 +93,7 @@ export function barProps(
 
 /** The post's status. The script replaces it after a save. */
 function Standing({ post, nowMs, isInMenu: isOn }: BarProps): Child {
-  const shelf = shelfOf(post, nowMs)
+  const shelf = shownStatus(post, nowMs)
   const at = post?.publishedAt
   const words = useAdminWords().bar
   return (
@@ -108,7 +120,7 @@ function Standing({ post, nowMs, isInMenu: isOn }: BarProps): Child {
 
 /** The buttons. The script replaces them after a save. */
 function Acts({ post, nowMs, link, mayErase, isShared }: BarProps): Child {
-  const { near, far } = acts[shelfOf(post, nowMs)]
+  const { near, far } = acts[shownStatus(post, nowMs)]
   const words = useAdminWords().bar
   const dates = useDates()
   return (
@@ -146,7 +158,7 @@ function Acts({ post, nowMs, link, mayErase, isShared }: BarProps): Child {
 
 /** The main button once more, for whoever has come to the last field. The script replaces it after a save. */
 export function LastAct({ post, nowMs }: BarProps): Child {
-  const { deed, name } = acts[shelfOf(post, nowMs)].near.at(-1) ?? publish
+  const { deed, name } = acts[shownStatus(post, nowMs)].near.at(-1) ?? publish
   return <Button name="do" value={deed} id="do-last" label={useAdminWords().bar.acts[name]} />
 }
 

@@ -41,6 +41,19 @@ test.each(['author', 'editor'] as const)(
   },
 )
 
+test('saving an unreachable public post twice with the first button does not unpublish it', async () => {
+  const { sides, id, path, form, ana } = await setUp('editor')
+  const page = await (await ana.get((await ana.post(path, form)).headers.get('location')!)).text()
+  const firstButton = /name="do" value="(\w+)"/.exec(page)![1]!
+  const second = sentForm(page, 'id="writing"', { button: ['do', firstButton] })
+  second.set('body', 'Saved twice')
+  expect((await ana.post(path, second)).status).toBe(303)
+  sides.b.store.setHealth(3, 3)
+  await sides.heal()
+  expect(await sides.a.posts.read(id)).toMatchObject({ body: 'Saved twice', status: 'published' })
+  expect(page).toContain('Status unavailable')
+})
+
 test('an author cannot save the unreachable post of another author', async () => {
   const { path, form, ben } = await setUp('author')
   form.set('writer', 'ben')
