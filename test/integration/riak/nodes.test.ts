@@ -225,7 +225,7 @@ describe('a node that hangs', () => {
 describe('the end', () => {
   const program = (nodes: readonly string[]): string => `
     import { connectRiak } from './src/riak/client/connect-riak.ts'
-    import { seededRandom } from './test/support/prng.ts'
+    import { seededRandom } from './src/simulator/world/seeded-random.ts'
     import { systemClock } from './src/runtime/system-clock.ts'
     const kv = await connectRiak({
       nodes: ${JSON.stringify(nodes)}, clock: systemClock(), random: seededRandom(1),
