@@ -25,8 +25,7 @@ export function createMetrics(
   search?: Pick<Search, 'state'>,
   sites?: Pick<ServedSites, 'counts'>,
 ): Metrics {
-  const registry = new Registry()
-  collectDefaultMetrics({ register: registry, prefix: 'ringpost_' })
+  const registry = Registry.merge([processMetrics()])
   const seconds = new Histogram({
     name: 'ringpost_http_request_seconds',
     help: 'Requests that were not answered from the page cache at once.',
@@ -220,4 +219,15 @@ function gaugesOfSearch(search: Pick<Search, 'state'>): Gauges {
       () => Number(search.state().isFull),
     ],
   }
+}
+
+let processRegistry: Registry | undefined
+
+/** Shared by all apps: prom-client's collectors cannot be stopped, and would keep their registry's app in memory. */
+function processMetrics(): Registry {
+  if (processRegistry === undefined) {
+    processRegistry = new Registry()
+    collectDefaultMetrics({ register: processRegistry, prefix: 'ringpost_' })
+  }
+  return processRegistry
 }
