@@ -15,9 +15,9 @@ import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
 export class AccountSource {
   readonly #core: StoreCore
-  readonly #listeners = new Listeners()
+  readonly #listeners = new Listeners<[name: string]>()
   /** Called after every write of an account on this server. */
-  readonly onChange: Listeners['add'] = this.#listeners.add
+  readonly onChange: Listeners<[name: string]>['add'] = this.#listeners.add
 
   constructor(core: StoreCore) {
     this.#core = core
@@ -103,7 +103,7 @@ export class AccountSource {
       return value
     } finally {
       // Also after an error: the write may have been stored all the same.
-      this.#listeners.tell()
+      this.#listeners.tell(name)
     }
   }
 }

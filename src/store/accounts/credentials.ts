@@ -97,13 +97,14 @@ export class IdentityCache<T> {
     if (ageMs < tokenCacheMs) return before?.identity
     try {
       const identity = await read()
-      // If `clear` was called meanwhile, this result may be out of date: it goes to the old cache, and is
+      // If `invalidate` was called meanwhile, this result may be out of date: it goes to the old cache, and is
       // forgotten.
       known.set(id, { identity, readAtMs: startedMs })
       return identity
     } catch (error) {
       const mayStay = before?.identity !== undefined && ageMs < sessionAwayMs
-      if (mayStay && known === this.#known && isNoAnswer(error)) return before.identity
+      const isStillCached = this.#known.get(id)?.identity !== undefined
+      if (mayStay && isStillCached && isNoAnswer(error)) return before.identity
       throw error
     }
   }
@@ -112,8 +113,13 @@ export class IdentityCache<T> {
     this.#known.delete(id)
   }
 
-  clear(): void {
+  /** Other valid identities stay cached: during a partition they may not be readable again. */
+  invalidate(isAffected: (identity: T) => boolean): void {
+    const previous = [...this.#known.entries()].reverse()
     this.#known = emptyCache()
+    for (const [id, cached] of previous) {
+      if (cached.identity !== undefined && !isAffected(cached.identity)) this.#known.set(id, cached)
+    }
   }
 }
 

@@ -54,7 +54,7 @@ const cookiePattern = /^[A-Za-z0-9_-]{43}$/
 export function openSessions(options: SessionsOptions): Sessions {
   const { objects, accounts, clock, random } = options
   const known = new IdentityCache<Identity>(clock)
-  accounts.onChange(() => known.clear())
+  accounts.onChange((name) => known.invalidate(({ account }) => account.name === name))
 
   return {
     async start(account, { agent }) {

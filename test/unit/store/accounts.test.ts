@@ -379,6 +379,16 @@ describe('a session', () => {
     expect(await refusal(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
   })
 
+  test('stays valid in an outage after another account has changed', async () => {
+    const token = await start()
+    await blog.sessions.authenticate(token)
+    await blog.authors.add({ name: 'newcomer', role: 'author' }, 'ana')
+    const error = new OperationError('BLOG_UNAVAILABLE', 'no node responds')
+    riak.faults.inject({ call: 'get', times: Infinity }, { kind: 'fail', error })
+    clock.advance(tokenCacheMs)
+    expect(await blog.sessions.authenticate(token)).toMatchObject({ account: { name: 'ana' } })
+  })
+
   test('that cannot be found while a node is away is not signed out', async () => {
     const token = await start()
     const cluster = await blogOn(riak, { clock, passwords, isSingleNode: false })
