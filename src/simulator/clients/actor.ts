@@ -15,6 +15,9 @@ import { Client, type HttpRequest, type HttpResponse } from './client.ts'
 /** How long nodes and servers may take to notice a change of connectivity. A request may time out meanwhile. */
 const failureDetectionMs = 15_000
 
+/** Part of the error message for an object that no reachable node has. */
+export const mayExist = 'was not found, but may exist'
+
 export interface ActorOptions {
   readonly world: World
   readonly step: Step
@@ -87,9 +90,10 @@ export class Actor extends Client {
 
   #mayBeUnavailable(server: BlogServer, startMs: number, response: HttpResponse): boolean {
     // A server cannot accept credentials that it has never seen and cannot read.
-    const isUnverified = /\bthe (?:token|session|account)\b/i.test(response.text)
+    const isUnverified =
+      server.hasRestarted && /\bthe (?:token|session|account)\b/i.test(response.text)
     const isDetected = startMs - this.world.disruptedAtMs >= failureDetectionMs
-    const dependsOnAbsence = response.text.includes('BLOG_UNSETTLED')
+    const dependsOnAbsence = response.text.includes(mayExist)
     return isUnverified || (!isDetected && !dependsOnAbsence) || !this.world.reachesNode(server)
   }
 

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import type { Actor } from '../clients/actor.ts'
+import { mayExist, type Actor } from '../clients/actor.ts'
 import { createPostRequest, postSchema, savePostRequest, type PostFields } from '../clients/api.ts'
 import type { Client } from '../clients/client.ts'
 import { initialBody, paragraphCount } from '../model/text.ts'
@@ -61,6 +61,8 @@ export const apps: Workload = defineWorkload(weights, async ({ client, token }) 
     }
     await actor.send(model.recordSave(actor.label, base, change), request, {
       what: 'a Micropub update',
+      // The request names no base revision, which is inferred from the post and the token's record.
+      mayReject: ({ status, text }) => status === 503 && text.includes(mayExist),
     })
   }
 

@@ -18,6 +18,8 @@ export interface ServerOptions extends Pick<BlogPorts, 'nodes' | 'services'> {
 export class BlogServer {
   readonly host: Host
   readonly nodes: readonly string[]
+  /** A restart empties its caches. */
+  hasRestarted = false
   readonly #options: ServerOptions
   readonly #files = new Map<string, Uint8Array>()
   #current: (BlogProcess & { readonly owner: Process }) | undefined
@@ -31,6 +33,7 @@ export class BlogServer {
   /** Does nothing if the server is running. */
   async start(): Promise<void> {
     if (this.host.isRunning) return
+    this.hasRestarted = this.#current !== undefined
     const owner = this.host.spawn()
     const started = await startBlogProcess({
       ...this.#options,
