@@ -173,7 +173,7 @@ export class OpenText {
 
   #ask<T>(post: MergedPost, report: Report | undefined, make: () => T): Promise<T> {
     const isFresh = this.#core.clock.monotonicMs() - this.#readAtMs < readEveryMs
-    const isKnown = isFresh && post.post.revision === this.#post.post.revision
+    const isKnown = isFresh && post.forAuthors.revision === this.#post.forAuthors.revision
     this.#post = post
     return new Promise((resolve, fail) => {
       if (isKnown && !this.#isBusy && report?.shared.typed === undefined) return resolve(make())
@@ -328,7 +328,7 @@ export class OpenText {
     const news = { stamp, isFull: false, isSaved: this.#isSaved }
     const start = shared.joining && this.#saves.startOf(was, shared.joining)
     if (shared.joining !== undefined && start === undefined) return news
-    const { revision } = this.#post.post
+    const { revision } = this.#post.forAuthors
     const { heads } = this.#post.view
     const isIncluded = this.#saves.includes([...was, ...heads])
     // This server's copy of the post may be older than the window's.
@@ -343,7 +343,7 @@ export class OpenText {
       ...(shared.stamp === stamp
         ? {}
         : { change: { update: lacking(), snapshot: asBase64(state) } }),
-      ...(isDue ? { basis: { post: this.#post.post, isIncluded } } : {}),
+      ...(isDue ? { basis: { post: this.#post.forAuthors, isIncluded } } : {}),
       ...(start === undefined ? {} : { start }),
     }
   }

@@ -224,7 +224,7 @@ export function openTogether(options: TogetherOptions): StoredTogether {
       const others = openIn(room).flatMap(([window, { account, text: id, caret }]) =>
         window === report.window ? [] : [{ window, account, text: id, caret }],
       )
-      return { post: post.post, others, offer, shared: news }
+      return { post: post.forAuthors, others, offer, shared: news }
     },
 
     async aboutSave(postId, mark, was) {
