@@ -5,6 +5,7 @@
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
+import { hashId } from '../../../buckets/canonical-json.ts'
 import { textSet, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
@@ -23,6 +24,8 @@ export async function writeTombstones(
   { id, atMs, identities }: ErasureValue,
 ): Promise<number> {
   const optOut = { clock: atMs, by: byErasure }
+  // Attempts that have seen different opt-outs need different ids, or reversing one attempt would reverse what the other replaced.
+  const nonce = (seen: object | undefined): string => hashId([id, seen ?? null]).slice(0, 12)
   let written = 0
   for (const identity of identities) {
     written += await replace(core, subscribers, subscriberObject(identity), (known) => {
@@ -35,7 +38,7 @@ export async function writeTombstones(
         subscription: writeRetractable<Register<Subscription>>(
           known?.subscription,
           { ...optOut, value: 'left' },
-          id,
+          nonce(known?.subscription),
         ),
         erasures: textSet([...(known?.erasures ?? []), id]),
       }
@@ -47,7 +50,7 @@ export async function writeTombstones(
       }
       return {
         schema: 1 as const,
-        wants: writeRetractable(known?.wants, { ...optOut, value: false }, id),
+        wants: writeRetractable(known?.wants, { ...optOut, value: false }, nonce(known?.wants)),
         erasures: textSet([...(known?.erasures ?? []), id]),
       }
     })
