@@ -249,14 +249,19 @@ async function findFirstTry(
 ): Promise<string> {
   if (knows(value, revision.id) !== undefined) return revision.id
   const roots = [...value.heads, ...value.ancestors].filter((each) => each.parents.length === 0)
+  let hasOtherCreate = false
   for (const root of roots) {
     const head = value.heads.find((each) => each.id === root.id)
     const stored =
       head !== undefined && !isReference(head) ? head : await history.revision(value.id, root.id)
     if (stored === undefined) {
       await cluster.assertAbsent(`revision ${root.id}`)
+      hasOtherCreate = true
       continue
     }
+    // A deferred save has no parents either.
+    if (stored.fields.deferred !== undefined) continue
+    hasOtherCreate = true
     // If the server set the publication date, the date of the first try is used for the comparison.
     const dated = makeRevision({
       ...revision,
@@ -265,8 +270,8 @@ async function findFirstTry(
     const isDatedByUs = isNow(revision.fields.publishedAt, revision.savedAtMs)
     if (isDatedByUs && dated.id === stored.id) return stored.id
   }
-  // The post was created so long ago that it no longer remembers its first revision.
-  if (roots.length === 0) return revision.id
+  // The first revision is on the other side of a partition, or so old that the post no longer lists it.
+  if (!hasOtherCreate) return revision.id
   throw new OperationError(
     'BLOG_KEY_REUSED',
     `post ${value.id} exists already, made by a different request of the same key`,
