@@ -125,7 +125,7 @@ interface Now {
 
 /**
  * Adds an autosaved version in the place of those that the same browser window sent before. One that is
- * known, or was replaced already, changes nothing.
+ * known, or was replaced already, is not added.
  *
  * @param save.id - drawn by the browser window; absent: the hash of the content.
  * @param save.keeps - replaced versions that are kept among the older texts.
@@ -212,10 +212,15 @@ function join(
   others: readonly DraftVersion[] = [],
 ): DraftValue {
   if (before === undefined) return { schema: 1, ...of, heads: [version], ancestors: [] }
-  const isKnown = [...before.heads, ...before.ancestors].some(
-    ({ id, parents }) => id === version.id || parents.includes(version.id),
-  )
+  const known = [...before.heads, ...before.ancestors]
+  const isKnown = known.some(({ id }) => id === version.id)
   if (isKnown || before.replaced?.[fingerprint(version.id)] !== undefined) return before
+  if (known.some(({ parents }) => parents.includes(version.id))) {
+    // It was replaced or discarded before it arrived, but it still replaces its own parents.
+    const isProven = (id: string): boolean => known.some(({ parents }) => parents.includes(id))
+    if (version.parents.every(isProven)) return before
+    return mergeDrafts(before, { schema: 1, ...of, heads: [version, ...others], ancestors: [] })
+  }
   // Keep only one head without text; it remembers all removed versions.
   const empty = before.heads.filter(({ isSettled }) => isSettled === true).map(({ id }) => id)
   const joined = (gone: readonly string[]): DraftValue => {

@@ -35,6 +35,11 @@ test('a discarded autosave does not return through a delayed request', () => {
   expect(unsavedTexts(type(discarded, 2))).toEqual([])
 })
 
+test('a discard that overtakes its autosave also removes the version before that', () => {
+  const early = settleDraft(of, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
+  expect(unsavedTexts(type(early, 2))).toEqual([])
+})
+
 test('discarding an autosave keeps that of another tab', () => {
   expect(unsavedTexts(mergeDrafts(discarded, otherTab))).toMatchObject([{ id: id(500) }])
 })
