@@ -8,7 +8,7 @@
 import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
 import { accessesPerUseMax } from '../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, RevisionView } from '../../../store/blog/blog.ts'
 import { isEditable, listAccesses, type Access, type AppVisit } from '../common/accesses.ts'
 import { walkHistory } from '../common/history.ts'
 import { derivesFrom, findAddedTokens } from './text-evidence.ts'
@@ -130,9 +130,9 @@ function mayLackBase(
   return isFull || holder.mayMissAccesses === true
 }
 
-/** Whether the submitted body lacks most of what one of the last saves before the base has added. */
+/** Whether the submitted body lacks any word that one of the last saves before the base has added. */
 async function dropsRecentEdit(
-  { web }: AppVisit,
+  { web, holder }: AppVisit,
   post: PostView,
   { revision, fields }: Candidate,
   change: Change,
@@ -141,15 +141,23 @@ async function dropsRecentEdit(
   const dropped = findAddedTokens(fields.body, linefeeds(change(fields).body ?? fields.body))
   if (dropped.size === 0) return false
   const history = await walkHistory(web.blog.posts, post.id, [revision], { limit: ancestorsMax })
+  // An earlier doubtful save has no parent to compare with, so it may have added anything.
+  const isOwnRoot = (saved?: RevisionView): boolean =>
+    saved?.parents.length === 0 && saved.by === holder.name
+  if ([...history.values()].some(isOwnRoot)) {
+    const merged = await walkHistory(web.blog.posts, post.id, [post.revision], {
+      limit: ancestorsMax,
+    })
+    if ([...merged.values()].filter((saved) => (saved?.parents.length ?? 0) === 0).length > 1)
+      return true
+  }
   return [...history.values()].some((saved) =>
     saved?.parents.some((id) => {
       const parent = history.get(id)
       // An unavailable revision may have added anything.
       if (parent === undefined) return history.size <= ancestorsMax
       const added = [...findAddedTokens(saved.fields.body, parent.fields.body)]
-      return (
-        added.length > 0 && 2 * added.filter((token) => dropped.has(token)).length >= added.length
-      )
+      return added.some((token) => dropped.has(token))
     }),
   )
 }
