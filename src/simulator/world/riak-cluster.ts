@@ -96,11 +96,14 @@ export class RiakCluster {
     return true
   }
 
-  async stageJoin(): Promise<ClusterNode> {
-    const node = await this.#addNode()
-    const result = await node.riak?.membership.join({ host: 'n0', port: peerPort })
-    if (result !== 'done') this.#retire(node)
-    return node
+  async stageJoin(): Promise<void> {
+    await this.#join(await this.#addNode())
+  }
+
+  /** Does nothing if the node is a member already. */
+  async #join({ riak }: ClusterNode): Promise<void> {
+    if (riak?.membership.state().members.size === 1)
+      await riak.membership.join({ host: 'n0', port: peerPort })
   }
 
   async stageLeave({ host }: ClusterNode): Promise<void> {
@@ -117,6 +120,8 @@ export class RiakCluster {
   /** Commits staged changes and waits until every partition is with its new owner. */
   async finishTransfers(): Promise<void> {
     for (;;) {
+      // A fault may have interrupted a join.
+      for (const node of this.members.slice(1)) await this.#join(node)
       await this.commit()
       const { transfers, members } = this.#claimant().membership.state()
       const isStable = [...members.values()].every(({ status }) => /^(?:in)?valid$/.test(status))
