@@ -172,6 +172,8 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
 
 /** Subscribers by their state, the newest first. */
 export const subscriberField = 'subscriber_bin'
+/** The state under which a write is indexed that did not find the subscriber, and so has no email address. */
+export const partialState = 'partial'
 /** Subscribers by what is to be done for them, and a time. */
 export const letterField = 'letter_bin'
 /** Active subscribers by the ids of the posts that they have missed. */
@@ -187,7 +189,9 @@ export const isFrequency = (state: string | undefined): state is Frequency =>
   state === 'each' || state === 'weekly'
 
 function indexTerms(value: SubscriberValue): ReturnType<Bucket<SubscriberValue>['indexes']> {
-  if (value.email === '') return []
+  if (isErasedSubscriber(value)) return []
+  if (value.email === '')
+    return [{ field: subscriberField, value: newestFirst(partialState, 0, '') }]
   const state = subscriptionState(value)
   const againMs = value.delivery?.value.againMs ?? null
   const dueMs = value.question?.value.dueMs ?? null

@@ -154,6 +154,7 @@ export function assembleBlog(options: BlogOptions): Blog {
 
   const accounts = new AccountSource(core)
   const media = openMedia(core)
+  const subscribers = openSubscribers(core)
   const settings = openSite({ ...core, isSingleNode, emit })
   const views = openViews(core, settings.settings)
 
@@ -196,6 +197,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     centres,
     settle,
     eraseAgain: (pace) => erasures.keep(pace),
+    reconcileSubscribers: (pace) => subscribers.reconcile(pace),
   })
 
   const changes = openChangeFeed({
@@ -301,7 +303,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     keeper,
     mailing,
     answers,
-    subscribers: openSubscribers(core),
+    subscribers,
     newsletter,
     ring,
     mentions: openSentMentions(core),

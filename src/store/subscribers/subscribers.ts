@@ -14,6 +14,7 @@ import {
   isFrequency,
   letterField,
   missedField,
+  partialState,
   questionsMax,
   subscriberField,
   subscriberObject,
@@ -25,6 +26,7 @@ import {
   type Subscription,
 } from '../../../buckets/sites/subscriber.ts'
 import { ahead, Listeners, retryWhileBusy } from '../../kernel/async.ts'
+import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
@@ -54,7 +56,12 @@ type Change = (
   register: <T>(value: T, by?: string) => Register<T>,
 ) => Partial<SubscriberValue> | undefined
 
-export function openSubscribers(core: StoreCore): Subscribers {
+export interface StoredSubscribers extends Subscribers {
+  /** Rewrites subscribers whose siblings are indexed under different states, which makes lists and counts wrong. */
+  reconcile(pace: Pace): Promise<void>
+}
+
+export function openSubscribers(core: StoreCore): StoredSubscribers {
   const { riak, site, clock, random, cluster, objects, queue } = core
   const listeners = new Listeners()
 
@@ -280,6 +287,16 @@ export function openSubscribers(core: StoreCore): Subscribers {
         }
       }
       return { count: readers.size, isMore: false }
+    },
+
+    async reconcile(pace) {
+      const indexed = new Set<string>()
+      for (const state of [partialState, 'unconfirmed', 'each', 'weekly', 'left', 'dropped']) {
+        for await (const reader of readersIn(subscriberField, rangeOf(state))) {
+          if (indexed.has(reader)) await pace(() => change(reader, 'skip', () => ({})))
+          indexed.add(reader)
+        }
+      }
     },
 
     async forgetUnconfirmed() {

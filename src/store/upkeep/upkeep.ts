@@ -45,6 +45,7 @@ export interface UpkeepOptions extends StoreCore, Lists {
   readonly settle: () => Promise<void>
   /** Erases again what an old disk has brought back. @returns how many objects were written. */
   readonly eraseAgain: (pace: Pace) => Promise<number>
+  readonly reconcileSubscribers: (pace: Pace) => Promise<void>
 }
 
 export interface Upkeep {
@@ -85,6 +86,7 @@ export function openUpkeep(options: UpkeepOptions): Upkeep {
       const written = await options.eraseAgain(pace)
       if (written > 0)
         log.write('warn', 'erased data had come back and is erased again', { written })
+      await options.reconcileSubscribers(pace)
       return verifyIndexes(indexes, quiet, pace)
     },
     heal: async (pace) => (await rebuildIndexes(indexes, quiet, pace)).written,
