@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+
+import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { readerObject, readerOf, readers } from '../../../buckets/sites/reader.ts'
+import { KeyedQueue } from '../../../src/kernel/async.ts'
+import { writeTombstones } from '../../../src/store/erasing/person-tombstones.ts'
+import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
+import type { StoreCore } from '../../../src/store/objects/core.ts'
+import { Objects } from '../../../src/store/objects/read-merge-write.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
+import { patientClock } from '../../support/patient-clock.ts'
+
+const reader = readerOf('reader@example.org')
+const erasure = { id: 'erasure', atMs: 4e12, identities: [reader] } as unknown as ErasureValue
+
+/** One side of a partition, with a store of its own. */
+async function openSide() {
+  const [riak, clock] = [memoryRiak(), patientClock()]
+  const { answers, site } = await blogOn(riak)
+  const cluster = new ClusterState({ riak, clock, isSingleNode: true })
+  const objects = new Objects({ riak, site, clock, cluster, log: recordingLog() })
+  return {
+    answers,
+    erase: () => writeTombstones({ objects, queue: new KeyedQueue() } as StoreCore, erasure),
+    read: async () => (await objects.read(readers, readerObject(reader), 'edit'))!.value!,
+  }
+}
+
+test('opting in after an erasure does not reverse an opt-out that the same erasure replaced elsewhere', async () => {
+  const [a, b] = [await openSide(), await openSide()]
+  await a.erase()
+  await a.answers.choose(reader, 'mail', undefined)
+  await b.answers.choose(reader, 'none', undefined)
+  await b.erase()
+  expect(readers.merge(await a.read(), await b.read()).wants?.value).toBe(false)
+})
