@@ -24,6 +24,31 @@ function chooseOperations(choose: Choices, workload: string): readonly string[] 
   return operations.length > 0 ? operations : chooseOperations(choose, workload)
 }
 
+/**
+ * Turns a third of the requests into rivals of the step before them: another operation of its workload, on another server.
+ * An operation's first choice is its target, so sharing the seed aims both at the same post, comment or account.
+ */
+function withRaces(
+  steps: readonly Step[],
+  choose: Choices,
+  requests: readonly string[],
+  servers: number,
+): readonly Step[] {
+  const result: Step[] = []
+  for (const step of steps) {
+    const previous = result.at(-1) ?? step
+    const workload = previous.operation.replace(/\w+$/, '')
+    const rivals = requests.filter(
+      (each) => each.startsWith(workload) && each !== previous.operation,
+    )
+    if (rivals.length > 0 && requests.includes(step.operation) && choose.oneIn(3)) {
+      const server = (previous.server + 1) % servers
+      result.push({ ...step, operation: choose.one(rivals), server, seed: previous.seed })
+    } else result.push(step)
+  }
+  return result
+}
+
 export function generatePlan(seed: number): Plan {
   const choose = new Choices(~seed)
   const nodes = choose.one([3, 4, 5, 5])
@@ -72,6 +97,6 @@ export function generatePlan(seed: number): Plan {
     ringSize: choose.one([8, 8, 16]),
     workloads: [...chosen, 'maintenance', 'faults'],
     runsUntilSettled: choose.oneIn(chosen.includes('deliveries') ? 2 : 20),
-    steps,
+    steps: choose.oneIn(2) ? withRaces(steps, choose, requests, servers) : steps,
   }
 }

@@ -94,11 +94,15 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
   const [password] = valid
   // After two concurrent changes neither password works, since either author may have been an intruder.
   const mayBeLocked = history.retractions('initial password works').length > 1
-  const isOpen = mayBeLocked
-    ? (await observer.store(({ authors }) => authors.read(name)))?.role !== 'none'
-    : password !== undefined
-  report.requireAspect(account, 'account is open', isOpen)
-  if (password !== undefined) {
+  if (password === undefined) {
+    const role = mayBeLocked
+      ? (await observer.store(({ authors }) => authors.read(name)))?.role
+      : 'none'
+    report.requireAspect(account, 'account is open', role !== 'none')
+    if (role !== 'none')
+      report.requireAspect(account, 'account is an administrator', role === 'admin')
+  } else {
+    report.requireAspect(account, 'account is open', true)
     const { cookies } = (await observer.request(signInRequest(name, password))).assertSuccess()
     report.require(await isSignedIn(cookies), 'convergence', 'a new session works', name)
     report.requireAspect(account, 'initial password works', password === initialPassword)
@@ -202,11 +206,11 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       ),
       promote: administer(
         { do: 'role', role: 'admin' },
-        { restores: ['account is open', 'account is an administrator'] },
+        { restores: ['account is an administrator'] },
       ),
       demote: administer(
         { do: 'role', role: 'author' },
-        { restores: ['account is open'], retracts: ['account is an administrator'] },
+        { retracts: ['account is an administrator'] },
       ),
       close: administer(
         { do: 'close' },
