@@ -59,11 +59,14 @@ export function openAuthors(options: AuthorsOptions): Authors {
     )
     return value && showAuthor(value)
   }
-  const giveRole = (name: string, value: Role | 'none', by: string) =>
-    update(name, (account, clockOf, id) => ({
-      ...withGeneration(account, { value: id, clock: clockOf, by }),
-      role: writeRetractable(account.role, { value, clock: clockOf, by }, id),
-    }))
+  const giveRole = (name: string, value: Role | 'none', by: string, reopen = true) =>
+    update(name, (account, clockOf, id) => {
+      if (!reopen && account.role.value === 'none') return account
+      return {
+        ...withGeneration(account, { value: id, clock: clockOf, by }),
+        role: writeRetractable(account.role, { value, clock: clockOf, by }, id),
+      }
+    })
 
   return {
     add: (input, by) => addAccount(options, input, by),
@@ -115,11 +118,11 @@ export function openAuthors(options: AuthorsOptions): Authors {
       })
     },
 
-    async setRole(name, role, by) {
+    async setRole(name, role, by, { reopen } = {}) {
       const issues = new Issues()
       issues.choice('role', role, roles)
       issues.throwIfAny()
-      return giveRole(name, role, by)
+      return giveRole(name, role, by, reopen)
     },
 
     close: (name, by) => giveRole(name, 'none', by),

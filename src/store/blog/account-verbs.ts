@@ -101,7 +101,13 @@ export interface Authors {
   change(name: string, profile: Partial<AuthorProfile>, by: string): Promise<AuthorView | undefined>
   /** Ends every session of the account, as `setRole` and `close` do. @throws InvalidInputError */
   setPassword(name: string, password: string, by: string): Promise<AuthorView | undefined>
-  setRole(name: string, role: Role, by: string): Promise<AuthorView | undefined>
+  /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
+  setRole(
+    name: string,
+    role: Role,
+    by: string,
+    options?: { readonly reopen?: boolean },
+  ): Promise<AuthorView | undefined>
   close(name: string, by: string): Promise<AuthorView | undefined>
 }
 

@@ -130,3 +130,13 @@ test('a passkey can be removed through a server that has not received it yet', a
   await heal()
   expect(await passkeyIds(a)).toEqual([])
 })
+
+test('a role change queued behind a close does not reopen the account unless it may', async () => {
+  const { a } = await setUp(0)
+  const [, changed] = await Promise.all([
+    a.authors.close('ana', 'mo'),
+    a.authors.setRole('ana', 'editor', 'mo', { reopen: false }),
+  ])
+  expect(changed?.role).toBe('none')
+  expect((await a.authors.setRole('ana', 'editor', 'mo'))?.role).toBe('editor')
+})

@@ -218,12 +218,13 @@ export async function act(visit: AdminForm): Promise<Response> {
   const account = await authors.read(name)
   if (account === undefined) return show(visit, { refusal: fill(words.noAccount, { name }) })
   if (account.name === signedIn.name) return show(visit, { refusal: words.ownAccount })
-  // Closed accounts have no role form, so the page is stale and must not reopen the account.
-  if (what === 'role' && account.role === 'none') return show(visit, { refusal: words.pageChanged })
   const by = signedIn.name
   if (what === 'link') return show(visit, { link: linkFor(visit, account) })
-  if (what === 'role' && isRole(role)) await authors.setRole(account.name, role, by)
-  else if (what === 'end') await sessions.endAll(account.name, by)
+  if (what === 'role' && isRole(role)) {
+    // Closed accounts have no role form, so whoever submits one has not seen the account close.
+    const changed = await authors.setRole(account.name, role, by, { reopen: false })
+    if (changed?.role === 'none') return show(visit, { refusal: words.pageChanged })
+  } else if (what === 'end') await sessions.endAll(account.name, by)
   else if (what === 'close') await authors.close(account.name, by)
   else return show(visit, { refusal: what === 'role' ? words.chooseRole : words.pageChanged })
   return visit.c.redirect(withQuery(path, { done: what, name: account.name }), 303)
