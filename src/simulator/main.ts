@@ -53,7 +53,9 @@ async function shrinkFailure(plan: Plan, rule: string): Promise<Plan> {
     (await simulate(candidate, options)).violations.some((each) => each.rule === rule)
   // Stopping at the first violation is several times faster, but can end in a plan that merely converges late.
   const quick = await shrink(plan, fails({ stopAt: rule }))
-  return (await fails({})(quick)) ? quick : shrink(plan, fails({}))
+  const shrunk = (await fails({})(quick)) ? quick : await shrink(plan, fails({}))
+  // Without the tag catalog that `maintenance` creates, the final index rebuild needs a settled cluster.
+  return shrunk.workloads.includes('maintenance') ? shrunk : { ...shrunk, runsUntilSettled: true }
 }
 
 interface Options extends RunOptions {
