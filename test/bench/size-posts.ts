@@ -63,6 +63,7 @@ export function* sizePosts(count: number): Generator<SourcePost> {
 export function itemOf(post: SourcePost): SourceItem {
   return {
     post,
+    original: { text: post.body, syntax: 'markdown', fields: [] },
     resolveFiles: () => Promise.resolve({ body: post.body, files: [], notes: [] }),
   }
 }

@@ -23,7 +23,7 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
   const folder = freshFolder('judges')
   const env = { RINGPOST_DATA: join(folder.path, 'data') }
   const port = await freePort()
-  const served = runToEnd(['import', source], env).then(({ code, output }) => {
+  const served = runToEnd(['import', '--skip-check', source], env).then(({ code, output }) => {
     if (code !== 0) throw new Error(`the import ended with ${code}: ${output}`)
     return serve({ ...env, PORT: String(port) })
   })

@@ -95,12 +95,13 @@ test('accounts obey the merge laws after changes of role and credentials', () =>
     email: empty,
     url: empty,
   }
+  const roles: AuthorValue['role']['value'][] = ['admin', 'none']
   checkLaws(authors, fc.constant(account), [
     (value, clock, id) => withGeneration(value, { value: id, clock, by: 'ana' }),
     (value, clock, id) => withEmail(value, { value: id, clock, by: 'ana' }, id),
     (value, clock, id) => withPassword(value, { value: id, clock, by: 'ana' }, id),
     (value, clock, id) => withPassword(value, { value: id, clock, by: 'operator' }, id),
-    ...(['admin', 'none'] as const).map((role): Write<AuthorValue> => (value, clock, id) => ({
+    ...roles.map((role): Write<AuthorValue> => (value, clock, id) => ({
       ...value,
       role: writeRetractable(value.role, { value: role, clock, by: 'mo' }, id),
     })),
