@@ -30,7 +30,17 @@ const mayImport = {
   'src/import': ['src/kernel', 'src/store', 'src/export', 'buckets'],
   // It knows nothing of the blog, and can be packed without it.
   'src/embedded': ['src/kernel', 'src/wire', 'src/runtime', 'src/terminal'],
+  'src/bootstrap': [
+    ...['src/kernel', 'src/runtime', 'src/terminal', 'src/riak', 'src/store', 'src/search'],
+    ...['src/mail', 'src/http'],
+  ],
+  'src/server': [
+    ...['src/kernel', 'src/runtime', 'src/terminal', 'src/store', 'src/search', 'src/spam'],
+    ...['src/mail', 'src/http', 'src/export', 'src/import', 'src/bootstrap', 'buckets'],
+  ],
   'src/commands': [
+    'src/bootstrap',
+    'src/server',
     'src/kernel',
     'src/runtime',
     'src/terminal',
@@ -49,9 +59,12 @@ const mayImport = {
   // It assembles servers and nodes on its own ports. No layer imports it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
-    ...['src/mail', 'src/http', 'src/embedded', 'src/commands', 'buckets'],
+    ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
+    ...['src/commands', 'buckets'],
   ],
 }
+/** The folders of `src/http` that pages, feeds and routes build on. */
+const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']
 /** Folders within a layer, lowest first, and the only neighbours that each may import. */
 const folders = {
   'src/store/blog': [],
@@ -87,20 +100,34 @@ const folders = {
   'src/http/locales': [],
   'src/http/words': ['locales'],
   'src/http/metadata': [],
-  'src/http/markdown': ['request', 'metadata'],
+  'src/http/markdown': ['request', 'words', 'metadata'],
   'src/http/cache': ['request'],
   'src/http/files': ['request', 'metadata', 'markdown'],
-  'src/http/common': ['request', 'words', 'cache', 'markdown', 'files'],
-  'src/http/views': ['cache', 'common'],
-  'src/http/comments': ['request', 'words', 'markdown', 'common'],
-  'src/http/pages': ['request', 'words', 'markdown', 'cache', 'common', 'comments'],
-  'src/http/feeds': ['words', 'markdown', 'cache', 'common', 'comments', 'pages'],
-  'src/http/routes': ['request', 'words', 'cache', 'files', 'common', 'comments', 'pages', 'feeds'],
-  'src/http/admin': ['request', 'words', 'markdown', 'files', 'common', 'comments', 'pages'],
-  'src/http/subscribers': ['words', 'markdown', 'common', 'comments', 'pages'],
-  'src/http/apps': ['request', 'markdown', 'files', 'common', 'comments', 'admin'],
+  'src/http/urls': [],
+  'src/http/themes': ['files', 'request'],
+  'src/http/content-types': [],
+  'src/http/page-data': ['markdown', 'urls', 'words'],
+  'src/http/context': ['cache', 'files', 'markdown', 'page-data', 'urls'],
+  'src/http/queries': ['context', 'page-data', 'urls'],
+  'src/http/views': ['cache', ...pageSupport],
+  'src/http/comments': ['request', 'words', 'markdown', ...pageSupport],
+  'src/http/pages': ['request', 'words', 'markdown', 'cache', ...pageSupport, 'comments'],
+  'src/http/feeds': ['words', 'markdown', 'cache', ...pageSupport, 'comments', 'pages'],
+  'src/http/routes': [
+    'request',
+    'words',
+    'cache',
+    'files',
+    ...pageSupport,
+    'comments',
+    'pages',
+    'feeds',
+  ],
+  'src/http/admin': ['request', 'words', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
+  'src/http/subscribers': ['words', 'markdown', ...pageSupport, 'comments', 'pages'],
+  'src/http/apps': ['request', 'markdown', 'files', ...pageSupport, 'comments', 'admin'],
   'src/http/api': [
-    ...['request', 'markdown', 'cache', 'files', 'common', 'comments', 'pages', 'admin'],
+    ...['request', 'markdown', 'cache', 'files', ...pageSupport, 'comments', 'pages', 'admin'],
   ],
 
   'src/http/apps/common': [],
@@ -189,10 +216,8 @@ const folders = {
   'src/simulator/clients': ['world', 'model'],
   'src/simulator/workloads': ['world', 'model', 'clients'],
 
-  'src/commands/machine': [],
-  'src/commands/store': ['machine'],
-  'src/commands/server': ['machine'],
-  'src/commands/checks': ['machine'],
+  'src/commands/store': [],
+  'src/commands/checks': [],
 }
 /** What the other layers may import of one. */
 const doors = {
@@ -219,8 +244,8 @@ const doors = {
 }
 /** The only layer that may import each package. */
 const packageHome = {
-  hono: '^src/(http|commands)/',
-  '@hono/node-server': '^src/commands/',
+  hono: '^src/(http|server)/',
+  '@hono/node-server': '^src/server/',
   'basho-riak-client': '^src/riak/',
   protobufjs: '^src/wire/',
   'classic-level': '^src/runtime/',
@@ -279,8 +304,14 @@ module.exports = {
     {
       name: 'the folder of one bucket never imports that of another',
       severity: 'error',
-      from: { path: '^buckets/([^/]+)/' },
+      from: { path: '^buckets/([^/]+)/', pathNot: '^buckets/imports/' },
       to: { path: '^buckets/[^/]+/', pathNot: '^buckets/($1|text)/' },
+    },
+    {
+      name: 'the import log imports only the site settings, which it stores for undo',
+      severity: 'error',
+      from: { path: '^buckets/imports/' },
+      to: { path: '^buckets/[^/]+/', pathNot: '^buckets/(imports|sites)/' },
     },
     {
       name: 'the node itself gets clock, disk and network as ports',

@@ -163,7 +163,7 @@ export interface PostFields extends TextFields, Flags {
   readonly feedId?: string
   /** When it was last changed before an import brought it. Absent: somebody has changed it here. */
   readonly revisedAt?: string
-  /** Name of a kind with fields of its own (`sites/kinds.ts`), such as `recipe`; absent: none. */
+  /** Name of a kind with fields of its own (`sites/content-types.ts`), such as `recipe`; absent: none. */
   readonly type?: string
   /** What it holds in these fields; absent: nothing. */
   readonly data?: PostData

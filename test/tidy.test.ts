@@ -27,7 +27,7 @@ describe('tidy', () => {
   })
 
   test('only the program itself takes time and random numbers from Node.js', () => {
-    const program = /^src\/(main|runtime\/|commands\/|embedded\/commands\/)/
+    const program = /^src\/(main|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/)/
     const own = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !program.test(file) && own.test(text(file)))).toEqual([])
   })

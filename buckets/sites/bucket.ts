@@ -4,7 +4,7 @@
  *     sites/<site>/settings        SiteValue
  *     sites/<first site>/others    OtherSitesValue
  *
- * Not here: what readers and moderators want by mail (`reader.ts`); views (`views.ts`).
+ * Not here: what readers and moderators want by mail (`../subscribers/reader.ts`); views (`../views/bucket.ts`).
  */
 
 import { z } from 'zod'
@@ -20,8 +20,8 @@ import {
   type Register,
 } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
-import { mergeKinds, storedKindsSchema, type StoredKind } from './kinds.ts'
-import { lookSchema, type Look } from './look.ts'
+import { mergeKinds, storedKindsSchema, type StoredKind } from './content-types.ts'
+import { lookSchema, type Look } from './theme.ts'
 
 export interface SiteLink {
   readonly name: string

@@ -7,9 +7,9 @@ import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './chec
 import { quietLog } from './checks/ask-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { publicUrl } from './machine/environment.ts'
+import { publicUrl } from '../bootstrap/environment.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
-import { openSpamCheck } from './server/site-workers.ts'
+import { openSpamCheck } from '../server/site-workers.ts'
 import { type MailAccount, openMailer } from '../mail/mailer.ts'
 import {
   named,

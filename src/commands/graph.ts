@@ -16,7 +16,7 @@ import {
 } from '../export/graph/graph-export.ts'
 import { blocksOf } from '../export/lines.ts'
 import { counted } from '../kernel/text.ts'
-import { publicUrl } from './machine/environment.ts'
+import { publicUrl } from '../bootstrap/environment.ts'
 import { withBlog, type StoreRequest } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { systemCode } from '../kernel/errors.ts'

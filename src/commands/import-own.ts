@@ -13,7 +13,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { showCounts, showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import type { ImportNews } from './server/imports.ts'
+import type { ImportNews } from '../server/imports.ts'
 import { systemCode } from '../kernel/errors.ts'
 
 export interface ImportRun {

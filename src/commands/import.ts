@@ -26,7 +26,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { showCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import type { ImportNews } from './server/imports.ts'
+import type { ImportNews } from '../server/imports.ts'
 import { importOwn, type ImportRun, storeRefused } from './import-own.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {

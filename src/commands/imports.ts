@@ -3,7 +3,7 @@
 import { undoImport, type Fate } from '../import/run/import-run.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
-import type { ImportNews } from './server/imports.ts'
+import type { ImportNews } from '../server/imports.ts'
 import type { BlogCommand } from './store/open-store.ts'
 
 /** Titles that are named of the posts that go; those that stay are all named. */

@@ -1,9 +1,9 @@
 /** What happens between commander and a command: the environment is read, and the command's code is loaded. */
 
 import type { Command } from 'commander'
-import { mistypedNames, readEnvironment, type Environment } from './machine/environment.ts'
-import type { Machine } from './machine/machine.ts'
-import { tuneV8 } from './machine/tune-v8.ts'
+import { mistypedNames, readEnvironment, type Environment } from '../bootstrap/environment.ts'
+import type { Machine } from '../bootstrap/machine.ts'
+import { tuneV8 } from '../bootstrap/tune-v8.ts'
 import type { StoreRequest, BlogCommand } from './store/open-store.ts'
 import { systemTerminal, type Terminal } from '../terminal/terminal.ts'
 
@@ -22,7 +22,7 @@ export async function open(
   for (const [given, meant] of mistypedNames(process.env)) {
     systemTerminal().tell(`ringpost: ${given} has no effect: the variable is called ${meant}`)
   }
-  const { systemMachine } = await import('./machine/machine.ts')
+  const { systemMachine } = await import('../bootstrap/machine.ts')
   const { usualLogLevel } = await import('../runtime/system-ports.ts')
   const logLevel = environment.logLevel ?? usualLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel) }

@@ -13,7 +13,7 @@ import {
   type NodeOptions,
 } from '../embedded/index.ts'
 import type { ExportFlags } from './export.ts'
-import { readEnvironment } from './machine/environment.ts'
+import { readEnvironment } from '../bootstrap/environment.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
 /** For the commands of embedded nodes: they hold the blog. */

@@ -3,7 +3,7 @@
  * words, rows of keys, dates, and disguised forms of them. It is also given names and addresses of the owner.
  *
  * Its dictionaries take some 60 MB. They are loaded when first needed, in a thread that ends afterwards
- * (`src/commands/machine/machine.ts`).
+ * (`src/bootstrap/machine.ts`).
  *
  * Source: Wheeler, "zxcvbn: Low-Budget Password Strength Estimation", USENIX Security 2016; NIST SP 800-63B §5.1.1.2.
  */

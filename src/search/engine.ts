@@ -4,7 +4,7 @@
  *     put ─▶ too many dead numbers, or a post was erased? ─▶ rewrite the index in steps of `searchSliceMs`. Meanwhile
  *                                      searches use the old index, and further puts and saves wait
  *
- * Runs in a thread of its own (`src/commands/server/search-worker.ts`).
+ * Runs in a thread of its own (`src/server/search-worker.ts`).
  */
 
 import { LRUCache } from 'lru-cache'

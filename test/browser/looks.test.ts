@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { homeNames, presetNames } from '../../buckets/sites/look.ts'
+import { homeNames, presetNames } from '../../buckets/sites/theme.ts'
 import { htmlFaults } from '../support/html-faults.ts'
 import { isWhole } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { presetNames } from '../../buckets/sites/look.ts'
+import { presetNames } from '../../buckets/sites/theme.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
 

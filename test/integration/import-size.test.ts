@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { blogTenant } from '../../src/commands/store/tenant.ts'
 import { startEmbeddedNode, type RunningNode } from '../../src/embedded/commands/embedded-node.ts'
-import { systemMachine } from '../../src/commands/machine/machine.ts'
+import { systemMachine } from '../../src/bootstrap/machine.ts'
 import { importAll } from '../../src/import/run/import-run.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import { interceptRiak } from '../support/intercept-riak.ts'

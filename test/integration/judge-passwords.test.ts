@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { judgePasswords } from '../../src/commands/machine/machine.ts'
+import { judgePasswords } from '../../src/bootstrap/machine.ts'
 import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { realClock } from '../support/real-clock.ts'

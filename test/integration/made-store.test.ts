@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { blogTenant } from '../../src/commands/store/tenant.ts'
 import { startEmbeddedNode, type RunningNode } from '../../src/embedded/commands/embedded-node.ts'
-import { systemMachine } from '../../src/commands/machine/machine.ts'
+import { systemMachine } from '../../src/bootstrap/machine.ts'
 import { decodeObject } from '../../src/embedded/objects/object-codec.ts'
 import { KeyReader } from '../../src/embedded/objects/disk-keys.ts'
 import { importAll } from '../../src/import/run/import-run.ts'

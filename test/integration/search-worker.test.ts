@@ -6,7 +6,7 @@ import { join } from 'node:path'
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { startSearch } from '../../src/commands/server/start-search.ts'
+import { startSearch } from '../../src/server/start-search.ts'
 import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import type { Search } from '../../src/search/search.ts'
 import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'

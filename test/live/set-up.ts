@@ -8,7 +8,7 @@
  */
 
 import type { TestProject } from 'vitest/node'
-import { readEnvironment } from '../../src/commands/machine/environment.ts'
+import { readEnvironment } from '../../src/bootstrap/environment.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { cryptoRandom } from '../../src/runtime/crypto-random.ts'
 import type { LiveCluster } from './cluster.ts'

@@ -97,12 +97,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'A link or form of one site that is used on another of the same server',
     by: 'each site signs with a secret of its own',
     without: 'return secret',
-    test: 'test/unit/commands/sites/apart.test.ts',
+    test: 'test/unit/server/sites/isolation.test.ts',
   },
   'forwarded-hosts': {
     against: 'A page of one site in the cache of another',
     by: '`Host` comes before a forged `X-Forwarded-Host`',
-    test: 'test/unit/commands/sites/host-choice.test.ts',
+    test: 'test/unit/server/sites/host-routing.test.ts',
   },
   'sandbox-of-media': {
     against: 'Media that act in the blog’s name',
@@ -363,28 +363,28 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'A head that never ends (slowloris)',
     by: 'a time for heads',
     without: 'headersTimeout: 0',
-    test: 'test/unit/commands/slow-peers.test.ts',
+    test: 'test/unit/server/slow-clients.test.ts',
   },
   'time-for-bodies': {
     against: 'A body that comes byte by byte',
     by: 'a time for requests',
-    test: 'test/unit/commands/slow-peers.test.ts',
+    test: 'test/unit/server/slow-clients.test.ts',
   },
   'time-for-files': {
     against: 'A file that comes byte by byte',
     by: 'a time for files',
     without: 'requestTimeout: 0',
-    test: 'test/unit/commands/slow-peers.test.ts',
+    test: 'test/unit/server/slow-clients.test.ts',
   },
   'time-for-answers': {
     against: 'An answer that is not taken',
     by: 'a time for silence',
-    test: 'test/unit/commands/slow-peers.test.ts',
+    test: 'test/unit/server/slow-clients.test.ts',
   },
   connections: {
     against: 'More connections than there is memory for',
     by: 'a bound',
-    test: 'test/unit/commands/slow-peers.test.ts',
+    test: 'test/unit/server/slow-clients.test.ts',
   },
   'queries-in-the-log': {
     against: 'Secrets in logs: the query of a request',

@@ -4,7 +4,11 @@
  */
 
 import type { CheckRecord } from '../../buckets/comments/schema.ts'
-import type { ImportState, ClusterReport, ReportedNode } from '../../src/http/common/web.ts'
+import type {
+  ImportState,
+  ClusterReport,
+  ReportedNode,
+} from '../../src/http/context/app-context.ts'
 import { greekSettings } from './admin-states.ts'
 import { memoryRiak } from './open-blog.ts'
 import { sentForm } from './sent-form.ts'

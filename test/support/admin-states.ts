@@ -5,7 +5,7 @@
 
 import { loginTries } from '../../src/http/admin/common/login-limit.ts'
 import { adminRoutes } from '../../src/http/admin/routes.ts'
-import type { SetupOffer } from '../../src/http/common/web.ts'
+import type { SetupOffer } from '../../src/http/context/app-context.ts'
 import { OperationError } from '../../src/kernel/errors.ts'
 import { limits } from '../../src/kernel/limits.ts'
 import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'

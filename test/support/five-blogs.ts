@@ -2,7 +2,7 @@
 
 import sharp from 'sharp'
 
-import type { Look } from '../../buckets/sites/look.ts'
+import type { Look } from '../../buckets/sites/theme.ts'
 import { fillPictureBlog } from './picture-blog.ts'
 import type { TestApp } from './test-app.ts'
 

@@ -1,6 +1,6 @@
 /** A server with several sites on the memory backend, as `ringpost serve` makes them. */
 
-import { openLibrary } from '../../src/commands/server/sites/library.ts'
+import { openLibrary } from '../../src/server/sites/library.ts'
 import { createApp, type BlogApp, type Library } from '../../src/http/app.tsx'
 import type { Clock } from '../../src/kernel/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'

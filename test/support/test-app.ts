@@ -1,7 +1,7 @@
 /** The HTTP side over the real store in memory and a standing clock, as most of its tests want it. */
 
 import type { Log } from '../../src/kernel/ports.ts'
-import type { SetupOffer } from '../../src/http/common/web.ts'
+import type { SetupOffer } from '../../src/http/context/app-context.ts'
 import { createApp, type AppDeps } from '../../src/http/app.tsx'
 import type { Search } from '../../src/search/search.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'

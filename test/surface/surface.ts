@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { schemaVersion } from '../../buckets/bucket.ts'
-import { environmentVariables } from '../../src/commands/machine/environment.ts'
+import { environmentVariables } from '../../src/bootstrap/environment.ts'
 import { diskFormat } from '../../src/embedded/objects/meta-keys.ts'
 import { exportFormat } from '../../src/export/format.ts'
 import { schemaLines } from './api.ts'

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import type { Command } from 'commander'
 import GithubSlugger from 'github-slugger'
 import { describe, expect, test } from 'vitest'
-import { readEnvironment } from '../../src/commands/machine/environment.ts'
+import { readEnvironment } from '../../src/bootstrap/environment.ts'
 import { createProgram } from '../../src/commands/program.ts'
 import { settingNames } from '../../src/store/blog/settings-text.ts'
 

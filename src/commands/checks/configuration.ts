@@ -5,7 +5,7 @@ import { readFile, stat, statfs } from 'node:fs/promises'
 import { dayMs } from '../../kernel/time-zone.ts'
 import { isLoopback } from '../../kernel/text.ts'
 import { assertWritable, writeRefusal, type WriteRefusal } from '../../runtime/open-level.ts'
-import type { Environment } from '../machine/environment.ts'
+import type { Environment } from '../../bootstrap/environment.ts'
 import type { KeyAnswer } from '../../spam/spam-check.ts'
 import { named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 

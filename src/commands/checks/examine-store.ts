@@ -3,8 +3,8 @@
 import { throwLater, waitAtMost } from '../../kernel/async.ts'
 import { StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import { settingFor } from '../../riak/to-store-error.ts'
-import type { Environment } from '../machine/environment.ts'
-import type { Machine } from '../machine/machine.ts'
+import type { Environment } from '../../bootstrap/environment.ts'
+import type { Machine } from '../../bootstrap/machine.ts'
 import {
   checkAdministrators,
   checkAccounts,
@@ -34,7 +34,7 @@ import {
   type Findings,
 } from './finding.ts'
 import { checkRestore } from './restore.ts'
-import { openStateFile } from '../machine/state-file.ts'
+import { openStateFile } from '../../bootstrap/state-file.ts'
 
 /** The longest time for a check of the store. */
 export const checkMs = 10_000

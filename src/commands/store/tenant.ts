@@ -4,7 +4,7 @@ import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { MapInput, Tenant } from '../../embedded/index.ts'
 import { shellWord, shortPath, ownCommand } from '../../terminal/terminal.ts'
-import { markNewStore } from '../machine/first-account.ts'
+import { markNewStore } from '../../bootstrap/first-account.ts'
 import { join } from 'node:path'
 
 export const blogTenant: Tenant = {

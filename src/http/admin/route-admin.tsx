@@ -13,7 +13,7 @@ import type { Hono } from 'hono'
 
 import { InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { errorPage, NotSaved } from '../pages/error-pages.tsx'
 import type { Env } from '../request/env.ts'
 import {

@@ -1,8 +1,8 @@
 /** All pages of `/admin` behind the login, with their roles, in the order of the menu: a new one is added here. */
 
 import { limits } from '../../kernel/limits.ts'
-import { appPaths } from '../common/links.ts'
-import { hasOtherSites } from '../common/crossposts.ts'
+import { appPaths } from '../urls/links.ts'
+import { hasOtherSites } from '../page-data/crossposts.ts'
 import {
   accountPath,
   editorPath,
@@ -20,7 +20,7 @@ import {
 } from './common/addresses.ts'
 import type { Role } from '../../store/blog/blog.ts'
 import type { MenuEntry, AdminVisit, AdminForm } from './common/admin-page.tsx'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { overview } from './overview.tsx'
 import { changeMany } from './editor/many-posts.tsx'
 import { keep } from './editor/typing.tsx'

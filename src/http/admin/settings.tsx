@@ -14,7 +14,7 @@ import {
   showSetting,
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
-import { inItsWords } from '../common/frame.ts'
+import { inItsWords } from '../page-data/layout-data.ts'
 import { hashTag } from '../../kernel/ids.ts'
 import { fillWith } from '../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'

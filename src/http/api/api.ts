@@ -4,7 +4,7 @@ import type { Hono } from 'hono'
 import { etag } from 'hono/etag'
 
 import type { createCommentBudgets } from '../request/sender.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { commentEndpoints } from './comments.ts'
 import { docsPage } from './docs-page.tsx'

@@ -4,7 +4,7 @@ import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
 import { englishPage } from '../admin/common/admin-page.tsx'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import type { ApiDocument, JsonSchema, OperationDocument, ContentDocument } from './openapi.ts'
 

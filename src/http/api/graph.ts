@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { typeKey } from '../../../buckets/relations.ts'
 import { limits } from '../../kernel/limits.ts'
-import { walkGraph } from '../common/graph-walk.ts'
+import { walkGraph } from '../queries/graph-walk.ts'
 import { existing } from '../request/problem.ts'
 import { endpoint, wholeNumber, type Endpoint } from './endpoint.ts'
 import { answers } from './schema-names.ts'

@@ -20,7 +20,7 @@ import type { Relation } from '../../../buckets/relations.ts'
 import { namesOfTags, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { answers, idSchema, nextSchema, optional, takes, timeSchema } from './schema-names.ts'
 
 const status = z.enum(['draft', 'published', 'deleted'])

@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 
-import { kindSchema } from '../../../buckets/sites/kinds.ts'
-import { lookSchema } from '../../../buckets/sites/look.ts'
+import { kindSchema } from '../../../buckets/sites/content-types.ts'
+import { lookSchema } from '../../../buckets/sites/theme.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../store/blog/blog.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { tagAsked } from '../common/links.ts'
+import { tagAsked } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { someOfPosts, unreadSchema } from './post-schemas.ts'
 import { listingQuery, listPosts } from './posts.ts'

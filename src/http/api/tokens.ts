@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { limits } from '../../kernel/limits.ts'
 import type { Scope, TokenInput } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { endpoint, idempotencyKey, type Endpoint } from './endpoint.ts'
 import { answers, takes, timeSchema } from './schema-names.ts'
 

@@ -4,7 +4,7 @@ import { limits } from '../../kernel/limits.ts'
 import { parseUrl, unique, unescapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 import { bareHost } from '../comments/mention.ts'
-import { createLinks, postPath } from '../common/links.ts'
+import { createLinks, postPath } from '../urls/links.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 
 /** @param url - the public address of the blog. */

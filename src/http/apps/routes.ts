@@ -2,8 +2,8 @@
 
 import type { Hono } from 'hono'
 
-import { appPaths as paths } from '../common/links.ts'
-import type { Web } from '../common/web.ts'
+import { appPaths as paths } from '../urls/links.ts'
+import type { Web } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 
 export function routeApps(app: Hono<Env>, web: Web): void {

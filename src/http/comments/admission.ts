@@ -10,7 +10,7 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { PostView, ReadTuning, SiteSettings } from '../../store/blog/blog.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { WebError } from '../request/problem.ts'
 import { isSignedBy, signatureOf } from '../request/security.ts'
 

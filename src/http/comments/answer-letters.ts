@@ -3,7 +3,7 @@
 import { quoted } from '../../kernel/text.ts'
 import type { AnswerLetters } from '../../mail/letters.ts'
 import type { Blog, MailedComment } from '../../store/blog/blog.ts'
-import { commentPath } from '../common/links.ts'
+import { commentPath } from '../urls/links.ts'
 import { speechFor } from '../words/speech.ts'
 import { fill, type Words } from '../words/words.ts'
 import { commenterName } from './comment-list.tsx'

@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
-import { commentAnchor } from '../common/links.ts'
+import { commentAnchor } from '../urls/links.ts'
 import { useWords } from '../words/speech.ts'
 import { fill, fillWith } from '../words/words.ts'
 import { CommentBody } from './comment-list.tsx'

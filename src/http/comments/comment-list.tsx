@@ -7,7 +7,7 @@ import type { CommentView } from '../../store/blog/blog.ts'
 import { webAddress } from '../../kernel/text.ts'
 import { isoSeconds, useDates, useSpeech, useWords } from '../words/speech.ts'
 import { fill, fillWith, type Words } from '../words/words.ts'
-import { commentAnchor, commentPath, editCommentPath, replyPath } from '../common/links.ts'
+import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 
 /** Answers are indented up to this depth. */

@@ -10,7 +10,7 @@
 
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
 
-import { isReader } from '../../../buckets/sites/reader.ts'
+import { isReader } from '../../../buckets/subscribers/reader.ts'
 import { isId } from '../../kernel/ids.ts'
 
 const method = 'aes-256-gcm'

@@ -2,7 +2,7 @@
 
 import type { Page } from '../cache/cached-page.ts'
 import { isoSeconds } from '../words/speech.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { feedPage } from './atom.ts'
 import type { Feed } from './feed-source.ts'
 

@@ -8,7 +8,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
-import { presetNames, type PresetName } from '../../../buckets/sites/look.ts'
+import { presetNames, type PresetName } from '../../../buckets/sites/theme.ts'
 import { assert } from '../../kernel/errors.ts'
 import { hashTag } from '../../kernel/ids.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'

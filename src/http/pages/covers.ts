@@ -2,7 +2,7 @@
 
 import { isListed } from '../../../buckets/post-fields.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
 import { isStoreAway } from '../request/problem.ts'
 

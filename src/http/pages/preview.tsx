@@ -3,9 +3,9 @@
 import type { Child } from 'hono/jsx'
 
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { descriptionIn } from '../common/rendered-words.ts'
+import { descriptionIn } from '../markdown/localize-html.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { htmlPage } from './layout.tsx'
 import { codeScript, PostText, type ShownPost } from './post.tsx'
 

@@ -4,12 +4,17 @@ import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
 import { markOf } from '../../../buckets/media/addresses.ts'
-import { blockNames, ordered, type BlockName, type LookBlock } from '../../../buckets/sites/look.ts'
+import {
+  blockNames,
+  ordered,
+  type BlockName,
+  type LookBlock,
+} from '../../../buckets/sites/theme.ts'
 import { webOrOwnAddress } from '../../kernel/text.ts'
 import type { SiteSettings, TagCount } from '../../store/blog/blog.ts'
-import type { Frame } from '../common/frame.ts'
-import { tagPath } from '../common/links.ts'
-import { inWordsOf } from '../common/rendered-words.ts'
+import type { Frame } from '../page-data/layout-data.ts'
+import { tagPath } from '../urls/links.ts'
+import { inWordsOf } from '../markdown/localize-html.ts'
 import { deepenHeadings, rebase } from '../markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
 import { smallerPath } from '../markdown/picture-set.ts'

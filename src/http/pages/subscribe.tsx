@@ -3,8 +3,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { Page } from '../cache/cached-page.ts'
-import { tagPath } from '../common/links.ts'
-import type { Web } from '../common/web.ts'
+import { tagPath } from '../urls/links.ts'
+import type { Web } from '../context/app-context.ts'
 import { fill, fillWith } from '../words/words.ts'
 import { htmlPage } from './layout.tsx'
 import { SubscribeForm } from './subscription.tsx'

@@ -22,8 +22,8 @@ import {
 } from '../comments/comment-draft.ts'
 import { judgeStamp, keepStamp, commentedPost } from '../comments/admission.ts'
 import { backToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
-import { postPath } from '../common/links.ts'
-import type { Web } from '../common/web.ts'
+import { postPath } from '../urls/links.ts'
+import type { Web } from '../context/app-context.ts'
 import { counted } from '../words/speech.ts'
 import {
   EditForm,

@@ -28,8 +28,8 @@ import {
   signPostId,
   commentedPost,
 } from '../comments/admission.ts'
-import { postPath } from '../common/links.ts'
-import type { Web, Writer } from '../common/web.ts'
+import { postPath } from '../urls/links.ts'
+import type { Web, Writer } from '../context/app-context.ts'
 import { counted } from '../words/speech.ts'
 import type { Words } from '../words/words.ts'
 import { errorPage, NotSaved } from '../pages/error-pages.tsx'

@@ -5,7 +5,7 @@ import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom
 import type { Search } from '../../search/search.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import type { CacheCounts } from '../cache/page-cache.ts'
-import type { ServedSites } from '../common/web.ts'
+import type { ServedSites } from '../context/app-context.ts'
 
 export interface Metrics {
   readonly contentType: string

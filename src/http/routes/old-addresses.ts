@@ -6,7 +6,7 @@
  */
 
 import { isSlug } from '../../../buckets/names.ts'
-import { tagAsked, tagPath } from '../common/links.ts'
+import { tagAsked, tagPath } from '../urls/links.ts'
 
 const usualNames: Readonly<Record<string, readonly string[]>> = {
   // WordPress, Jekyll, Blogger, Movable Type.

@@ -6,7 +6,7 @@ import { acceptedEncodings, matchesNone } from '../request/headers.ts'
 import type { Asset } from '../files/assets.ts'
 import type { Metrics } from './metrics.ts'
 import { mediaPolicy } from '../request/security.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import type { BlogHealth } from '../../store/blog/blog.ts'
 import type { Env } from '../request/env.ts'
 

@@ -7,7 +7,7 @@ import { xmlText } from '../feeds/feed-source.ts'
 import { missingPage } from '../pages/error-pages.tsx'
 import { pagesMax, searchFailed, searchPage } from '../pages/search.tsx'
 import { pageNumber, searchPath, searchWords } from '../cache/page-key.ts'
-import type { Web } from '../common/web.ts'
+import type { Web } from '../context/app-context.ts'
 import { fill } from '../words/words.ts'
 import type { Env } from '../request/env.ts'
 

@@ -7,7 +7,7 @@ import { isbot } from 'isbot'
 
 import type { Views } from '../../store/blog/blog.ts'
 import type { PageServerOptions } from '../cache/serve-page.ts'
-import type { Frames } from '../common/frame.ts'
+import type { Frames } from '../page-data/layout-data.ts'
 
 /** No browser has a longer name. */
 const agentCharsMax = 400

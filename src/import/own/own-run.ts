@@ -12,7 +12,7 @@
  */
 
 import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
-import { subscribersPrefix } from '../../../buckets/sites/subscriber.ts'
+import { subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
 import { ArchiveError } from '../../export/archive.ts'
 import { readRecord, mediaName } from '../../export/format.ts'
 import { bytesOf, linesOf, readSmallFile } from '../../export/lines.ts'

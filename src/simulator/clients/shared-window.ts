@@ -2,7 +2,7 @@
 
 import * as Y from 'yjs'
 
-import { asBase64, bodyIn, bytesIn, newDoc } from '../../../buckets/sites/shared-text.ts'
+import { asBase64, bodyIn, bytesIn, newDoc } from '../../../buckets/collaboration/working-copy.ts'
 import type {
   Blog,
   Meeting,

@@ -1,6 +1,6 @@
 /** Side effects: each published post reaches every subscriber and the site it links to, and each signup gets its email. */
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { createPostRequest } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'

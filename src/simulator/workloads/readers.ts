@@ -1,6 +1,6 @@
 /** Readers subscribe, unsubscribe, comment and are erased, while imports and delivery records write to the same objects. */
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { subscriptionLink } from '../../http/comments/mail-link.ts'
 import type { Actor } from '../clients/actor.ts'
 import { commentsSchema, createPost, eraseRequest } from '../clients/api.ts'

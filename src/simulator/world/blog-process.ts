@@ -8,7 +8,7 @@ import '../../mail/mentions/tell.ts'
 import '../../store/together/erase-writers.ts'
 import '../../store/together/open-text.ts'
 
-import { openMentions } from '../../commands/server/site-workers.ts'
+import { openMentions } from '../../server/site-workers.ts'
 import { homeOf } from '../../commands/store/open-store.ts'
 import { createApp, createSubscriberLetters, rendererOf, type BlogApp } from '../../http/app.tsx'
 import { createAnswerLetters } from '../../http/comments/answer-letters.ts'

@@ -6,8 +6,8 @@
  * for 300 ms at most; the sweeper writes the rest.
  */
 
-import type { Kind, KindChange } from '../../../buckets/sites/kinds.ts'
-import type { Look } from '../../../buckets/sites/look.ts'
+import type { Kind, KindChange } from '../../../buckets/sites/content-types.ts'
+import type { Look } from '../../../buckets/sites/theme.ts'
 import type { PostFields, PostKind, WrittenTogether } from '../../../buckets/posts/schema.ts'
 import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-verbs.ts'
 import type { Comments, SpamReports, Answers, SharedWork, SentMentions } from './comment-verbs.ts'

@@ -7,10 +7,10 @@ import type {
   CommentLetter,
 } from '../../../buckets/comments/schema.ts'
 import type { PostFields } from '../../../buckets/posts/schema.ts'
-import type { NewsProgress } from '../../../buckets/sites/reader.ts'
+import type { NewsProgress } from '../../../buckets/subscribers/reader.ts'
 import type { NoteSteps } from './copy-verbs.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
-import type { MentionProgress } from '../../../buckets/sites/sent-mentions.ts'
+import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
@@ -367,7 +367,7 @@ export interface Answers {
 }
 
 /** What the sender of webmentions (`src/mail/mentions`) stores. */
-export type { MentionProgress } from '../../../buckets/sites/sent-mentions.ts'
+export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 export interface SentMentions {
   /** It is done up to the time until which changes of posts were followed. */

@@ -2,7 +2,7 @@
 
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
-import type { ImportStep, PostStep } from '../../../buckets/sites/import-steps.ts'
+import type { ImportStep, PostStep } from '../../../buckets/imports/bucket.ts'
 import type { PostView } from './post-view.ts'
 
 export type { ImportStep, PostStep }

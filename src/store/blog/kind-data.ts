@@ -10,7 +10,7 @@ import {
   type DataValue,
   type PostData,
 } from '../../../buckets/post-fields.ts'
-import type { Kind, KindField } from '../../../buckets/sites/kinds.ts'
+import type { Kind, KindField } from '../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../kernel/faults.ts'
 import type { Issues } from '../../kernel/input-issues.ts'
 import { webAddress, trimmedParts } from '../../kernel/text.ts'

@@ -3,7 +3,7 @@
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import type { PostFields, Publication } from '../../../buckets/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
-import type { Kind } from '../../../buckets/sites/kinds.ts'
+import type { Kind } from '../../../buckets/sites/content-types.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 
 export interface Home {

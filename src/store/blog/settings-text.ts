@@ -7,7 +7,7 @@
  *     the rest    as it is
  */
 
-import type { Look } from '../../../buckets/sites/look.ts'
+import type { Look } from '../../../buckets/sites/theme.ts'
 import type { SiteSettings } from './blog.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 

@@ -1,6 +1,6 @@
 /** What concerns a site as a whole: other sites, views, the feed of changes. A part of `Blog` (`blog.ts`). */
 
-import type { Ranking } from '../../../buckets/sites/views.ts'
+import type { Ranking } from '../../../buckets/views/bucket.ts'
 import type { Journals, WholeFile } from '../../kernel/ports.ts'
 
 export interface OtherSite {

@@ -1,14 +1,18 @@
 /** New posts by mail: a part of `Blog` (`blog.ts`). */
 
-import type { MissedPost } from '../../../buckets/sites/missed-posts.ts'
-import type { Announcement, NodeWait, SendingState } from '../../../buckets/sites/newsletter.ts'
+import type { MissedPost } from '../../../buckets/subscribers/missed-posts.ts'
+import type {
+  Announcement,
+  NodeWait,
+  SendingState,
+} from '../../../buckets/subscribers/newsletter.ts'
 import type {
   Delivery,
   Frequency,
   LetterShelf,
   Question,
   Subscription,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import type { BoundedCount, SharedWork } from './comment-verbs.ts'
 import type { NoteSteps } from './copy-verbs.ts'
 import type { PostView } from './post-view.ts'

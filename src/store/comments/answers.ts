@@ -16,7 +16,7 @@ import {
   readerOf,
   readers,
   type ReaderValue,
-} from '../../../buckets/sites/reader.ts'
+} from '../../../buckets/subscribers/reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
 import type { Answers, MailedComment, ReaderChoices, SharedWork } from '../blog/comment-verbs.ts'

@@ -1,8 +1,8 @@
 /** Records on a new comment which retractions of its email address it has seen: those do not apply to it. */
 
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { readerObject, readerOf, readers } from '../../../buckets/sites/reader.ts'
-import { subscriberObject, subscribers } from '../../../buckets/sites/subscriber.ts'
+import { readerObject, readerOf, readers } from '../../../buckets/subscribers/reader.ts'
+import { subscriberObject, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { StoreCore } from '../objects/core.ts'
 

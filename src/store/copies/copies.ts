@@ -21,14 +21,14 @@ import {
   quarantineKey,
 } from '../../../buckets/quarantine/bucket.ts'
 import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
-import { isReader, readerOf } from '../../../buckets/sites/reader.ts'
+import { isReader, readerOf } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
   subscriberObject,
   subscribers,
   subscribersPrefix,
   subscriptionHash,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { sha256, isId } from '../../kernel/ids.ts'

@@ -27,7 +27,7 @@ import {
 } from '../../../buckets/posts/schema.ts'
 import { quarantine as quarantineBucket } from '../../../buckets/quarantine/bucket.ts'
 import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
-import { subscribers, subscribersPrefix } from '../../../buckets/sites/subscriber.ts'
+import { subscribers, subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
 import { ahead, peekable, retryWhileBusy, type Peekable } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'

@@ -2,12 +2,12 @@
 
 import { authors } from '../../../buckets/authors/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import {
   subscriberObject,
   subscribers,
   type SubscriberValue,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import { isIdSince } from '../../kernel/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 

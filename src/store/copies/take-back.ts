@@ -7,12 +7,12 @@
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { countingClock, nextClock } from '../../../buckets/lattice.ts'
-import type { CommentStep, ImportStep } from '../../../buckets/sites/import-steps.ts'
+import type { CommentStep, ImportStep } from '../../../buckets/imports/bucket.ts'
 import {
   subscribers,
   subscribersPrefix,
   subscriptionHash,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'

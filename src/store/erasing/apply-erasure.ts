@@ -8,8 +8,8 @@
  */
 
 import { accountId, type AuthorValue } from '../../../buckets/authors/bucket.ts'
-import { isApplied, type ErasureValue } from '../../../buckets/sites/erasure.ts'
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { CommentSource } from '../comments/comment-source.ts'

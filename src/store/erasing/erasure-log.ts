@@ -7,7 +7,7 @@ import {
   recentErasuresKey,
   unverifiedIndex,
   type ErasureValue,
-} from '../../../buckets/sites/erasure.ts'
+} from '../../../buckets/erasures/bucket.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'

@@ -6,7 +6,7 @@
  * Invariant: an erasure is acknowledged only after its record is stored. `docs/erasing.md` lists what is removed.
  */
 
-import { erasureStages, isApplied, type ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { erasureStages, isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { waitAtMost } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { freshId } from '../../kernel/ids.ts'

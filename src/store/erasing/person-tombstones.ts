@@ -8,13 +8,13 @@ import type { Bucket } from '../../../buckets/bucket.ts'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { textSet, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
-import { byErasure, readerObject, readers } from '../../../buckets/sites/reader.ts'
+import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
+import { byErasure, readerObject, readers } from '../../../buckets/subscribers/reader.ts'
 import {
   subscriberObject,
   subscribers,
   type Subscription,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAsFound } from '../objects/merged-object.ts'
 

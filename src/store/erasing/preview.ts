@@ -2,9 +2,9 @@
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { textSet } from '../../../buckets/lattice.ts'
-import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
-import { byErasure, readerObject, readers } from '../../../buckets/sites/reader.ts'
-import { subscriberObject, subscribers } from '../../../buckets/sites/subscriber.ts'
+import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
+import { byErasure, readerObject, readers } from '../../../buckets/subscribers/reader.ts'
+import { subscriberObject, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { oneLine } from '../../kernel/text.ts'

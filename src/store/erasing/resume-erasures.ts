@@ -1,7 +1,7 @@
 /** Finishes erasures after a crash or an outage, and removes erased data that has come back. */
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
-import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/sites/erasure.ts'
+import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { recurring } from '../../kernel/async.ts'
 import { PaceStopped, restingPace, type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError } from '../../kernel/errors.ts'

@@ -1,6 +1,6 @@
 /**
  * Which imports have written, and from when until when: revisions that the importer saved in that time are theirs, and so
- * are the steps that were noted in it (`buckets/sites/import-steps.ts`).
+ * are the steps that were noted in it (`buckets/imports/bucket.ts`).
  *
  * Each is an entry of a catalog that no page shows. Its sort key has the beginning, its clock the end.
  * Imports that ran at the same time cannot be told apart, and count as one.
@@ -9,7 +9,7 @@
 import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listing.ts'
-import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/sites/import-steps.ts'
+import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/imports/bucket.ts'
 import { batchesOf, eachBounded } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'

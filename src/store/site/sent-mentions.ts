@@ -6,7 +6,7 @@ import {
   mentionsDueField,
   mentionsPrefix,
   sentMentions,
-} from '../../../buckets/sites/sent-mentions.ts'
+} from '../../../buckets/webmentions/bucket.ts'
 import { freshId } from '../../kernel/ids.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { SentMentions } from '../blog/blog.ts'

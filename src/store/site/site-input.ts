@@ -7,7 +7,7 @@ import {
   lookSchema,
   presetNames,
   type Look,
-} from '../../../buckets/sites/look.ts'
+} from '../../../buckets/sites/theme.ts'
 import { reason } from '../../kernel/faults.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -20,7 +20,7 @@ import {
   textLine,
   type KindChange,
   type KindSchema,
-} from '../../../buckets/sites/kinds.ts'
+} from '../../../buckets/sites/content-types.ts'
 
 /** The site's title, its tagline, the name of a link in the sidebar. */
 const siteLineCharsMax = 200

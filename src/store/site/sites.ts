@@ -12,13 +12,13 @@ import {
   storedSettings,
 } from '../../../buckets/sites/bucket.ts'
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
-import type { SettingsStep } from '../../../buckets/sites/import-steps.ts'
+import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import {
   kindsOf,
   storedSchemaOf,
   type KindChange,
   type StoredKind,
-} from '../../../buckets/sites/kinds.ts'
+} from '../../../buckets/sites/content-types.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isSameData } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'

@@ -7,8 +7,8 @@
 import { rangeOf, timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { pruneMissedPosts } from '../../../buckets/sites/missed-posts.ts'
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
   isFrequency,
@@ -24,7 +24,7 @@ import {
   withoutPersonalData,
   type SubscriberValue,
   type Subscription,
-} from '../../../buckets/sites/subscriber.ts'
+} from '../../../buckets/subscribers/subscriber.ts'
 import { ahead, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'

@@ -5,8 +5,8 @@
  * typed in is therefore emptied and closed. The other writers first get their unsaved text as an autosave.
  */
 
-import { presence } from '../../../buckets/sites/presence.ts'
-import { noUpdate, sharedTexts } from '../../../buckets/sites/shared-text.ts'
+import { presence } from '../../../buckets/collaboration/presence.ts'
+import { noUpdate, sharedTexts } from '../../../buckets/collaboration/working-copy.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { Drafts } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'

@@ -16,7 +16,7 @@ import { hashId } from '../../../buckets/canonical-json.ts'
 import { knows } from '../../../buckets/posts/bucket.ts'
 import type { Revision } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
-import { togetherPrefix } from '../../../buckets/sites/presence.ts'
+import { togetherPrefix } from '../../../buckets/collaboration/presence.ts'
 import {
   asBase64,
   bodyIn,
@@ -28,7 +28,7 @@ import {
   sharedTexts,
   type Older,
   type SharedTextValue,
-} from '../../../buckets/sites/shared-text.ts'
+} from '../../../buckets/collaboration/working-copy.ts'
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'

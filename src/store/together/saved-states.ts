@@ -13,7 +13,13 @@ import * as Y from 'yjs'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import type { OpenConflict, Revision } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
-import { asBase64, bodyIn, bytesIn, newDoc, seedOf } from '../../../buckets/sites/shared-text.ts'
+import {
+  asBase64,
+  bodyIn,
+  bytesIn,
+  newDoc,
+  seedOf,
+} from '../../../buckets/collaboration/working-copy.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 

@@ -14,7 +14,7 @@ import {
   togetherPrefix,
   type OpenWindow,
   type PresenceValue,
-} from '../../../buckets/sites/presence.ts'
+} from '../../../buckets/collaboration/presence.ts'
 import { recurring, type Recurring } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'

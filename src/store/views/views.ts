@@ -1,5 +1,5 @@
 /**
- * Counts views in memory, and stores this process's tally of the day a few seconds later (`buckets/sites/views.ts`).
+ * Counts views in memory, and stores this process's tally of the day a few seconds later (`buckets/views/bucket.ts`).
  * A server that nobody reads writes nothing. Until a view is stored it is also in a journal:
  *
  *     <day>   <the tally so far>   <post> <referrer>   <post> <referrer>   …       a line each
@@ -15,7 +15,7 @@ import {
   type DayValue,
   type Ranking,
   type Tally,
-} from '../../../buckets/sites/views.ts'
+} from '../../../buckets/views/bucket.ts'
 import { atATime, eachBounded, jittered, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Journal, Journals, Timer } from '../../kernel/ports.ts'

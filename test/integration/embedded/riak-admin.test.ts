@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { backupAnswers } from '../../../src/embedded/commands/backup.ts'
-import { readEnvironment } from '../../../src/commands/machine/environment.ts'
+import { readEnvironment } from '../../../src/bootstrap/environment.ts'
 import {
   LongAnswers,
   startControlListener,

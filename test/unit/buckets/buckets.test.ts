@@ -21,7 +21,7 @@ import { quarantine } from '../../../buckets/quarantine/bucket.ts'
 import { bucketTypes, bucketTypesForRiakAdmin } from '../../../buckets/bucket-types.ts'
 import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'
 import { sites, otherSites } from '../../../buckets/sites/bucket.ts'
-import { readers } from '../../../buckets/sites/reader.ts'
+import { readers } from '../../../buckets/subscribers/reader.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
 import { threads } from '../../../buckets/threads/bucket.ts'
 import { tokens } from '../../../buckets/tokens/bucket.ts'
@@ -160,7 +160,15 @@ describe('bucket types', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && entry.name !== 'text')
       .map((entry) => entry.name)
-    expect(bucketTypes.map(({ type }) => type).sort()).toEqual(
+    const storedInSites = [
+      'collaboration',
+      'erasures',
+      'imports',
+      'subscribers',
+      'views',
+      'webmentions',
+    ]
+    expect([...bucketTypes.map(({ type }) => type), ...storedInSites].sort()).toEqual(
       [...folders, 'counters', 'revisions'].sort(),
     )
     const readme = readFileSync('buckets/README.md', 'utf8')

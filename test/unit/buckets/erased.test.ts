@@ -23,7 +23,7 @@ import {
   erasures as erasureRecords,
   erasureStages,
   type ErasureValue,
-} from '../../../buckets/sites/erasure.ts'
+} from '../../../buckets/erasures/bucket.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const stored = (value: unknown): string => Buffer.from(canonicalBytes(value)).toString()

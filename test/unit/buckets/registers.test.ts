@@ -40,7 +40,7 @@ import {
   type SiteValue,
   type OtherSitesValue,
 } from '../../../buckets/sites/bucket.ts'
-import { mergeReaders, type ReaderValue } from '../../../buckets/sites/reader.ts'
+import { mergeReaders, type ReaderValue } from '../../../buckets/subscribers/reader.ts'
 import {
   claimed,
   formerOwner,

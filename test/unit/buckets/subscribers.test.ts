@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { mergeNewsletters, type NewsletterValue } from '../../../buckets/sites/newsletter.ts'
-import { mergeSubscribers, type SubscriberValue } from '../../../buckets/sites/subscriber.ts'
+import { mergeNewsletters, type NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
+import { mergeSubscribers, type SubscriberValue } from '../../../buckets/subscribers/subscriber.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const time = fc.integer({ min: 0, max: 5 })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 
-import { mergePresence, type PresenceValue } from '../../../buckets/sites/presence.ts'
+import { mergePresence, type PresenceValue } from '../../../buckets/collaboration/presence.ts'
 import {
   asBase64,
   bodyIn,
@@ -12,7 +12,7 @@ import {
   seedOf,
   sharedTexts,
   type SharedTextValue,
-} from '../../../buckets/sites/shared-text.ts'
+} from '../../../buckets/collaboration/working-copy.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { mergeLaws } from '../../support/laws.ts'
 

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { readEnvironment } from '../../../src/commands/machine/environment.ts'
+import { readEnvironment } from '../../../src/bootstrap/environment.ts'
 
 interface Service {
   readonly build?: string

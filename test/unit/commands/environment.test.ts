@@ -2,11 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { CommandError } from '../../../src/terminal/command-error.ts'
-import {
-  mistypedNames,
-  publicUrl,
-  readEnvironment,
-} from '../../../src/commands/machine/environment.ts'
+import { mistypedNames, publicUrl, readEnvironment } from '../../../src/bootstrap/environment.ts'
 import { createAuthority } from '../../../src/embedded/testing/authority.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { freshFolder } from '../../support/program.ts'

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
 
 import { checkSendingCentre } from '../../../src/commands/checks/sending-centre.ts'
-import { readEnvironment } from '../../../src/commands/machine/environment.ts'
-import { systemMachine } from '../../../src/commands/machine/machine.ts'
-import { openWorkers } from '../../../src/commands/server/site-workers.ts'
+import { readEnvironment } from '../../../src/bootstrap/environment.ts'
+import { systemMachine } from '../../../src/bootstrap/machine.ts'
+import { openWorkers } from '../../../src/server/site-workers.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { unsetCheck } from '../../../src/spam/spam-check.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

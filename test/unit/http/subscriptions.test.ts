@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { mailKeyOf, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'

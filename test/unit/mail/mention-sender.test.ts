@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
-import { openMentions } from '../../../src/commands/server/site-workers.ts'
+import { openMentions } from '../../../src/server/site-workers.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { ownNames } from '../../../src/kernel/own-names.ts'
 import type { Clock, NotFetched, PublicWeb } from '../../../src/kernel/ports.ts'

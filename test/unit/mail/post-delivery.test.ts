@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { joinText } from '../../../src/http/apps/micropub/entry-text.ts'
 import {
   AddressRefused,

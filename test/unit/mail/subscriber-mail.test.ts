@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { createSubscriberLetters } from '../../../src/http/subscribers/letters.ts'
 import { limits } from '../../../src/kernel/limits.ts'

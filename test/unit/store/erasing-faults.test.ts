@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
-import { noUpdate, sharedTexts } from '../../../buckets/sites/shared-text.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { noUpdate, sharedTexts } from '../../../buckets/collaboration/working-copy.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog, Copy, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { ErasureValue } from '../../../buckets/sites/erasure.ts'
-import { readerObject, readerOf, readers } from '../../../buckets/sites/reader.ts'
+import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
+import { readerObject, readerOf, readers } from '../../../buckets/subscribers/reader.ts'
 import { KeyedQueue } from '../../../src/kernel/async.ts'
 import { writeTombstones } from '../../../src/store/erasing/person-tombstones.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'

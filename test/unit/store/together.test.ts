@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { noUpdate } from '../../../buckets/sites/shared-text.ts'
+import { noUpdate } from '../../../buckets/collaboration/working-copy.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'

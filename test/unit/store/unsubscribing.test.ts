@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { readerOf } from '../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { splitOff } from '../../support/split-blog.ts'

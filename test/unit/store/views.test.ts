@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { mergeDays, type DayValue } from '../../../buckets/sites/views.ts'
+import { mergeDays, type DayValue } from '../../../buckets/views/bucket.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { journalsIn } from '../../../src/runtime/journals.ts'

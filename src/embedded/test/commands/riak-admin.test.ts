@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { adminUsage } from '../../console/usage.ts'
 import { CommandError } from '../../../terminal/command-error.ts'
-import { readEnvironment } from '../../../commands/machine/environment.ts'
+import { readEnvironment } from '../../../bootstrap/environment.ts'
 import { writeNodeFile } from '../../commands/node-file.ts'
 import { riakAdmin } from '../../commands/riak-admin.ts'
 

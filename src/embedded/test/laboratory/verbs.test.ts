@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { createServer, type AddressInfo, type Server } from 'node:net'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { readEnvironment } from '../../../commands/machine/environment.ts'
+import { readEnvironment } from '../../../bootstrap/environment.ts'
 import { isPaused } from '../../laboratory/node-process.ts'
 import { emptyNode, healNodes, partitionNodes, wipeNode } from '../../laboratory/verbs.ts'
 import type { Laboratory } from '../../commands/host.ts'

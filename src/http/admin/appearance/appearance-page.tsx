@@ -9,9 +9,9 @@ import {
   knownOf,
   presetNames,
   type Look,
-} from '../../../../buckets/sites/look.ts'
+} from '../../../../buckets/sites/theme.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
-import { paletteOf } from '../../common/looks.ts'
+import { paletteOf } from '../../themes/themes.ts'
 import { navigationOf } from '../../pages/layout.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { useAdminWords, useWords } from '../../words/speech.ts'

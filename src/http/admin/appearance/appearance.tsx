@@ -15,12 +15,12 @@ import {
   type LookBlock,
   type LookEntry,
   presetNames,
-} from '../../../../buckets/sites/look.ts'
+} from '../../../../buckets/sites/theme.ts'
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { readLook } from '../../../store/blog/settings-text.ts'
-import { styleOf, type LookStyle } from '../../common/looks.ts'
+import { styleOf, type LookStyle } from '../../themes/themes.ts'
 import { homePage } from '../../pages/home.tsx'
 import { navigationOf } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'

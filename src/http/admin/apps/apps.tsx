@@ -3,7 +3,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import { oneLine } from '../../../kernel/text.ts'
 import type { TokenView } from '../../../store/blog/blog.ts'
-import { appPaths } from '../../common/links.ts'
+import { appPaths } from '../../urls/links.ts'
 import { fillWith, fill } from '../../words/words.ts'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { Field, Submit, Button, Hidden } from '../common/field.tsx'

@@ -7,7 +7,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AppGrant, AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
 export const allGrants = ['create', 'draft', 'update', 'delete', 'media', 'read'] as const

@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 
 import type { BoundedCount } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { type AdminSpeech, speechTo } from '../../words/speech.ts'
 import { type AdminWords, fill } from '../../words/words.ts'

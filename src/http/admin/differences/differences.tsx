@@ -23,7 +23,7 @@ import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema
 import { relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/names.ts'
 import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
-import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import type { Kind } from '../../../../buckets/sites/content-types.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
 
 /** Lines shown before and after a change. */

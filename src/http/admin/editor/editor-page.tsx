@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
 import { eachTextField } from '../../../../buckets/post-fields.ts'
-import type { Kind, KindField } from '../../../../buckets/sites/kinds.ts'
+import type { Kind, KindField } from '../../../../buckets/sites/content-types.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { useOf } from '../../../store/blog/kind-data.ts'

@@ -22,7 +22,7 @@ import {
 import { reason } from '../../../kernel/faults.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type { DraftVersion, PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
-import { checkKind } from '../../common/check-kind.ts'
+import { checkKind } from '../../content-types/validate-fields.ts'
 import { existing, WebError, logFailure } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'

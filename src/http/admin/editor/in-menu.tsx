@@ -1,15 +1,15 @@
 /**
  * "Show in menu", on pages: `POST /admin/posts/ID/menu` adds the page to the blog's menu, or takes it out.
  *
- * The menu keeps its address; while the page is not published, readers do not see the entry (`common/frame.ts`).
+ * The menu keeps its address; while the page is not published, readers do not see the entry (`page-data/layout-data.ts`).
  */
 
 import type { Child } from 'hono/jsx'
 
 import type { PostView } from '../../../store/blog/blog.ts'
-import { postPath } from '../../common/links.ts'
-import { pageSlug } from '../../common/frame.ts'
-import type { Web } from '../../common/web.ts'
+import { postPath } from '../../urls/links.ts'
+import { pageSlug } from '../../page-data/layout-data.ts'
+import type { Web } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { editorPath } from '../common/addresses.ts'

@@ -9,7 +9,7 @@ import type { Child } from 'hono/jsx'
 import { LRUCache } from 'lru-cache'
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import type { Forms } from '../../words/words.ts'

@@ -23,7 +23,7 @@ import {
 } from '../../../../buckets/post-fields.ts'
 import { readRelation, relationLine } from '../../../../buckets/relations.ts'
 import { namesOfTags } from '../../../../buckets/names.ts'
-import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import type { Kind } from '../../../../buckets/sites/content-types.ts'
 import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { dataText, dataTyped } from '../../../store/blog/kind-data.ts'

@@ -5,7 +5,7 @@
 
 import { fieldsOf, normaliseFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import { mergeSides, type Side } from '../../../../buckets/posts/three-fields.ts'
-import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import type { Kind } from '../../../../buckets/sites/content-types.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'

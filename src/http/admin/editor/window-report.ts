@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import { linefeeds } from '../../../../buckets/post-fields.ts'
-import { windowPattern } from '../../../../buckets/sites/presence.ts'
+import { windowPattern } from '../../../../buckets/collaboration/presence.ts'
 import { hashPattern } from '../../../kernel/ids.ts'
 import type { WindowReport } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'

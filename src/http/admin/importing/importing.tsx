@@ -8,7 +8,7 @@ import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { ImportResult, ImportState } from '../../common/web.ts'
+import type { ImportResult, ImportState } from '../../context/app-context.ts'
 import { describeError, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith, type Forms } from '../../words/words.ts'

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { LoggedImport } from '../../../store/blog/blog.ts'
-import type { ImportState } from '../../common/web.ts'
+import type { ImportState } from '../../context/app-context.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
 import { editorPath, importPath } from '../common/addresses.ts'

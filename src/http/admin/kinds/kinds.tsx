@@ -8,7 +8,7 @@ import {
   kindSchema,
   type KindField,
   type KindSchema,
-} from '../../../../buckets/sites/kinds.ts'
+} from '../../../../buckets/sites/content-types.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'

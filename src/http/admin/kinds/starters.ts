@@ -3,7 +3,7 @@
  * language of whoever takes a kind, and stay so.
  */
 
-import type { Kind, KindField } from '../../../../buckets/sites/kinds.ts'
+import type { Kind, KindField } from '../../../../buckets/sites/content-types.ts'
 import type { AdminWords } from '../../words/words.ts'
 
 const text = (title: string, description?: string): KindField => ({

@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { namesOfTags } from '../../../../buckets/names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
-import { postPath } from '../../common/links.ts'
+import { postPath } from '../../urls/links.ts'
 import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'

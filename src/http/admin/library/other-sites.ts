@@ -8,7 +8,7 @@ import { limits } from '../../../kernel/limits.ts'
 import { hostNameOf } from '../../../kernel/site-names.ts'
 import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
-import { answerAt } from '../../common/related.ts'
+import { answerAt } from '../../page-data/related-posts.ts'
 import { fill } from '../../words/words.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 

@@ -7,7 +7,7 @@ import { accountName, isAccountName } from '../../../../buckets/authors/bucket.t
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { isStoreAway, logFailure } from '../../request/problem.ts'

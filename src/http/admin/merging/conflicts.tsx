@@ -36,7 +36,7 @@ import {
 } from './settlement.ts'
 import { namesOf, type Names } from '../common/names.ts'
 import { isTextField } from '../../../../buckets/post-fields.ts'
-import type { Kind } from '../../../../buckets/sites/kinds.ts'
+import type { Kind } from '../../../../buckets/sites/content-types.ts'
 import { differences } from '../../../../buckets/text/differences.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'

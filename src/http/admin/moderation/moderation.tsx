@@ -16,7 +16,7 @@ import type {
 } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
-import { postPath, replyPath } from '../../common/links.ts'
+import { postPath, replyPath } from '../../urls/links.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
 import { namesOf, type Names } from '../common/names.ts'

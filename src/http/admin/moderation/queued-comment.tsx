@@ -11,7 +11,7 @@ import {
   useSpeech,
   useWords,
 } from '../../words/speech.ts'
-import { commentAnchor, commentPath, postPath, replyPath } from '../../common/links.ts'
+import { commentAnchor, commentPath, postPath, replyPath } from '../../urls/links.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'

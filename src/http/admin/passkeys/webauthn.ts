@@ -17,7 +17,7 @@ import { z } from 'zod'
 
 import { parsedJson } from '../../../kernel/json.ts'
 import type { AuthorView, Passkey } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { SignedIn } from '../common/signed-in.ts'
 

@@ -8,7 +8,7 @@
  */
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isReader } from '../../../../buckets/sites/reader.ts'
+import { isReader } from '../../../../buckets/subscribers/reader.ts'
 import type { Announcement, BoundedCount, NewsletterState } from '../../../store/blog/blog.ts'
 import { counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'

@@ -1,7 +1,7 @@
 /** Imports uploaded subscriber files: validates all of them, counts their rows, then stores them. */
 
-import { readerOf } from '../../../../buckets/sites/reader.ts'
-import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
+import { readerOf } from '../../../../buckets/subscribers/reader.ts'
+import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import { openSubscriberFile, type SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
 import { logEntry } from '../../../import/run/import-run.ts'
 import { SourceError } from '../../../import/source/import-source.ts'

@@ -5,7 +5,7 @@
  * much of a 512 MB heap as a Set of strings.
  */
 
-import { readerOf } from '../../../../buckets/sites/reader.ts'
+import { readerOf } from '../../../../buckets/subscribers/reader.ts'
 
 export class RecipientTally {
   included = 0

@@ -2,8 +2,8 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isReader, readerOf } from '../../../../buckets/sites/reader.ts'
-import { isFrequency } from '../../../../buckets/sites/subscriber.ts'
+import { isReader, readerOf } from '../../../../buckets/subscribers/reader.ts'
+import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'

@@ -3,7 +3,7 @@
 import type { RevisionAccess } from '../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostView, TokenHolder } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 
 export interface AppVisit {
   readonly web: Web

@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 import type { z } from 'zod'
 
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { describeError, logFailure } from '../../request/problem.ts'
 

@@ -1,8 +1,8 @@
 /** Reads, creates and deletes posts for an app. Edits are in `../editing`. */
 
 import type { PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
-import { postPath } from '../../common/links.ts'
-import type { Web } from '../../common/web.ts'
+import { postPath } from '../../urls/links.ts'
+import type { Web } from '../../context/app-context.ts'
 import { excerpt, plainText } from '../../markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../../markdown/markdown.ts'
 import { recordAccesses, type AppVisit } from './accesses.ts'

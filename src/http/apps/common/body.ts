@@ -3,7 +3,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import { decodeUri, unique } from '../../../kernel/text.ts'
 import type { TokenHolder } from '../../../store/blog/blog.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import { brokeOff } from '../../request/read-body.ts'
 import { bearerToken, demandGrant, demandHolder, toUpload } from './rights.ts'

@@ -4,7 +4,7 @@ import { isPublic } from '../../../../buckets/post-fields.ts'
 import type { PostInput, PostView, TokenHolder } from '../../../store/blog/blog.ts'
 import { allGrants, type Grant } from '../../admin/apps/authorization.ts'
 import { mayWrite } from '../../admin/common/signed-in.ts'
-import type { Web } from '../../common/web.ts'
+import type { Web } from '../../context/app-context.ts'
 import { AppError } from './app-error.ts'
 
 /** Any of these lets an app read what is not published, and upload: it could not do its work without. */

@@ -11,8 +11,8 @@
 import { isJsonObject } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { decodeUri, oneLine, ownAddress, parseUrl, webAddress } from '../../../kernel/text.ts'
-import { linkSigns as signs } from '../../common/links.ts'
-import type { Web } from '../../common/web.ts'
+import { linkSigns as signs } from '../../urls/links.ts'
+import type { Web } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
 

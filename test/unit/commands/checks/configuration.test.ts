@@ -7,7 +7,7 @@ import {
   judgeConfiguration,
   judgeRuntime,
 } from '../../../../src/commands/checks/configuration.ts'
-import { readEnvironment } from '../../../../src/commands/machine/environment.ts'
+import { readEnvironment } from '../../../../src/bootstrap/environment.ts'
 import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
 import { freshFolder } from '../../../support/program.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
-import type { Look } from '../../../../buckets/sites/look.ts'
-import { presets } from '../../../../src/http/common/looks.ts'
+import type { Look } from '../../../../buckets/sites/theme.ts'
+import { presets } from '../../../../src/http/themes/themes.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { expect, test, vi } from 'vitest'
 
-import type { ClusterReport } from '../../../../src/http/common/web.ts'
+import type { ClusterReport } from '../../../../src/http/context/app-context.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 

@@ -1,6 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import type { FileToImport, Imports, ImportState } from '../../../../src/http/common/web.ts'
+import type {
+  FileToImport,
+  Imports,
+  ImportState,
+} from '../../../../src/http/context/app-context.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { openSetup, setupLinkMs } from '../../../../src/commands/machine/first-account.ts'
+import { openSetup, setupLinkMs } from '../../../../src/bootstrap/first-account.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'

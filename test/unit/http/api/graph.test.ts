@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import type { Graph } from '../../../../src/http/common/graph-walk.ts'
+import type { Graph } from '../../../../src/http/queries/graph-walk.ts'
 import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 

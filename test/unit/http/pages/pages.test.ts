@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { loadAssets } from '../../../../src/http/files/assets.ts'
-import type { SetupOffer } from '../../../../src/http/common/web.ts'
+import type { SetupOffer } from '../../../../src/http/context/app-context.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'

@@ -8,7 +8,7 @@ import {
   relatedTags,
   relatedMs,
   type Related,
-} from '../../../../src/http/common/related.ts'
+} from '../../../../src/http/page-data/related-posts.ts'
 import type { PostView } from '../../../../src/store/blog/blog.ts'
 import { openWatchedBlog, type WatchedBlog } from '../../../support/watched-blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'

@@ -1,11 +1,11 @@
-/** What each door reads of a body that has no end, and what it says. Slow ones: `commands/slow-peers.test.ts`. */
+/** What each door reads of a body that has no end, and what it says. Slow ones: `server/slow-clients.test.ts`. */
 
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
 import { openSentFile } from '../../../../src/http/admin/importing/sent-file.ts'
 import { adminRoutes } from '../../../../src/http/admin/routes.ts'
-import { openSetup } from '../../../../src/commands/machine/first-account.ts'
-import { startPageServer } from '../../../../src/commands/server/page-server.ts'
+import { openSetup } from '../../../../src/bootstrap/first-account.ts'
+import { startPageServer } from '../../../../src/server/http-server.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { closing, openRaw, sendRaw } from '../../../support/raw-http.ts'

@@ -9,7 +9,7 @@ import {
   startPageServer,
   httpHeaderBytesMax,
   type PageServer,
-} from '../../../../src/commands/server/page-server.ts'
+} from '../../../../src/server/http-server.ts'
 import { answersIn, closing, sendRaw, type RawAnswer } from '../../../support/raw-http.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'

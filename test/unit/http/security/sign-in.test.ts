@@ -5,7 +5,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { openSetup } from '../../../../src/commands/machine/first-account.ts'
+import { openSetup } from '../../../../src/bootstrap/first-account.ts'
 import {
   loginTries,
   loginAddressBurst,

@@ -1,0 +1,265 @@
+/** Reads and checks the environment variables of the blog; no other file does. */
+
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { createSecureContext } from 'node:tls'
+import { z } from 'zod'
+import { StoreError, systemCode } from '../kernel/errors.ts'
+import type { LogLevel } from '../kernel/ports.ts'
+import { siteNamePattern, unnamedSite } from '../kernel/site-names.ts'
+import { decodedUri, decodeUri, isMailAddress, parseUrl, trimmedParts } from '../kernel/text.ts'
+import { parseAddresses, showAddress } from '../riak/addresses.ts'
+import type { MailAccount, MailRate } from '../mail/mailer.ts'
+import type { RiakLogin } from '../riak/riak-kv.ts'
+import { distanceWithin } from '../search/index/edit-distance.ts'
+import { CommandError } from '../terminal/command-error.ts'
+import { nodeVariables, port, readVariables, wholeNumber } from '../terminal/variables.ts'
+
+export interface Environment {
+  /** The port of the pages. 0: any free one. */
+  readonly port: number
+  readonly host: string
+  /** `host:port` each; undefined: the embedded node. */
+  readonly riakNodes: readonly string[] | undefined
+  /** If RIAK_USER is set. */
+  readonly riakLogin: RiakLogin | undefined
+  /** How `riak-admin` of a real cluster is called, e.g. `docker exec riak1 riak-admin`. */
+  readonly riakAdmin: string | undefined
+  /** Absolute. */
+  readonly dataFolder: string
+  readonly pbPort: number
+  readonly riakHttpPort: number
+  /** The name of the site, which is also its bucket in Riak. */
+  readonly site: string
+  /** The name of this data centre, if the cluster replicates with others. */
+  readonly centre: string | undefined
+  /** The one data centre that sends email and webmentions; undefined: every one does. */
+  readonly sendingCentre?: string | undefined
+  /** The public address without a slash at its end; undefined: made from HOST and PORT. */
+  readonly url: string | undefined
+  /** Number of proxies whose `X-Forwarded-For` is trusted. */
+  readonly trustProxy: number
+  readonly akismetKey: string | undefined
+  readonly akismetUrl: string | undefined
+  /** `log`: Akismet's verdicts are only logged, and every comment is held. */
+  readonly akismetMode: 'act' | 'log'
+  /** If SMTP_URL is set. */
+  readonly mail: MailAccount | undefined
+  readonly sessionSecret: string | undefined
+  /** Undefined: depends on the command (`machine.ts`). */
+  readonly logLevel: LogLevel | undefined
+}
+
+const secrets = new Set(['SESSION_SECRET', 'AKISMET_KEY', 'RIAK_PASSWORD', 'SMTP_URL'])
+const secretCharsMin = 32
+/** Only these are checked for typing errors: other names may belong to other programs. */
+const ownNames = /^(?:RINGPOST|RIAK|AKISMET)_/
+
+/** In a mail, brackets stand around an address. */
+const isSender = (text: string): boolean => isMailAddress(text) && !/[<>]/.test(text)
+
+/** @param parse - returns undefined for a text that is not as `expected`. */
+function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.ZodType<T, string> {
+  return z.string().transform((text, context) => {
+    let message = expected
+    try {
+      const value = parse(text)
+      if (value !== undefined) return value
+    } catch (error) {
+      if (error instanceof StoreError) message += ` (${error.message})`
+      else if (systemCode(error) === undefined) throw error
+    }
+    context.issues.push({ code: 'custom', message, input: text })
+    return z.NEVER
+  })
+}
+
+const origin = parsed('an address such as https://blog.example, without a path', (text) => {
+  const url = parseUrl(text)
+  if (url === undefined || !/^https?:$/.test(url.protocol) || url.pathname !== '/') return undefined
+  return `${url.search}${url.hash}${url.username}` === '' ? url.origin : undefined
+})
+
+const nodes = parsed('addresses such as riak1:8087,riak2:8087', (text) =>
+  parseAddresses(trimmedParts(text, /[\s,]/)).map(showAddress),
+)
+
+/** The text of the file that the variable names. */
+const pemFile = parsed('the path of a readable file in PEM format', (path) => {
+  const text = readFileSync(path, 'utf8')
+  return text.includes('-----BEGIN ') ? text : undefined
+})
+
+const ratePeriodsMs: ReadonlyMap<string, number> = new Map(
+  Object.entries({ second: 1_000, minute: 60_000, hour: 3_600_000, day: 86_400_000 }),
+)
+
+const mailRate = parsed<MailRate>(
+  'a number of emails per second, minute, hour or day, such as 100/hour',
+  (text) => {
+    const [, count, period = ''] = /^([1-9]\d{0,8}) ?\/ ?(\w+)$/.exec(text) ?? []
+    const periodMs = ratePeriodsMs.get(period)
+    return periodMs === undefined ? undefined : { count: Number(count), periodMs }
+  },
+)
+
+const siteName = z.string().regex(siteNamePattern, 'up to 63 letters, digits, dots, _ and -')
+
+function isMailServer(url: URL | undefined): boolean {
+  return (
+    url !== undefined &&
+    /^smtps?:$/.test(url.protocol) &&
+    url.hostname !== '' &&
+    decodedUri(`${url.username}${url.password}`) !== undefined
+  )
+}
+
+const variables = {
+  PORT: port.default(3000),
+  HOST: z
+    .string()
+    .regex(/^[\w.:%-]+$/, 'a host name or an IP address')
+    .default('127.0.0.1'),
+  RIAK_NODES: nodes.optional(),
+  RIAK_ADMIN: z.string().optional(),
+  RIAK_USER: z.string().optional(),
+  RIAK_PASSWORD: z.string().optional(),
+  RIAK_TLS: z.enum(['required', 'optional'], 'required or optional').default('required'),
+  RIAK_TLS_CA: pemFile.optional(),
+  RIAK_TLS_CERT: pemFile.optional(),
+  RIAK_TLS_KEY: pemFile.optional(),
+  ...nodeVariables,
+  RINGPOST_SITE: siteName.default(unnamedSite),
+  RINGPOST_CENTRE: siteName.optional(),
+  RINGPOST_SENDING_CENTRE: siteName.optional(),
+  RINGPOST_URL: origin.optional(),
+  TRUST_PROXY: wholeNumber(0, 32, 'a number of proxies from 0 to 32').default(0),
+  AKISMET_KEY: z.string().optional(),
+  AKISMET_URL: z
+    .string()
+    .refine(
+      (text) => parseUrl(text) !== undefined && /^https?:/i.test(text),
+      'an http or https address',
+    )
+    .optional(),
+  AKISMET_MODE: z.enum(['act', 'log'], 'act or log').default('act'),
+  SMTP_URL: z
+    .string()
+    .refine(
+      (text) => isMailServer(parseUrl(text)),
+      'an address such as smtps://NAME:PASSWORD@mail.example, with %40 for a sign such as @',
+    )
+    .optional(),
+  MAIL_FROM: z.string().refine(isSender, 'an email address').optional(),
+  MAIL_RATE: mailRate.optional(),
+  SESSION_SECRET: z
+    .string()
+    .min(secretCharsMin, `at least ${secretCharsMin} characters`)
+    .optional(),
+}
+
+/** Each with what it may be, and what it is when unset. */
+export const environmentVariables: Readonly<Record<string, z.ZodType>> = variables
+
+/** Names that are nearly those of a variable, and so have no effect: each with the name that is probably meant. */
+export function mistypedNames(
+  from: Readonly<Record<string, string | undefined>>,
+): readonly (readonly [string, string])[] {
+  const names = Object.keys(variables).filter((name) => ownNames.test(name))
+  return Object.keys(from).flatMap((given) => {
+    if (!ownNames.test(given) || names.includes(given)) return []
+    const meant = names.find((name) => distanceWithin(2, given, name) <= 2)
+    return meant === undefined || from[meant] !== undefined ? [] : [[given, meant] as const]
+  })
+}
+
+/** @throws CommandError (2) that names each invalid variable. */
+export function readEnvironment(
+  from: Readonly<Record<string, string | undefined>> = process.env,
+): Environment {
+  const data = readVariables(variables, from, secrets)
+  if (data.RINGPOST_SENDING_CENTRE !== undefined && data.RINGPOST_CENTRE === undefined) {
+    throw new CommandError(
+      'RINGPOST_CENTRE is missing: with RINGPOST_SENDING_CENTRE, a server needs the name of its own data centre',
+      2,
+    )
+  }
+  return {
+    port: data.PORT,
+    host: data.HOST,
+    riakNodes: data.RIAK_NODES,
+    riakLogin: riakLogin(data),
+    riakAdmin: data.RIAK_ADMIN,
+    dataFolder: resolve(data.RINGPOST_DATA),
+    pbPort: data.RINGPOST_PB_PORT,
+    riakHttpPort: data.RINGPOST_RIAK_HTTP_PORT,
+    site: data.RINGPOST_SITE,
+    centre: data.RINGPOST_CENTRE,
+    sendingCentre: data.RINGPOST_SENDING_CENTRE,
+    url: data.RINGPOST_URL,
+    trustProxy: data.TRUST_PROXY,
+    akismetKey: data.AKISMET_KEY,
+    akismetUrl: data.AKISMET_URL,
+    akismetMode: data.AKISMET_MODE,
+    mail: mailAccount(data),
+    sessionSecret: data.SESSION_SECRET,
+    logLevel: data.LOG_LEVEL,
+  }
+}
+
+type Variables = z.infer<z.ZodObject<typeof variables>>
+
+/** @throws CommandError (2) if a variable is missing that another one needs. */
+function riakLogin(data: Variables): RiakLogin | undefined {
+  const { RIAK_USER: user, RIAK_TLS_CA: ca, RIAK_TLS_CERT: cert, RIAK_TLS_KEY: key } = data
+  if (user === undefined) {
+    for (const name of ['RIAK_PASSWORD', 'RIAK_TLS_CA', 'RIAK_TLS_CERT', 'RIAK_TLS_KEY'] as const) {
+      if (data[name] === undefined) continue
+      throw new CommandError(`${name} is set, but not RIAK_USER, whose sign-in it is for`, 2)
+    }
+    return undefined
+  }
+  if ((cert === undefined) !== (key === undefined)) {
+    const missing = cert === undefined ? 'RIAK_TLS_CERT' : 'RIAK_TLS_KEY'
+    throw new CommandError(
+      `${missing} is missing: a certificate needs its key, and a key its certificate`,
+      2,
+    )
+  }
+  try {
+    createSecureContext({ cert, key, ca })
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error)
+    const files =
+      'RIAK_TLS_CERT must be a certificate, RIAK_TLS_KEY its own key, RIAK_TLS_CA further certificates'
+    throw new CommandError(`${files} (${why})`, 2)
+  }
+  return {
+    user,
+    password: data.RIAK_PASSWORD ?? '',
+    ...(ca === undefined ? {} : { ca }),
+    ...(cert === undefined || key === undefined ? {} : { certificate: { cert, key } }),
+    mayBePlain: data.RIAK_TLS === 'optional',
+  }
+}
+
+/** @throws CommandError (2) where nothing says from whom mail is. */
+function mailAccount({
+  SMTP_URL: url,
+  MAIL_FROM,
+  MAIL_RATE: rate,
+}: Variables): MailAccount | undefined {
+  if (url === undefined) return undefined
+  const from = MAIL_FROM ?? decodeUri(new URL(url).username)
+  if (isSender(from)) return { url, from, ...(rate && { rate }) }
+  throw new CommandError('MAIL_FROM is missing: the email address from which mail comes', 2)
+}
+
+/** The address with which links begin. @param boundPort - the port in use, if PORT is 0. */
+export function publicUrl(environment: Environment, boundPort: number = environment.port): string {
+  if (environment.url !== undefined) return environment.url
+  const { host } = environment
+  // These mean "all addresses", and cannot be part of a link.
+  const name = host === '0.0.0.0' || host === '::' ? 'localhost' : host
+  return `http://${name.includes(':') ? `[${name}]` : name}:${boundPort}`
+}

@@ -1,0 +1,70 @@
+/** Creates the real implementations of all ports, for every command. */
+
+import type { JudgePassword, LogLevel, Passwords, Pictures, PublicWeb } from '../kernel/ports.ts'
+import { publicDownloads } from '../runtime/public-downloads.ts'
+import { scryptPasswords } from '../runtime/scrypt-passwords.ts'
+import { sharpPictures } from '../runtime/sharp-pictures.ts'
+import { systemPorts, type SystemPorts } from '../runtime/system-ports.ts'
+import { extname } from 'node:path'
+import { atATime } from '../kernel/async.ts'
+
+export interface Machine extends SystemPorts {
+  readonly downloads: PublicWeb
+  readonly passwords: Passwords
+  readonly pictures: Pictures
+  readonly judgePassword: JudgePassword
+}
+
+export function systemMachine(logLevel: LogLevel): Machine {
+  const ports = systemPorts(logLevel)
+  return {
+    ...ports,
+    downloads: publicDownloads(),
+    passwords: scryptPasswords(ports.random),
+    pictures: sharpPictures(ports.log),
+    judgePassword: judgePasswords(ports),
+  }
+}
+
+/** Memory of the thread that judges a password. */
+const passwordJudgeHeapMiB = 256
+const passwordJudgeMs = 30_000
+
+const program = new URL(`./password-worker${extname(import.meta.url)}`, import.meta.url)
+
+/** Judges each password in a new thread: it needs dictionaries of a hundred megabytes, which are freed when it ends. */
+export function judgePasswords({
+  threads,
+  clock,
+  log,
+}: Pick<SystemPorts, 'threads' | 'clock' | 'log'>): JudgePassword {
+  /** One at a time, because of the memory. */
+  const inTurn = atATime(1)
+
+  const ask: JudgePassword = (password, known) =>
+    new Promise((answer) => {
+      const thread = threads.start(program, {
+        stackMiB: 4,
+        heapMiB: passwordJudgeHeapMiB,
+        data: { password, known },
+      })
+      let isOver = false
+      const end = (weakness: string | undefined): void => {
+        isOver = true
+        timer.cancel()
+        answer(weakness)
+        void thread.terminate()
+      }
+      // If the check itself fails, any password that is long enough is accepted.
+      const giveUp = (reason: string): void => {
+        if (isOver) return
+        log.write('warn', 'a password was judged by its length alone', { reason })
+        end(undefined)
+      }
+      const timer = clock.after(passwordJudgeMs, () => giveUp('it took too long'))
+      thread.onMessage((message) => end((message as { readonly weakness?: string }).weakness))
+      thread.onEnd(giveUp)
+    })
+
+  return (password, known) => inTurn(() => ask(password, known))
+}

@@ -1,0 +1,11 @@
+/** The thread that judges one password. */
+
+import { parentPort, workerData } from 'node:worker_threads'
+
+import { weaknessOf } from '../runtime/password-strength.ts'
+
+const { password, known } = workerData as {
+  readonly password: string
+  readonly known: readonly string[]
+}
+parentPort?.postMessage({ weakness: await weaknessOf(password, known) })

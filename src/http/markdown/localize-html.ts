@@ -1,0 +1,55 @@
+/**
+ * The few words that rendering puts into a text: on notes, tasks and cards of other sites, and on the way back from a
+ * footnote. Texts are rendered once, with English ones; a page of another language replaces them.
+ */
+
+import { escapeHtml } from '../../kernel/text.ts'
+import type { RenderedPost } from './rendered-posts.ts'
+import type { Speech } from '../words/speech.ts'
+import { fill, type Words } from '../words/words.ts'
+
+/** Matches what stands before the words, the words, and the name that follows those of a card. */
+const put = new RegExp(
+  '(<a [^>]* data-card="[^>]*>|<p class="alert-title">|' +
+    '<span class="task" role="img" aria-label="|class="fn-back" aria-label=")' +
+    '(Video on|Map on|Post by|[^<"]+) ?([^<"]*)',
+  'g',
+)
+
+function phrasesOf({ cards, marks, post }: Words): ReadonlyMap<string, string> {
+  return new Map([
+    ['Video on', cards.video],
+    ['Map on', cards.map],
+    ['Post by', cards.post],
+    ['Note', marks.note],
+    ['Tip', marks.tip],
+    ['Important', marks.important],
+    ['Warning', marks.warning],
+    ['Caution', marks.caution],
+    ['done', marks.done],
+    ['to do', marks.toDo],
+    ['Back to the text', post.backToText],
+  ])
+}
+
+/** @param html - safe, and so is the answer. */
+export function inWordsOf({ isEnglish, words }: Speech, html: string): string {
+  if (isEnglish || !/ class="(?:embed|alert-title|task|fn-back)"/.test(html)) return html
+  const phrases = phrasesOf(words)
+  return html.replace(put, (match, before: string, said: string, name: string) => {
+    const phrase = phrases.get(said)
+    if (phrase === undefined) return match
+    return before + fill(escapeHtml(phrase), { site: name, author: name })
+  })
+}
+
+/** What a text is about, as plain text. One that is nothing but a card is described by its words. */
+export function descriptionIn(
+  { isEnglish, words }: Speech,
+  { description }: Pick<RenderedPost, 'description'>,
+): string {
+  const [, said = '', name = ''] =
+    /^(Video on|Map on|Post by) (\S+(?: Maps)?)$/.exec(description) ?? []
+  if (isEnglish || said === '') return description
+  return fill(phrasesOf(words).get(said) ?? '', { site: name, author: name })
+}

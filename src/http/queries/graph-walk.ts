@@ -1,0 +1,296 @@
+/**
+ * Walks along the relations of published posts, breadth first, from one node.
+ *
+ *     depth 0   the start
+ *     depth 1   what it is related to ─┐ all nodes of a depth are read at the same time,
+ *     depth 2   and so on ◀────────────┘ a few calls of the store each
+ *
+ * A walk ends after a number of nodes, of calls and of seconds. Nodes whose relations it did not read to the end are
+ * named in `unfinished`: there is no answer that only seems whole.
+ */
+
+import { isListed } from '../../../buckets/post-fields.ts'
+import {
+  allRelationsOf,
+  kindOfTarget,
+  slugOfTarget,
+  tagged,
+  targetKey,
+  writtenBy,
+  type Relation,
+  type TargetKind,
+} from '../../../buckets/relations.ts'
+import { tagName } from '../../../buckets/names.ts'
+import { eachBounded, waitAtMost } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import { parseUrl } from '../../kernel/text.ts'
+import { isId } from '../../kernel/ids.ts'
+import type { PostEntry, PostView } from '../../store/blog/blog.ts'
+import { postPath, tagPath } from '../urls/links.ts'
+import { answerAt } from '../page-data/related-posts.ts'
+import type { Web } from '../context/app-context.ts'
+
+/** One walk along relations: how many calls of the store, and for how long. */
+const graphCallsMax = 2_000
+const graphMs = 3_000
+
+export type Direction = 'in' | 'out' | 'both'
+
+export interface GraphRequest {
+  /** `post:ID`, `post:ADDRESS`, `tag:KEY`, or any other target of a relation. */
+  readonly from: string
+  /** Types of relations; empty: all but `tagged` and `written-by`, which are in every post. */
+  readonly follow: readonly string[]
+  readonly direction: Direction
+  readonly depth: number
+  /** Nodes at most, with the start. */
+  readonly limit: number
+}
+
+export interface GraphNode {
+  /** `post:ID`; what is no post, or not written yet, has the target as relations name it. */
+  readonly id: string
+  readonly kind: TargetKind
+  readonly title: string
+  /** A path of this blog, or an address elsewhere; null: there is no page. */
+  readonly path: string | null
+  readonly depth: number
+}
+
+export interface GraphRelation extends Omit<Relation, 'to'> {
+  readonly from: string
+  readonly to: string
+}
+
+export interface Graph {
+  readonly nodes: readonly GraphNode[]
+  readonly relations: readonly GraphRelation[]
+  /** Ids of nodes whose relations were not all read: the limit or the time was reached, or the store did not answer. */
+  readonly unfinished: readonly string[]
+}
+
+type GraphSources = Pick<Web, 'blog' | 'clock' | 'links'>
+
+/**
+ * @param post - to start from, which readers need not see.
+ * @returns undefined: there is no such post, or readers cannot see it.
+ * @throws what the store throws at the start.
+ */
+export async function walkGraph(
+  web: GraphSources,
+  request: GraphRequest,
+  post?: PostView,
+): Promise<Graph | undefined> {
+  const walk = new GraphWalk(web, request)
+  const start = await walk.start(post)
+  if (start === undefined) return undefined
+  const walking = walk.from(start)
+  await waitAtMost(web.clock, graphMs, walking, (error) => {
+    ignoreStoreError(error)
+  })
+  return walk.end()
+}
+
+/** Whether a whole address leads to a post of this blog. */
+export function isOwnHost({ links }: Pick<Web, 'links'>): (host: string) => boolean {
+  const own = parseUrl(links.publicUrl)?.host
+  return (host) => host === own
+}
+
+type Named = Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title'>
+
+class GraphWalk {
+  readonly #web: GraphSources
+  readonly #request: GraphRequest
+  readonly #nodes = new Map<string, GraphNode>()
+  readonly #relations = new Map<string, GraphRelation>()
+  readonly #unfinished = new Set<string>()
+  /** Posts that were read on the way. */
+  readonly #posts = new Map<string, PostView>()
+  #calls = 0
+  #isOver = false
+
+  constructor(web: GraphSources, request: GraphRequest) {
+    this.#web = web
+    this.#request = request
+  }
+
+  async start(known?: PostView): Promise<GraphNode | undefined> {
+    const { from } = this.#request
+    if (known !== undefined) this.#posts.set(known.id, known)
+    const post = await this.#postOf(from)
+    if (post !== undefined) return this.#addPost(post, 0)
+    return this.#target(targetKey(from), 0)
+  }
+
+  async from(start: GraphNode): Promise<void> {
+    let level: readonly GraphNode[] = [start]
+    for (let depth = 1; depth <= this.#request.depth && level.length > 0; depth++) {
+      // Whoever is not reached before the time is over stays in this list.
+      for (const { id } of level) this.#unfinished.add(id)
+      await eachBounded(level, limits.storeConcurrency, (node) => this.#expand(node, depth))
+      level = [...this.#nodes.values()].filter((node) => node.depth === depth)
+    }
+  }
+
+  /** What was found so far; nothing is added after this. */
+  end(): Graph {
+    this.#isOver = true
+    const relations = [...this.#relations.values()]
+    return { nodes: [...this.#nodes.values()], relations, unfinished: [...this.#unfinished] }
+  }
+
+  async #expand(node: GraphNode, depth: number): Promise<void> {
+    const { direction } = this.#request
+    try {
+      const isWhole = await Promise.all([
+        direction === 'in' ? true : this.#follow(node, depth),
+        direction === 'out' ? true : this.#followBack(node, depth),
+      ])
+      if (!this.#isOver && isWhole.every(Boolean)) this.#unfinished.delete(node.id)
+    } catch (error) {
+      ignoreStoreError(error)
+    }
+  }
+
+  /** What a post says of others. @returns whether all of it was taken. */
+  async #follow(node: GraphNode, depth: number): Promise<boolean> {
+    const post = await this.#postOf(node.id)
+    if (post === undefined) return node.kind !== 'post' || postIdIn(node.id) === undefined
+    const wanted = allRelationsOf(post, isOwnHost(this.#web)).filter(({ type }) =>
+      this.#isWanted(type),
+    )
+    const taken = await eachBounded(wanted, limits.storeConcurrency, async (relation) => {
+      if (!this.#mayCall()) return false
+      const target = await this.#target(relation.to, depth, post)
+      return target === undefined || this.#relate(node, target, relation)
+    })
+    return taken.every(Boolean)
+  }
+
+  /** Posts that say something of a node. */
+  async #followBack(node: GraphNode, depth: number): Promise<boolean> {
+    const { blog } = this.#web
+    const post = await this.#postOf(node.id)
+    const names = post === undefined ? [node.id] : await blog.relations.namesOf(post)
+    const taken = await Promise.all([
+      ...names.map((name) => this.#pages(node, depth, (at) => blog.relations.page(name, at))),
+      node.kind === 'tag' && this.#request.follow.includes(tagged)
+        ? this.#pages(node, depth, async (at) => {
+            const tag = node.id.slice('tag:'.length)
+            const { entries, next } = await blog.listings.page({ kind: 'tag', tag }, at)
+            const relations = [{ type: tagged, to: node.id }]
+            return { entries: entries.map((entry) => ({ ...entry, relations })), next }
+          })
+        : true,
+    ])
+    return taken.every(Boolean)
+  }
+
+  async #pages(
+    node: GraphNode,
+    depth: number,
+    read: (at: { readonly limit: number; readonly cursor?: string | undefined }) => Promise<{
+      readonly entries: readonly (Named & { readonly relations: readonly Relation[] })[]
+      readonly next: string | null
+    }>,
+  ): Promise<boolean> {
+    let cursor: string | undefined
+    do {
+      if (!this.#mayCall()) return false
+      const { entries, next } = await read({ limit: limits.apiLimitMax, cursor })
+      for (const entry of entries) {
+        for (const relation of entry.relations.filter(({ type }) => this.#isWanted(type))) {
+          const source = this.#addPost(entry, depth)
+          if (source === undefined || !this.#relate(source, node, relation)) return false
+        }
+      }
+      cursor = next ?? undefined
+    } while (cursor !== undefined)
+    return true
+  }
+
+  #isWanted(type: string): boolean {
+    const { follow } = this.#request
+    return follow.length === 0 ? type !== tagged && type !== writtenBy : follow.includes(type)
+  }
+
+  #mayCall(): boolean {
+    this.#calls += 1
+    return !this.#isOver && this.#calls <= graphCallsMax
+  }
+
+  /** @returns false: it was not taken, as the walk has ended. */
+  #relate(from: GraphNode, to: GraphNode, { type, properties }: Relation): boolean {
+    if (this.#isOver) return false
+    // A text may link to a former address of its own.
+    if (from === to) return true
+    const relation = { from: from.id, to: to.id, type }
+    const key = `${from.id} ${type} ${to.id}`
+    this.#relations.set(key, properties === undefined ? relation : { ...relation, properties })
+    return true
+  }
+
+  /** The post of a node; undefined also where readers cannot see it. */
+  async #postOf(node: string): Promise<PostView | undefined> {
+    const id = postIdIn(node)
+    if (id === undefined) return undefined
+    const known = this.#posts.get(id)
+    if (known !== undefined) return known
+    const post = await this.#web.blog.posts.read(id)
+    if (post === undefined || !isListed(post, this.#web.clock.nowMs())) return undefined
+    this.#posts.set(id, post)
+    return post
+  }
+
+  /** The node of a target. @returns undefined: readers cannot see it, or there are enough nodes. */
+  async #target(to: string, depth: number, by?: PostView): Promise<GraphNode | undefined> {
+    const slug = slugOfTarget(to)
+    if (slug !== undefined) {
+      const answer = await answerAt(this.#web.blog, slug)
+      if (answer.kind === 'post' && answer.post.unlisted !== true) {
+        this.#posts.set(answer.post.id, answer.post)
+        return this.#addPost(answer.post, depth)
+      }
+      // The start must exist; a relation may lead to a post that is still to be written.
+      if (answer.kind !== 'none' || depth === 0) return undefined
+    }
+    return to === '' ? undefined : this.#add(nodeOfTarget(to, depth, by))
+  }
+
+  #addPost({ id, slug, kind, title }: Named, depth: number): GraphNode | undefined {
+    return this.#add({
+      id: `post:${id}`,
+      kind: 'post',
+      title,
+      path: postPath({ slug, kind }),
+      depth,
+    })
+  }
+
+  #add(node: GraphNode): GraphNode | undefined {
+    const known = this.#nodes.get(node.id)
+    if (known !== undefined) return known
+    if (this.#isOver || this.#nodes.size >= this.#request.limit) return undefined
+    this.#nodes.set(node.id, node)
+    return node
+  }
+}
+
+/** The id in `post:ID`; undefined: the node is no post, or one that is still to be written. */
+export function postIdIn(node: string): string | undefined {
+  const name = slugOfTarget(node)
+  return name !== undefined && isId(name) ? name : undefined
+}
+
+/** @param by - a post that names it, which knows how a tag is written. */
+function nodeOfTarget(to: string, depth: number, by: PostView | undefined): GraphNode {
+  const kind = kindOfTarget(to)
+  const name = kind === 'web' ? to : to.slice(kind.length + 1)
+  if (kind === 'web') return { id: to, kind, title: to, path: to, depth }
+  const title = kind === 'tag' && by !== undefined ? tagName(by, name) : name.replaceAll('-', ' ')
+  const path =
+    kind === 'tag' ? tagPath(name) : kind === 'media' ? `/media/${encodeURIComponent(name)}` : null
+  return { id: to, kind, title, path, depth }
+}

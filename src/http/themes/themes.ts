@@ -1,0 +1,289 @@
+/**
+ * From a theme to the stylesheet that stands in the head of each page.
+ *
+ *     style.css ─▶ colours ─▶ fonts ─▶ rules of the preset, the front page and the logo ─▶ own rules
+ *
+ * A blog without a theme gets `style.css` alone. Its hash is in the page's policy, so whatever
+ * the rules say, nothing runs and no other stylesheet or font is loaded.
+ */
+
+import {
+  deviceFonts,
+  fontNames,
+  homeNames,
+  knownOf,
+  presetNames,
+  type FontsName,
+  type Look,
+  type PresetName,
+} from '../../../buckets/sites/theme.ts'
+import type { Assets } from '../files/assets.ts'
+import { contentHash, type ContentHash } from '../request/security.ts'
+
+/** Colours of a preset: those of `palette.css` and `style.css` that it changes. */
+export interface Palette {
+  readonly paper: string
+  readonly raised: string
+  readonly ink: string
+  readonly soft: string
+  readonly line: string
+  readonly link: string
+}
+
+interface Preset {
+  readonly light: Palette
+  readonly dark: Palette
+  /** The pair that it is made for; absent: the fonts of the reader's device. */
+  readonly fonts?: FontsName
+  /** How wide excerpts show the first picture, and those of the others, on large screens: px. */
+  readonly leadWidths: readonly [first: number, others: number]
+  /** Whether surfaces take a little of the accent. */
+  readonly isTinted?: boolean
+}
+
+type Colours = [
+  paper: string,
+  raised: string,
+  ink: string,
+  soft: string,
+  line: string,
+  link: string,
+]
+const palette = (...[paper, raised, ink, soft, line, link]: Colours): Palette => {
+  return { paper, raised, ink, soft, line, link }
+}
+
+export const presets: Readonly<Record<PresetName, Preset>> = {
+  quiet: {
+    leadWidths: [250, 250],
+    light: palette('#fbfaf7', '#f2efe8', '#23211d', '#625c52', '#dfd9cd', '#8a3b12'),
+    dark: palette('#16181c', '#1f2228', '#dedad2', '#a39d92', '#363a42', '#eaa671'),
+  },
+  magazine: {
+    leadWidths: [1_100, 540],
+    light: palette('#ffffff', '#f3f3f1', '#111111', '#5a5a58', '#d8d8d4', '#b3121d'),
+    dark: palette('#121212', '#1d1d1d', '#ececea', '#a5a5a2', '#3a3a38', '#ff8a85'),
+    fonts: 'book',
+  },
+  workshop: {
+    leadWidths: [290, 290],
+    light: palette('#f6f8f4', '#e9eee6', '#1b211c', '#52605a', '#c9d3c8', '#0b6246'),
+    dark: palette('#0f1512', '#18211c', '#d3ded6', '#93a59a', '#2c3a32', '#5fd19c'),
+    fonts: 'typewriter',
+  },
+  poster: {
+    leadWidths: [660, 590],
+    light: palette('#ffffff', '#f1f0fb', '#1a1830', '#575470', '#d9d7ea', '#4a2fd0'),
+    dark: palette('#13111f', '#1e1b30', '#e4e1f4', '#a5a0c0', '#37334f', '#b5a6ff'),
+    fonts: 'modern',
+    isTinted: true,
+  },
+  letter: {
+    leadWidths: [660, 660],
+    light: palette('#fdf8ee', '#f6eedd', '#33291c', '#6d5f4b', '#e6dac2', '#7a4a06'),
+    dark: palette('#1d1811', '#29221a', '#e6dccb', '#b0a18a', '#40372a', '#e3b36a'),
+    fonts: 'book',
+  },
+}
+
+interface FontPair {
+  /** Files of `assets/fonts`, without `-latin-normal.woff2`. */
+  readonly heads: string
+  readonly text: string
+  /** What is shown until they are here, or instead. */
+  readonly spare: { readonly heads: string; readonly text: string }
+  /** Whether small words are written in the letters of the text. */
+  readonly hasSmall: boolean
+  /** The width at which a line has 62 to 72 letters: rem. */
+  readonly column: number
+}
+
+export const fontPairs: Readonly<Record<FontsName, FontPair>> = {
+  book: {
+    heads: 'fraunces',
+    text: 'lora',
+    column: 31.6,
+    hasSmall: false,
+    spare: { heads: 'Georgia,serif', text: 'Georgia,serif' },
+  },
+  modern: {
+    heads: 'bricolage-grotesque',
+    text: 'figtree',
+    column: 31,
+    hasSmall: true,
+    spare: { heads: 'system-ui,sans-serif', text: 'system-ui,sans-serif' },
+  },
+  typewriter: {
+    heads: 'jetbrains-mono',
+    text: 'karla',
+    column: 31,
+    hasSmall: true,
+    spare: { heads: 'ui-monospace,monospace', text: 'system-ui,sans-serif' },
+  },
+}
+
+/** The second file of a font is loaded when a page has one of these letters. */
+const extendedLatin =
+  'U+100-2BA,U+2BD-2C5,U+2C7-2CC,U+2CE-2D7,U+2DD-2FF,U+1D00-1DBF,U+1E00-1EFF,U+2020,U+20A0-20AB,U+20AD-20C0,U+2113,U+2C60-2C7F,U+A720-A7FF'
+
+function fontFace(assets: Assets, family: string, file: string): string {
+  const asset = assets.fonts.get(file)
+  if (asset === undefined) return ''
+  const range = file.includes('-latin-ext-') ? `;unicode-range:${extendedLatin}` : ''
+  const style = file.endsWith('italic') ? 'font-style:italic;' : ''
+  return (
+    `@font-face{font-family:${family};${style}font-weight:200 800;font-display:${assets.fontDisplay};` +
+    `src:url(${asset.path})${range}}`
+  )
+}
+
+function fontRules(assets: Assets, pair: FontPair): string {
+  // Browsers look for a letter in the later file first.
+  const files = (name: string): readonly string[] =>
+    ['latin-ext-normal', 'latin-normal', 'latin-italic'].map((part) => `${name}-${part}`)
+  const faces = [
+    ...files(pair.heads).map((file) => fontFace(assets, 'heads', file)),
+    ...files(pair.text).map((file) => fontFace(assets, 'words', file)),
+  ]
+  const { heads, text } = pair.spare
+  const small = pair.hasSmall ? `;--sans:words,${text}` : ''
+  return (
+    `${faces.join('')}:root{--heads:heads,${heads};--serif:words,${text}${small};--column:${pair.column}rem}` +
+    'h1,h2,h3,h4,h5,h6,.site-title{font-family:var(--heads)}'
+  )
+}
+
+/** The pair that was chosen, else that of the preset; undefined: the fonts of the reader's device. */
+function pairOf(look: Look): FontPair | undefined {
+  const chosen = fontNames.find((name) => name === look.fonts)
+  const name = chosen ?? (look.fonts === deviceFonts ? undefined : presetOf(look).fonts)
+  return name === undefined ? undefined : fontPairs[name]
+}
+
+const presetOf = (look: Look): Preset => presets[knownOf(presetNames, look.preset)]
+
+export const leadWidthsOf = (look: Look): Preset['leadWidths'] => presetOf(look).leadWidths
+
+/** The accent, where it is one. */
+function accentOf({ accent = '' }: Look): string | undefined {
+  return /^#[0-9a-f]{6}$/i.test(accent) ? accent : undefined
+}
+
+/** The preset's colours, with the accent as it can be read on them. */
+export function paletteOf(look: Look, scheme: 'light' | 'dark'): Palette {
+  const { isTinted = false, [scheme]: own } = presetOf(look)
+  const accent = accentOf(look)
+  if (accent === undefined) return own
+  // A dark accent on dark paper would leave no card to be seen.
+  const ground = scheme === 'light' ? own.paper : own.raised
+  const tint = { raised: mixed(ground, accent, 0.08), line: mixed(own.paper, accent, 0.2) }
+  const palette = isTinted ? { ...own, ...tint } : own
+  const towards = scheme === 'light' ? '#000000' : '#ffffff'
+  return { ...palette, link: readable(accent, [palette.paper, palette.raised], towards) }
+}
+
+function colourRules(look: Look): string {
+  const rules = (['light', 'dark'] as const).map((scheme) => {
+    const colours = Object.entries(paletteOf(look, scheme)).map(([name, hex]) => `--${name}:${hex}`)
+    return `:root{${colours.join(';')}}`
+  })
+  // The accent as a surface below white letters, by day and by night.
+  const band = `:root{--band:${paletteOf(look, 'light').link}}`
+  return `${rules[0] ?? ''}${band}@media screen and (prefers-color-scheme:dark){${rules[1] ?? ''}}`
+}
+
+/**
+ * Rules as they may stand in a style element, and in a page: no text ends the element, or looks like a part of the page
+ * that is filled in later (`cache/cached-page.ts`).
+ */
+function embeddable(css: string): string {
+  // defence: own-rules
+  return css.replace(/<(?=[/!?a-z])/gi, '\\3c ').replaceAll('/>', '/ >')
+}
+
+export interface LookStyle {
+  readonly element: string
+  readonly hash: ContentHash
+  /** Paths of fonts that every page needs. */
+  readonly fonts: readonly string[]
+  readonly papers: { readonly light: string; readonly dark: string }
+}
+
+export function styleOf(assets: Assets, look: Look): LookStyle {
+  const { looks, fonts, stylesheet, inlineStyle } = assets
+  const name = knownOf(presetNames, look.preset)
+  const pair = pairOf(look)
+  const own = [
+    name === 'quiet' && accentOf(look) === undefined ? '' : colourRules(look),
+    pair === undefined ? '' : fontRules(assets, pair),
+    knownOf(homeNames, look.home) === 'full' ? '' : looks.home,
+    (look.logo ?? '') === '' ? '' : looks.logo,
+    looks[name],
+    embeddable(look.css ?? ''),
+  ].join('')
+  const papers = { light: paletteOf(look, 'light').paper, dark: paletteOf(look, 'dark').paper }
+  if (own === '') return { ...inlineStyle, fonts: [], papers }
+  const style = `${stylesheet.bytes.toString()}${own}`
+  const files = pair === undefined ? [] : [pair.heads, pair.text]
+  return {
+    element: `<style>${style}</style>`,
+    hash: contentHash(style),
+    fonts: files.flatMap((file) => fonts.get(`${file}-latin-normal`)?.path ?? []),
+    papers,
+  }
+}
+
+/** Colours that can be read: WCAG 2.2 asks for a contrast of 4.5 to 1 between text and what is behind it. */
+type Colour = readonly [red: number, green: number, blue: number]
+
+/** @param hex - `#rrggbb`. */
+function colourOf(hex: string): Colour {
+  const part = (at: number): number => Number.parseInt(hex.slice(at, at + 2), 16)
+  return [part(1), part(3), part(5)]
+}
+
+const hexOf = (colour: Colour): string =>
+  `#${colour.map((part) => Math.round(part).toString(16).padStart(2, '0')).join('')}`
+
+/** WCAG 2.2, "relative luminance". */
+function luminance(colour: Colour): number {
+  const [red = 0, green = 0, blue = 0] = colour.map((part) => {
+    const share = part / 255
+    return share <= 0.040_45 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4
+  })
+  return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+}
+
+/** From 1 to 21. */
+export function contrast(a: string, b: string): number {
+  const [light = 0, dark = 0] = [luminance(colourOf(a)), luminance(colourOf(b))].sort(
+    (x, y) => y - x,
+  )
+  return (light + 0.05) / (dark + 0.05)
+}
+
+/** @param share - how much of the second colour is taken, from 0 to 1. */
+export function mixed(first: string, second: string, share: number): string {
+  const from = colourOf(first)
+  const to = colourOf(second)
+  const part = (at: 0 | 1 | 2): number => from[at] + (to[at] - from[at]) * share
+  return hexOf([part(0), part(1), part(2)])
+}
+
+/**
+ * The colour, as much darker or lighter as it takes to be read.
+ *
+ * @param behind - colours that it stands on.
+ * @param towards - black on light papers, white on dark ones.
+ */
+export function readable(
+  hex: string,
+  behind: readonly string[],
+  towards: '#000000' | '#ffffff',
+): string {
+  for (let step = 0; step <= 50; step++) {
+    const found = mixed(hex, towards, step / 50)
+    if (behind.every((each) => contrast(found, each) >= 4.6)) return found
+  }
+  return towards
+}

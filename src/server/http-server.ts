@@ -1,0 +1,190 @@
+/**
+ * The HTTP server of the pages: the Hono app on Node's server, with limits on connections, times and sizes.
+ *
+ * It listens before the app exists, so that a port in use is reported before the disk is changed. Requests wait until then.
+ */
+
+import {
+  createServer,
+  type IncomingMessage,
+  type Server,
+  type ServerOptions,
+  type ServerResponse,
+} from 'node:http'
+import type { Socket } from 'node:net'
+import { getRequestListener } from '@hono/node-server'
+
+import { listenAt } from '../runtime/listen-at.ts'
+import { limits } from '../kernel/limits.ts'
+import { CommandError } from '../terminal/command-error.ts'
+import { systemCode } from '../kernel/errors.ts'
+import { createTurns } from './request-scheduler.ts'
+
+/** After so many requests the connection is closed, so that a load balancer can choose another server. */
+const httpRequestsPerConnectionMax = 10_000
+export const httpHeaderBytesMax = 16_384
+/** Requests that start in one turn of the event loop. Every answer of the store waits for them, and a comment needs ten. */
+export const httpRequestsPerTurn = 64
+/**
+ * So many of them go on if the page cache has no answer. Those take as long as 30 to 80 cached pages: in one queue with
+ * them, the slowest of a hundred readers waited twice as long (`load.peak`). A server that stays busy takes more
+ * of them, or a comment would wait for seconds.
+ */
+const uncachedPerTurn = (waitedMs: number): number => (waitedMs < 100 ? 1 : 3)
+/** A server that is stopped waits this long for its requests. */
+const stopMsMax = 10_000
+
+/** Path and query of requests that upload files. */
+const uploadPath = /^\/(?:(?:api|admin)\/media|admin\/import)(?:\?|$)/
+/** Apps upload here; a wrong token in the header is refused at once. */
+const appUploadPath = /^\/micropub(?:\/media)?(?:\?|$)/
+/** The answer begins when the whole blog is packed. */
+const packingPath = /^\/admin\/export(?:\?|$)/
+
+export interface Fetching {
+  fetch(request: Request, bindings: object): Response | Promise<Response>
+}
+
+export interface PageServer {
+  readonly port: number
+  /** How many requests have come so far. */
+  readonly asked: () => number
+  /** Passes all requests to `app`, those that waited first. */
+  readonly show: (app: Fetching) => void
+  /** Closes idle connections at once, and others when their request was answered. Idempotent. */
+  readonly close: () => Promise<void>
+}
+
+/** Timeouts and numbers of connections. */
+export const usualBounds = {
+  httpHeadersMs: limits.httpHeadersMs as number,
+  httpRequestMs: limits.httpRequestMs as number,
+  httpKeepAliveMs: limits.httpKeepAliveMs as number,
+  /** Further connections to the pages are refused. */
+  httpConnectionsMax: 8_192,
+  /** How often the times of connections are checked. */
+  httpCheckEveryMs: 5_000,
+  /** Time for an upload, the largest file at 600 kbit/s, and for packing a blog to download. */
+  httpUploadMs: 900_000,
+  /** A client that reads nothing of its answer for this long is disconnected. */
+  httpSilenceMs: 60_000,
+} as const
+export type PageServerBounds = Readonly<Record<keyof typeof usualBounds, number>>
+
+function optionsOf(bounds: PageServerBounds): ServerOptions {
+  return {
+    // defence: time-for-heads
+    headersTimeout: bounds.httpHeadersMs,
+    // defence: time-for-files
+    requestTimeout: bounds.httpUploadMs,
+    keepAliveTimeout: bounds.httpKeepAliveMs,
+    connectionsCheckingInterval: bounds.httpCheckEveryMs,
+    maxHeaderSize: httpHeaderBytesMax,
+    noDelay: true,
+  }
+}
+
+/** Uploads and packing may take longer than other requests; without a valid session they are refused at once. */
+function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void {
+  const { method, url = '' } = incoming
+  if (method === 'GET' || method === 'HEAD' || uploadPath.test(url)) return
+  if (appUploadPath.test(url) && /^Bearer +\S+$/i.test(incoming.headers.authorization ?? '')) return
+  if (packingPath.test(url)) incoming.setTimeout(bounds.httpUploadMs)
+  const timer = setTimeout(() => {
+    // defence: time-for-bodies
+    if (!incoming.complete) incoming.socket.destroy()
+  }, bounds.httpRequestMs)
+  incoming.once('close', () => clearTimeout(timer))
+}
+
+/** Answers the requests that waited for an app when the server was stopped before there was one. */
+const stoppedBeforeStart: Fetching = {
+  fetch: () =>
+    new Response('The server was stopped while it started.\n', {
+      status: 503,
+      headers: { 'content-type': 'text/plain', 'retry-after': '5' },
+    }),
+}
+
+/** @throws CommandError that names PORT or HOST if the address cannot be used. */
+export async function startPageServer(
+  at: { readonly host: string; readonly port: number },
+  bounds: PageServerBounds = usualBounds,
+): Promise<PageServer> {
+  let app: Fetching | undefined
+  let release: (app: Fetching) => void = () => undefined
+  const shown = new Promise<Fetching>((resolve) => {
+    release = resolve
+  })
+  const show = (given: Fetching): void => release((app ??= given))
+  const inUncachedTurns = createTurns(uncachedPerTurn)
+  const uncachedTurn = (): Promise<void> => new Promise(inUncachedTurns)
+  // This replaces the globals `Request` and `Response`: their bodies are Buffers instead of streams, which takes a
+  // quarter of the time.
+  const answer = getRequestListener(
+    (request, { incoming, outgoing }) => {
+      const bindings = { incoming, outgoing, uncachedTurn }
+      return app?.fetch(request, bindings) ?? shown.then((given) => given.fetch(request, bindings))
+    },
+    // For requests without `Host`, such as HTTP/1.0 checks of proxies. It never appears in links.
+    { hostname: 'localhost' },
+  )
+  const inTurns = createTurns(() => httpRequestsPerTurn)
+  let asked = 0
+  /** The last answer on each connection. A listener for each answer would take a third of a cached page's time. */
+  const answers = new Map<Socket, ServerResponse>()
+  const server = createServer(optionsOf(bounds), (incoming, outgoing) => {
+    asked += 1
+    answers.set(incoming.socket, outgoing)
+    if (!server.listening) outgoing.shouldKeepAlive = false
+    endWhenLate(incoming, bounds)
+    inTurns(() => void answer(incoming, outgoing))
+  })
+  server.on('connection', (socket) => socket.once('close', () => answers.delete(socket)))
+  // defence: connections
+  server.maxConnections = bounds.httpConnectionsMax
+  // Closes the connection of a client that does not read its answer.
+  // defence: time-for-answers
+  server.timeout = bounds.httpSilenceMs
+  server.maxRequestsPerSocket = httpRequestsPerConnectionMax
+  const { port } = await listenAt(server, at, 1_024).catch((error: unknown) => {
+    const { cause } = error as Error
+    throw new CommandError(whyNotListening(cause, at.host, at.port), 1, { cause })
+  })
+  return {
+    port,
+    asked: () => asked,
+    show,
+    close: () => {
+      // This has no effect once an app was shown.
+      show(stoppedBeforeStart)
+      const closed = closeServer(server)
+      // Else the client would send its next request, perhaps a comment, to a connection that is closed meanwhile.
+      for (const outgoing of answers.values()) outgoing.shouldKeepAlive = false
+      return closed
+    },
+  }
+}
+
+function whyNotListening(error: unknown, host: string, port: number): string {
+  const code = systemCode(error) ?? String(error)
+  if (code === 'EADDRINUSE') return `PORT ${port} on ${host} is in use: set PORT to a free one`
+  if (code === 'EACCES') {
+    return `PORT ${port} may not be used by this account: set PORT to one above 1023`
+  }
+  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND') {
+    return `HOST ${host} is no address of this machine (${code})`
+  }
+  return `cannot listen on HOST ${host}, PORT ${port} (${code})`
+}
+
+async function closeServer(server: Server): Promise<void> {
+  if (!server.listening) return
+  const closed = new Promise((resolve) => server.close(resolve))
+  // Connections become idle one by one, as their requests end.
+  const sweep = setInterval(() => server.closeIdleConnections(), 20)
+  const patience = setTimeout(() => server.closeAllConnections(), stopMsMax)
+  await closed
+  clearInterval(sweep)
+  clearTimeout(patience)
+}

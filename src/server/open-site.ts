@@ -1,0 +1,183 @@
+/**
+ * One site of a server, over its open blog: pages, spam check, search, imports.
+ *
+ *     blog ─▶ spam check, search, imports ─▶ app ─▶ workers        closed in the opposite order
+ */
+
+import { join } from 'node:path'
+
+import {
+  createApp,
+  createRenderedPosts,
+  inviteFirst,
+  rendererOf,
+  type AppDeps,
+  type BlogApp,
+  type Library,
+  type ServedSites,
+} from '../http/app.tsx'
+import { journalsIn } from '../runtime/journals.ts'
+import { wholeFile } from '../runtime/whole-file.ts'
+import type { Search } from '../search/search.ts'
+import { limits } from '../kernel/limits.ts'
+import type { Blog, OtherSite } from '../store/blog/blog.ts'
+import type { Environment } from '../bootstrap/environment.ts'
+import { siteSecret } from '../bootstrap/session-secret.ts'
+import { openStateFile } from '../bootstrap/state-file.ts'
+import { startImports } from './imports.ts'
+import { startSearch, Searches } from './start-search.ts'
+import type { OpenSite } from './sites/active-sites.ts'
+import { pageCopiesPath } from './sites/page-cache-files.ts'
+import type { SiteOpener } from './sites/sites.ts'
+import { letterSender, openWorkers, openSpamCheck } from './site-workers.ts'
+import type { SpamCheck } from '../spam/spam-check.ts'
+import type { Machine } from '../bootstrap/machine.ts'
+
+/** What all sites of a server have in common. */
+export interface ServerParts {
+  readonly environment: Environment
+  readonly machine: Machine
+  /** The version of the program. */
+  readonly version: string
+  /** The server's own. */
+  readonly secret: string
+  readonly library: Library
+  /** How many requests the server has had. */
+  readonly asked: () => number
+  /** Opens the blog of a further site. */
+  readonly openBlog: (environment: Environment) => Promise<Blog>
+}
+
+export interface SiteOptions {
+  readonly blog: Blog
+  /** Its `site` is that of the blog. */
+  readonly environment: Environment
+  readonly config: AppDeps['config']
+  /** Where a file is kept while it is imported. */
+  readonly importFolder: string
+  readonly search: Search
+  /** What it has to do with the other sites of the server, and with the cluster. */
+  readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'firstApp'>
+}
+
+/** Closing it does not close the blog. */
+export interface RunningSite extends OpenSite {
+  readonly app: BlogApp
+  readonly spamCheck: SpamCheck
+}
+
+export function openSite(
+  { machine, version, library }: ServerParts,
+  options: SiteOptions,
+): RunningSite {
+  const { blog, environment, config, importFolder, search, more } = options
+  const { clock, log, pictures, downloads } = machine
+  const { publicUrl: url, secret } = config
+  const spamCheck = openSpamCheck(environment, machine, url)
+  const sender = environment.mail && letterSender(environment.mail, clock)
+  const imports = startImports(environment, importFolder)
+  const file = wholeFile(pageCopiesPath(environment.dataFolder, environment.site))
+  blog.views.keepIn(journalsIn(join(environment.dataFolder, 'views', environment.site), log))
+  const app = createApp({
+    blog,
+    clock,
+    log,
+    config: { ...config, sendsMail: sender !== undefined },
+    search,
+    pictures,
+    downloads,
+    imports,
+    ...(sender && { sendLetter: sender.send }),
+    library,
+    ...more,
+    spam: { check: spamCheck, mode: environment.akismetMode },
+    copies: { file, version },
+    stateFile: openStateFile(environment.dataFolder, environment.site),
+  })
+  const site = { blog, url, secret, spamCheck, rendered: rendererOf(app) }
+  const workers = openWorkers(environment, machine, site)
+  workers.start()
+  return {
+    app,
+    spamCheck,
+    fetch: (request, bindings) => app.fetch(request, bindings),
+    isBusy: () => ['arriving', 'running'].includes(imports.last()?.state ?? ''),
+    close: () =>
+      closeAll([
+        () => workers.stop(),
+        () => app.close(),
+        () => imports.stop(),
+        () => search.stop(),
+        () => sender?.stop(),
+      ]),
+  }
+}
+
+/** Carries out all of them, also where one fails. @throws the first error. */
+export async function closeAll(stops: readonly (() => unknown)[]): Promise<void> {
+  const failures: unknown[] = []
+  for (const stop of stops) {
+    try {
+      await stop()
+    } catch (error) {
+      failures.push(error)
+    }
+  }
+  if (failures.length > 0) throw failures[0]
+}
+
+/** How the further sites of a server are opened and looked after. */
+export function otherSites(
+  server: ServerParts,
+  firstApp: BlogApp,
+): SiteOpener & Pick<ServedSites, 'invite'> {
+  const { machine, asked } = server
+  const searches = new Searches(machine.clock)
+  /** It costs no read of the store. */
+  const open = async ({ name, url }: OtherSite): Promise<RunningSite> => {
+    const environment = { ...server.environment, site: name, url }
+    const blog = await server.openBlog(environment)
+    const secret = siteSecret(server.secret, name)
+    const site = openSite(server, {
+      blog,
+      environment,
+      config: { publicUrl: url, trustProxy: environment.trustProxy, secret },
+      importFolder: `import-${name}`,
+      search: searches.of(() => startSearch(blog, environment, machine, asked)),
+      more: { firstApp },
+    })
+    await site.app.start()
+    blog.sweeper.start()
+    blog.keeper.start()
+    return { ...site, close: () => closeAll([() => site.close(), () => blog.stop()]) }
+  }
+  return {
+    open,
+    visit: (site, stop) => lookAfter(server, site, stop),
+    async invite(site, account, by) {
+      const opened = await open(site)
+      return inviteFirst(opened.app, account, by).finally(() => opened.close())
+    },
+  }
+}
+
+/** What a sleeping site needs done, whoever asks for it: see `sites/maintenance-scheduler.ts`. */
+async function lookAfter(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
+  const { machine } = server
+  const environment = { ...server.environment, site: name, url }
+  const blog = await server.openBlog(environment)
+  const secret = siteSecret(server.secret, name)
+  const spamCheck = openSpamCheck(environment, machine, url)
+  const rendered = createRenderedPosts({ ...machine, blog })
+  const workers = openWorkers(environment, machine, { blog, url, secret, spamCheck, rendered })
+  const stopWorkers = (): void => void workers.stop()
+  stop.addEventListener('abort', stopWorkers)
+  try {
+    if (!stop.aborted) await workers.once()
+    // This finishes what a server that died left undone since the round before.
+    await blog.sweeper.sweepOnce(machine.clock.nowMs() - 2 * limits.siteRoundMs)
+  } finally {
+    stop.removeEventListener('abort', stopWorkers)
+    await closeAll([() => workers.stop(), () => rendered.close(), () => blog.stop()])
+  }
+}

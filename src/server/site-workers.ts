@@ -1,0 +1,148 @@
+/** What a server sends for a site in the background: reports to Akismet, mail, and Webmentions. */
+
+import { type RenderedPosts, createSubscriberLetters, outwardLinks } from '../http/app.tsx'
+import { createAnswerLetters } from '../http/comments/answer-letters.ts'
+import { sleep } from '../kernel/async.ts'
+import type { Clock } from '../kernel/ports.ts'
+import { createAnswerMail } from '../mail/answer-mail.ts'
+import { createCommentMail } from '../mail/comment-mail.ts'
+import {
+  LetterRefused,
+  openBulkMailer,
+  openMailer,
+  type MailAccount,
+  type Mailer,
+} from '../mail/mailer.ts'
+import type { MailRounds } from '../mail/rounds.ts'
+import { createPostMail } from '../mail/subscribers/post-mail.ts'
+import { createQuestionMail } from '../mail/subscribers/question-mail.ts'
+import type { Blog } from '../store/blog/blog.ts'
+import type { Environment } from '../bootstrap/environment.ts'
+import type { Machine } from '../bootstrap/machine.ts'
+import { isIP } from 'node:net'
+import { isPublic } from '../../buckets/post-fields.ts'
+import { createMentionSender } from '../mail/mentions/sender.ts'
+import { isPublicAddress } from '../runtime/public-downloads.ts'
+import { createAkismetCheck } from '../spam/akismet-check.ts'
+import { openAkismetCalls } from '../spam/akismet-calls.ts'
+import { createReportWorker } from '../spam/report-worker.ts'
+import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
+
+export interface WorkedSite {
+  readonly blog: Blog
+  /** Public address of the blog. */
+  readonly url: string
+  /** Signs the links in mails. */
+  readonly secret: string
+  readonly rendered: RenderedPosts
+  /** It is stopped with the workers. */
+  readonly spamCheck: SpamCheck
+}
+
+/** An open site starts them; for a sleeping one they work `once`. */
+export function openWorkers(
+  environment: Environment,
+  machine: Machine,
+  site: WorkedSite,
+): MailRounds {
+  const { clock, random, log } = machine
+  const { blog, spamCheck: check } = site
+  const { mail, centre, sendingCentre = centre } = environment
+  // A lease cannot exclude a data centre to which it has not replicated yet.
+  const isSender = centre === sendingCentre
+  const workers = [
+    createReportWorker({ reports: blog.reports, check, clock, random, log }),
+    ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
+    isSender ? openMentions(machine, site) : undefined,
+  ].filter((worker) => worker !== undefined)
+  let isStopped = false
+  return {
+    start: () => workers.forEach((worker) => worker.start()),
+    async stop() {
+      isStopped = true
+      check.stop()
+      await Promise.all(workers.map((worker) => worker.stop()))
+    },
+    async once() {
+      for (const worker of workers) if (!isStopped) await worker.once()
+    },
+  }
+}
+
+function openMail(
+  mail: MailAccount,
+  { clock, random, log }: Machine,
+  site: WorkedSite,
+): MailRounds[] {
+  const { blog, url } = site
+  const { answers } = blog
+  const shared = { mailer: openMailer(mail), clock, random, log }
+  const letters = createSubscriberLetters(site)
+  const bulk = { blog, letters, openMailer: () => openBulkMailer(mail), clock, random, log }
+  return [
+    createCommentMail({ ...shared, blog, url }),
+    createAnswerMail({ ...shared, answers, letters: createAnswerLetters(site) }),
+    createQuestionMail(bulk),
+    createPostMail({ ...bulk, rate: mail.rate }),
+  ]
+}
+
+/** Pauses before a letter that somebody waits for is sent again: greylisting commonly asks for five minutes. */
+const letterPausesMs = [60_000, 300_000]
+
+/** For letters that are worth nothing later, such as a link for a new password: they wait in memory only. */
+export function letterSender(
+  account: MailAccount,
+  clock: Clock,
+): { readonly send: Mailer['send']; stop(): void } {
+  const mailer = openMailer(account)
+  const ending = new AbortController()
+  return {
+    async send(letter, to) {
+      for (const pauseMs of [...letterPausesMs, undefined]) {
+        try {
+          await mailer.send(letter, to, ending.signal)
+          return
+        } catch (error) {
+          if (pauseMs === undefined || error instanceof LetterRefused) throw error
+          await sleep(clock, pauseMs)
+          ending.signal.throwIfAborted()
+        }
+      }
+    },
+    stop: () => ending.abort(),
+  }
+}
+
+/** Names without a dot, and those that are reserved for private use and tests (RFC 6761, RFC 6762, RFC 8375). */
+const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|example|invalid)$/
+
+/** @returns undefined for a blog that other sites cannot reach: they could not check what they are told. */
+export function openMentions(
+  machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
+  { blog, url, rendered }: Pick<WorkedSite, 'blog' | 'url' | 'rendered'>,
+): MailRounds | undefined {
+  const host = new URL(url).hostname.replace(/^\[|[\].]$/g, '')
+  if (isIP(host) === 0 ? privateName.test(host) : !isPublicAddress(host)) return undefined
+  const { clock, random, log, downloads: web } = machine
+  return createMentionSender({
+    blog,
+    web,
+    isPublic,
+    linksOf: (post) => outwardLinks(rendered, url, post),
+    clock,
+    random,
+    log,
+  })
+}
+
+/** @param url - public address of the blog. */
+export function openSpamCheck(
+  { akismetKey: key, akismetUrl }: Environment,
+  { clock, log }: Pick<Machine, 'clock' | 'log'>,
+  url: string,
+): SpamCheck {
+  if (key === undefined) return unsetCheck
+  const calls = openAkismetCalls({ key, blog: `${url}/`, url: akismetUrl, clock })
+  return createAkismetCheck({ calls, clock, log })
+}

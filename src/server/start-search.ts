@@ -1,0 +1,100 @@
+/** Starts the search of a site, with its thread and the file of its index. */
+
+import { extname, join } from 'node:path'
+
+import { wholeFile } from '../runtime/whole-file.ts'
+import { openSearch, type Search } from '../search/search.ts'
+import type { Blog } from '../store/blog/blog.ts'
+import type { Environment } from '../bootstrap/environment.ts'
+import type { Machine } from '../bootstrap/machine.ts'
+import { sleep } from '../kernel/async.ts'
+import { limits } from '../kernel/limits.ts'
+import type { Clock } from '../kernel/ports.ts'
+import { SearchAwayError } from '../search/search-thread.ts'
+
+/** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
+const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
+
+/** Returns at once; the index is loaded in the background. @param asked - how many requests the server has had. */
+export function startSearch(
+  blog: Blog,
+  { site, dataFolder }: Pick<Environment, 'site' | 'dataFolder'>,
+  { clock, log, threads }: Pick<Machine, 'clock' | 'log' | 'threads'>,
+  asked: () => number,
+): Search {
+  // It is made again if it is missing, so that backups can leave it out.
+  const file = wholeFile(join(dataFolder, 'search', `${site}.index`))
+  const search = openSearch({ blog, clock, log, threads, file, program, asked })
+  search.start()
+  return search
+}
+
+/**
+ * Search for many sites: a site's thread is started when somebody searches there, and `sitesSearchingMax` run at most. The
+ * one that was used least recently ends; its index is on disk.
+ */
+export class Searches {
+  readonly #clock: Clock
+  /** The one that was used last stands last. */
+  readonly #running = new Map<object, Search>()
+  #ending: Promise<unknown> = Promise.resolve()
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** @param begin - starts a search of this site. */
+  of(begin: () => Search): Search {
+    const site = {}
+    let isStopped = false
+    return {
+      start: () => undefined,
+      stop: async () => {
+        isStopped = true
+        await this.#end(site)
+        await this.#ending
+      },
+      state: () => this.#running.get(site)?.state() ?? asleep,
+      find: async (...asked) => {
+        const untilMs = this.#clock.monotonicMs() + limits.searchAnswerMsMax
+        for (;;) {
+          if (isStopped) throw new SearchAwayError('BLOG_UNAVAILABLE', 'The site is being closed.')
+          try {
+            return await this.#use(site, begin).find(...asked)
+          } catch (error) {
+            const isStarting = error instanceof SearchAwayError && error.code === 'BLOG_UNAVAILABLE'
+            if (!isStarting || this.#clock.monotonicMs() >= untilMs) throw error
+            await sleep(this.#clock, 50)
+          }
+        }
+      },
+    }
+  }
+
+  #use(site: object, begin: () => Search): Search {
+    const search = this.#running.get(site) ?? begin()
+    this.#running.delete(site)
+    this.#running.set(site, search)
+    const [oldest] = this.#running.keys()
+    if (this.#running.size > limits.sitesSearchingMax && oldest !== undefined) {
+      this.#ending = Promise.all([this.#ending, this.#end(oldest)])
+    }
+    return search
+  }
+
+  async #end(site: object): Promise<void> {
+    const search = this.#running.get(site)
+    this.#running.delete(site)
+    await search?.stop()
+  }
+}
+
+const asleep: ReturnType<Search['state']> = {
+  posts: 0,
+  known: 0,
+  bytes: 0,
+  isFull: false,
+  isWhole: false,
+  unread: 0,
+  archive: undefined,
+}

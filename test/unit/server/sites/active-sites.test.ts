@@ -1,0 +1,110 @@
+import { describe, expect, test } from 'vitest'
+
+import {
+  AwakeSites,
+  siteIdleMs,
+  sitesAwakeMax,
+  siteRoomMs,
+} from '../../../../src/server/sites/active-sites.ts'
+import type { OtherSite } from '../../../../src/store/blog/blog.ts'
+import { recordingLog } from '../../../support/open-blog.ts'
+import { createVirtualClock } from '../../../support/virtual-clock.ts'
+
+const siteOf = (number: number): OtherSite => {
+  const name = `site${String(number).padStart(4, '0')}`
+  return { name, url: `https://${name}.example` }
+}
+
+function world(answer: (name: string) => Promise<Response> = async (name) => new Response(name)) {
+  const clock = createVirtualClock()
+  const opened: string[] = []
+  const open = new Set<string>()
+  const busy = new Set<string>()
+  const sites = new AwakeSites({
+    clock,
+    log: recordingLog(),
+    open: async ({ name, url }) => {
+      expect(open.has(name), `${name} is open already`).toBe(false)
+      open.add(name)
+      opened.push(url)
+      return {
+        fetch: () => answer(name),
+        isBusy: () => busy.has(name),
+        close: async () => {
+          open.delete(name)
+        },
+      }
+    },
+  })
+  const ask = async (site: OtherSite): Promise<string> =>
+    (await sites.fetch(site, new Request(site.url), {})).text()
+  return { clock, sites, ask, open, opened, busy }
+}
+
+describe('sites that are open', () => {
+  test('one is opened on its first request, once however many ask, and closed when it was idle', async () => {
+    const { clock, sites, ask, open, opened } = world()
+    const garden = siteOf(1)
+    expect(await Promise.all([ask(garden), ask(garden)])).toEqual(['site0001', 'site0001'])
+    expect(opened).toEqual([garden.url])
+    clock.advance(siteIdleMs - 1)
+    await sites.rest([garden])
+    expect([...open]).toEqual(['site0001'])
+    clock.advance(2)
+    await sites.rest([garden])
+    expect([open.size, sites.count]).toEqual([0, 0])
+    expect(await ask(garden)).toBe('site0001')
+  })
+
+  test('an import keeps it open', async () => {
+    const { clock, sites, ask, open, busy } = world()
+    await ask(siteOf(1))
+    busy.add('site0001')
+    clock.advance(2 * siteIdleMs)
+    await sites.rest([siteOf(1)])
+    expect(open.size).toBe(1)
+  })
+
+  test('one that is listed no more is closed at once; another address opens it anew', async () => {
+    const { sites, ask, open, opened } = world()
+    await ask(siteOf(1))
+    const moved = { ...siteOf(1), url: 'https://elsewhere.example' }
+    expect(await ask(moved)).toBe('site0001')
+    expect(opened).toEqual([siteOf(1).url, moved.url])
+    await sites.rest([])
+    expect(open.size).toBe(0)
+  })
+
+  test('of a thousand that are asked for, no more than the bound are open', async () => {
+    const { ask, open } = world()
+    for (let number = 0; number < 1_000; number++) {
+      await ask(siteOf(number))
+      expect(open.size).toBeLessThanOrEqual(sitesAwakeMax)
+    }
+    expect([...open].at(-1)).toBe('site0999')
+  })
+
+  test('none is closed while it answers: a further one waits for a place, then is refused', async () => {
+    const waiting: (() => void)[] = []
+    const { clock, ask, open } = world(
+      (name) =>
+        new Promise((resolve) => {
+          waiting.push(() => resolve(new Response(name)))
+        }),
+    )
+    const asked = Array.from({ length: sitesAwakeMax }, (_, at) => ask(siteOf(at)))
+    await expect.poll(() => waiting.length).toBe(sitesAwakeMax)
+    const refused = ask(siteOf(999)).then(
+      () => 'answered',
+      (error: unknown) => String(error),
+    )
+    for (let waited = 0; waited <= siteRoomMs + 40; waited += 20) {
+      await new Promise((turn) => setImmediate(turn))
+      clock.advance(20)
+    }
+    expect(await refused).toContain('too many sites')
+    expect(open.size).toBe(sitesAwakeMax)
+    for (const answer of waiting) answer()
+    expect(await Promise.all(asked)).toHaveLength(sitesAwakeMax)
+  })
+})

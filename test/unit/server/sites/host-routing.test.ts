@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest'
+
+import { hostChoice } from '../../../../src/server/sites/sites.ts'
+
+const garden = { name: 'garden', url: 'https://garden.example' }
+const cafe = { name: 'cafe', url: 'http://café.example:8080' }
+const others = [cafe, garden]
+
+const shown = (
+  host: string | undefined,
+  { forwarded, trustProxy = 0 }: { forwarded?: string; trustProxy?: number } = {},
+): string => {
+  const choose = hostChoice({ firstUrl: 'https://blog.example', others, trustProxy })
+  const chosen = choose(host, forwarded)
+  return typeof chosen === 'string' ? chosen : chosen.name
+}
+
+describe('which site a request is for', () => {
+  test.each([
+    ['garden.example', 'garden'],
+    ['GARDEN.example:443', 'garden'],
+    ['garden.example.', 'garden'],
+    ['xn--caf-dma.example:8080', 'cafe'],
+    ['blog.example', 'first'],
+    ['127.0.0.1:3000', 'first'],
+    ['localhost', 'first'],
+    ['[::1]:3000', 'first'],
+    ['192.0.2.7', 'first'],
+    [undefined, 'first'],
+    ['www.garden.example', 'unknown'],
+    ['other.example', 'unknown'],
+    ['garden.example@other.example', 'unknown'],
+    ['not a host', 'unknown'],
+  ])('%s: %s', (host, site) => {
+    expect(shown(host)).toBe(site)
+  })
+
+  test('behind a proxy that asks by an address, the name that it was asked by', () => {
+    const behind = { forwarded: 'garden.example', trustProxy: 1 }
+    expect(shown('127.0.0.1:3000', behind)).toBe('garden')
+    expect(shown('upstream', behind)).toBe('garden')
+    expect(shown('127.0.0.1:3000', { ...behind, forwarded: 'other.example' })).toBe('unknown')
+    expect(shown('127.0.0.1:3000', { ...behind, trustProxy: 0 })).toBe('first')
+  })
+
+  test('a forged name brings no page of one site to readers of another', () => {
+    const forged = { forwarded: 'garden.example', trustProxy: 1 }
+    expect(shown('blog.example', forged)).toBe('first')
+    expect(shown('xn--caf-dma.example', forged)).toBe('cafe')
+    const appended = { forwarded: 'garden.example, blog.example', trustProxy: 1 }
+    expect(shown('127.0.0.1', appended)).toBe('first')
+  })
+
+  test('a first site without a public address is at loopback, also behind a proxy', () => {
+    const choose = hostChoice({ firstUrl: 'http://127.0.0.1:3000', others, trustProxy: 1 })
+    expect(choose('127.0.0.1:3000', undefined)).toBe('first')
+    expect(choose('127.0.0.1:3000', 'garden.example')).toEqual(garden)
+  })
+})

@@ -1,0 +1,25 @@
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+
+import { discardPageCopies, pageCopiesPath } from '../../../../src/server/sites/page-cache-files.ts'
+import { wholeFile } from '../../../../src/runtime/whole-file.ts'
+import { recordingLog } from '../../../support/open-blog.ts'
+
+test.each([
+  ['deleted while the store is reachable', true, ['blog.json']],
+  ['retained during an outage', false, ['blog.json', 'garden.json']],
+])('the page copies of a closed site are %s', async (_name, answers, remaining) => {
+  const dataFolder = await mkdtemp(join(tmpdir(), 'ringpost-pages-'))
+  onTestFinished(() => rm(dataFolder, { recursive: true }))
+  for (const site of ['blog', 'garden'])
+    await wholeFile(pageCopiesPath(dataFolder, site)).replace(Buffer.from('{}'))
+  const blog = { health: () => Promise.resolve({ answers, isSettled: answers }) }
+  await discardPageCopies([{ name: 'garden', url: 'https://garden.example' }], {
+    dataFolder,
+    blog,
+    log: recordingLog(),
+  })
+  expect((await readdir(join(dataFolder, 'pages'))).sort()).toEqual(remaining)
+})

@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest'
+
+import { openSiteList, Sites, sitesLookMs } from '../../../../src/server/sites/sites.ts'
+import { OperationError } from '../../../../src/kernel/errors.ts'
+import type { OtherSite } from '../../../../src/store/blog/blog.ts'
+import { recordingLog } from '../../../support/open-blog.ts'
+import { createVirtualClock } from '../../../support/virtual-clock.ts'
+
+const garden = { name: 'garden', url: 'https://garden.example' }
+
+function world() {
+  const clock = createVirtualClock()
+  const file: { bytes?: Uint8Array } = {}
+  const store: { others: readonly OtherSite[] | 'away' } = { others: [] }
+  const visits: string[] = []
+  const first = { fetch: () => new Response('first') }
+  const start = async (): Promise<Sites> => {
+    const log = recordingLog()
+    const list = await openSiteList(
+      {
+        list: async () => {
+          if (store.others === 'away') throw new OperationError('BLOG_UNAVAILABLE', 'away')
+          return store.others
+        },
+      },
+      {
+        read: async () => file.bytes,
+        replace: async (bytes) => {
+          file.bytes = bytes
+        },
+      },
+      log,
+    )
+    const sites = new Sites({
+      list,
+      first,
+      firstUrl: 'https://blog.example',
+      trustProxy: 0,
+      clock,
+      log,
+      open: async ({ name }) => ({
+        fetch: () => new Response(name),
+        isBusy: () => false,
+        close: async () => undefined,
+      }),
+      visit: async ({ name }) => {
+        visits.push(name)
+      },
+    })
+    await sites.start()
+    return sites
+  }
+  const ask = async (sites: Sites, host: string, url = '/'): Promise<[number, string]> => {
+    const incoming = { url, headers: { host } }
+    const answer = await sites.fetch(new Request(`http://${host}${url}`), { incoming })
+    return [answer.status, await answer.text()]
+  }
+  /** Until the next look at the list has ended. */
+  const look = async (ms: number = sitesLookMs): Promise<void> => {
+    clock.advance(ms)
+    for (let turn = 0; turn < 5; turn++) await new Promise((done) => setImmediate(done))
+  }
+  return { clock, file, store, visits, start, ask, look }
+}
+
+describe('the sites of a server', () => {
+  test('with one site every host shows it', async () => {
+    const { start, ask } = world()
+    const sites = await start()
+    expect(await ask(sites, 'whatever.example')).toEqual([200, 'first'])
+    await sites.close()
+  })
+
+  test('a site that is added elsewhere is shown within seconds, and unknown names get no site', async () => {
+    const { start, ask, look, store } = world()
+    const sites = await start()
+    store.others = [garden]
+    await look()
+    expect(await ask(sites, 'garden.example')).toEqual([200, 'garden'])
+    expect(await ask(sites, 'blog.example')).toEqual([200, 'first'])
+    expect(await ask(sites, '127.0.0.1:3000')).toEqual([200, 'first'])
+    const [status, text] = await ask(sites, 'other.example')
+    expect([status, text]).toEqual([421, 'This server has no site of this name.\n'])
+    store.others = []
+    await look()
+    expect(await ask(sites, 'other.example')).toEqual([200, 'first'])
+    await sites.close()
+  })
+
+  test('health checks and measurements need no name, and wake no site', async () => {
+    const { start, ask, store } = world()
+    store.others = [garden]
+    const sites = await start()
+    for (const path of ['/healthz', '/readyz', '/metrics']) {
+      expect(await ask(sites, 'ringpost:3000', path)).toEqual([200, 'first'])
+    }
+    expect(await ask(sites, 'garden.example', '/healthz')).toEqual([200, 'first'])
+    expect(sites.counts()).toEqual({ listed: 2, awake: 1 })
+    expect(await ask(sites, 'garden.example', '/metrics')).toEqual([200, 'garden'])
+    await sites.close()
+  })
+
+  test('started while the store is away, it knows the sites that it had', async () => {
+    const { start, ask, store } = world()
+    store.others = [garden]
+    await (await start()).close()
+    store.others = 'away'
+    const sites = await start()
+    expect(await ask(sites, 'garden.example')).toEqual([200, 'garden'])
+    expect((await ask(sites, 'other.example'))[0]).toBe(421)
+    await sites.close()
+  })
+
+  test('sleeping sites are looked after one by one, each once an hour; one that is open looks after itself', async () => {
+    const { start, ask, look, store, visits } = world()
+    store.others = ['a', 'b', 'c'].map((name) => ({ name, url: `https://${name}.example` }))
+    const sites = await start()
+    const hour = async (): Promise<void> => {
+      for (let at = 0; at < 60; at++) await look(60_000)
+    }
+    await hour()
+    expect(visits).toEqual(['a', 'b', 'c'])
+    visits.length = 0
+    for (let at = 0; at < 60; at++) {
+      await ask(sites, 'b.example')
+      await look(60_000)
+    }
+    expect([...new Set(visits)].sort()).toEqual(['a', 'c'])
+    await sites.close()
+  })
+})
