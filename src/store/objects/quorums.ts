@@ -40,7 +40,7 @@ export type ReadUse =
   /** The same before a write that is merged with what is there, if it was not found. */
   | 'merge'
 
-interface ReadPlan {
+export interface ReadPlan {
   /** Before all others, where some vnodes may have old copies: all are waited for. Not again while one is silent. */
   readonly ifOld?: GetOptions
   readonly first: GetOptions

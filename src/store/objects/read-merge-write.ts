@@ -37,7 +37,6 @@ import {
 } from './merged-object.ts'
 import {
   asUncertainAs,
-  everyVnode,
   inHaste,
   isSilence,
   isWorthAnotherTry,
@@ -46,6 +45,7 @@ import {
   planWrite,
   type ReadUse,
 } from './quorums.ts'
+import { readAttempts, type ReadState } from './read-attempts.ts'
 
 /** If Riak refuses a put because of too many siblings, it is tried so often, each time after a new read. */
 const siblingRoundsMax = 3
@@ -78,8 +78,8 @@ export class Objects {
   readonly #cluster: ClusterState
   readonly #parsed: ParsedValues
   readonly #siblings: SiblingWatch
-  /** When a read had no answer for lack of vnodes, by its options; monotonic ms. */
-  readonly #silentMs = new Map<GetOptions, number>()
+  /** When a read with these options last timed out or missed its quorum, in monotonic ms. */
+  readonly #timedOutAtMs = new Map<GetOptions, number>()
   #repeats = 0
   #repeatLoggedMs = -Infinity
 
@@ -145,7 +145,7 @@ export class Objects {
   }
 
   /**
-   * The siblings as they are. For chunks of media, which are raw bytes.
+   * Reads the unparsed siblings by running `readAttempts` in order.
    *
    * @param known - returned where the object has not changed since. Not before a write: after a repair two siblings can
    *   have the clock of one, and the write would replace both.
@@ -156,62 +156,40 @@ export class Objects {
     tuning?: ReadTuning,
     known?: Fetched,
   ): Promise<Fetched | undefined> {
-    const plan = planRead(use, tuning)
-    const { ifOld } = plan
-    if (ifOld !== undefined && this.#cluster.shouldAskAll() && !this.#isSilent(ifOld)) {
+    const read: ReadState = {
+      plan: planRead(use, tuning),
+      cluster: this.#cluster,
+      known,
+      timedOutRecently: (options) => this.#timedOutRecently(options),
+      notFound: {},
+      errors: {},
+    }
+    for (const attempt of readAttempts) {
+      const options = attempt.options(read)
+      if (options === undefined) continue
       try {
-        return await this.#riak.get(at, ifOld)
+        const found = await this.#riak.get(at, options)
+        if (found !== undefined || attempt.isNotFoundFinal(read)) return found
+        read.notFound[attempt.name] = true
       } catch (error) {
-        if (!isWorthAnotherTry(error)) throw error
-        if (isSilence(error)) this.#noteSilent(ifOld)
+        if (!attempt.isOpportunistic) this.#note(error)
+        if (!attempt.tolerates(error, read)) throw error
+        const timeoutKey = attempt.timeoutKey?.(read.plan)
+        if (timeoutKey && isSilence(error)) this.#recordTimeout(timeoutKey)
+        read.errors[attempt.name] = error
       }
     }
-    if (plan.isBestEffort === true) return this.#getFromAny(at, this.#inHaste(plan.first))
-    let past: ReturnType<typeof pastNodeOf> | undefined
-    if (plan.isImpatient === true && this.#isSilent(plan.first)) past = {}
-    else {
-      try {
-        const first = this.#inHaste(plan.first)
-        const found = await this.#get(at, known === undefined ? first : { ...first, known })
-        if (found !== undefined || plan.mayMiss === true) return found
-      } catch (error) {
-        if (plan.ifFailed === undefined || !isWorthAnotherTry(error)) throw error
-        if (isSilence(error)) this.#noteSilent(plan.first)
-        past = pastNodeOf(error)
-      }
-    }
-    try {
-      const found = await this.#get(at, { ...this.#inHaste(everyVnode), ...past })
-      if (found !== undefined || past === undefined) return found
-    } catch (error) {
-      // In doubt, and no error: writes merge with what is there, and readers check `ClusterState`.
-      if (!isSilence(error)) throw error
-      if (plan.isImpatient !== true) past = { ...past, ...pastNodeOf(error) }
-    }
-    if (past === undefined || plan.ifFailed === undefined) return undefined
-    return this.#getFromAny(at, { ...plan.ifFailed, ...past })
+    return undefined
   }
 
-  /** Whether such a read had no answer in the last seconds. */
-  #isSilent(options: GetOptions): boolean {
-    const silentMs = this.#silentMs.get(options) ?? -Infinity
-    return this.#clock.monotonicMs() - silentMs < limits.doubtMs
+  #timedOutRecently(options: GetOptions): boolean {
+    const timedOutAtMs = this.#timedOutAtMs.get(options) ?? -Infinity
+    return this.#clock.monotonicMs() - timedOutAtMs < limits.doubtMs
   }
 
-  #noteSilent(options: GetOptions): void {
+  #recordTimeout(options: GetOptions): void {
     this.#cluster.noteDoubt()
-    this.#silentMs.set(options, this.#clock.monotonicMs())
-  }
-
-  /** One vnode that has the object is enough. If a vnode does not answer, "not found" is in doubt. */
-  async #getFromAny(at: Location, options: GetOptions): Promise<Fetched | undefined> {
-    try {
-      return await this.#get(at, options)
-    } catch (error) {
-      // No error: writes merge with what is there, and readers check `ClusterState` before they believe it.
-      if (isSilence(error)) return undefined
-      throw error
-    }
+    this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
   }
 
   /**
@@ -398,16 +376,7 @@ export class Objects {
     return { fetched, value, bytes }
   }
 
-  async #get(at: Location, options: GetOptions): Promise<Fetched | undefined> {
-    try {
-      return await this.#riak.get(at, options)
-    } catch (error) {
-      this.#note(error)
-      throw error
-    }
-  }
-
-  #inHaste<T extends GetOptions | PutOptions>(options: T): T {
+  #inHaste(options: PutOptions): PutOptions {
     return this.#cluster.isInDoubt() ? inHaste(options) : options
   }
 

@@ -1,0 +1,105 @@
+/**
+ * The Riak requests that one read may send, in order. `Objects.fetch` stops at the first attempt that finds the object
+ * or whose "not found" is final. The quorums and timeouts come from the read's plan (`quorums.ts`).
+ *
+ * If no attempt is left, the result is "not found" even after a timeout. That is safe because writes merge with the
+ * stored value, and readers consult `ClusterState` before they trust it.
+ */
+
+import type { Fetched, GetOptions } from '../../riak/riak-kv.ts'
+import type { ClusterState } from './cluster-state.ts'
+import {
+  everyVnode,
+  inHaste,
+  isSilence,
+  isWorthAnotherTry,
+  pastNodeOf,
+  type ReadPlan,
+} from './quorums.ts'
+
+type AttemptName = 'allReplicas' | 'bestEffort' | 'regular' | 'confirmAbsent' | 'lastResort'
+
+/** One read in progress. */
+export interface ReadState {
+  readonly plan: ReadPlan
+  readonly cluster: ClusterState
+  /** The cached version, for a conditional request. */
+  readonly known: Fetched | undefined
+  readonly timedOutRecently: (options: GetOptions) => boolean
+  /** The outcomes of earlier attempts. A skipped attempt appears in neither. */
+  readonly notFound: Partial<Record<AttemptName, true>>
+  readonly errors: Partial<Record<AttemptName, unknown>>
+}
+
+interface ReadAttempt {
+  readonly name: AttemptName
+  /** The request to send, or undefined to skip the attempt. */
+  options(read: ReadState): GetOptions | undefined
+  isNotFoundFinal(read: ReadState): boolean
+  /** Whether the read continues after this error instead of throwing it. */
+  tolerates(error: unknown, read: ReadState): boolean
+  /** The key under which a tolerated timeout is recorded for `timedOutRecently`. */
+  timeoutKey?(plan: ReadPlan): GetOptions | undefined
+  /** The attempt is expected to fail while a node is down, so an unmet quorum does not mark the cluster as degraded. */
+  readonly isOpportunistic?: true
+}
+
+export const readAttempts: readonly ReadAttempt[] = [
+  {
+    // While even a quorum may be stale, wait briefly for every replica.
+    name: 'allReplicas',
+    options: ({ plan: { ifOld }, cluster, timedOutRecently }) =>
+      ifOld && cluster.shouldAskAll() && !timedOutRecently(ifOld) ? ifOld : undefined,
+    isNotFoundFinal: () => true,
+    tolerates: isWorthAnotherTry,
+    timeoutKey: (plan) => plan.ifOld,
+    isOpportunistic: true,
+  },
+  {
+    // For objects that usually do not exist. It replaces all the attempts below.
+    name: 'bestEffort',
+    options: ({ plan, cluster }) =>
+      plan.isBestEffort ? adaptTimeout(cluster, plan.first) : undefined,
+    isNotFoundFinal: () => true,
+    tolerates: isSilence,
+  },
+  {
+    // On a healthy cluster, this is the only request for an object that exists.
+    name: 'regular',
+    options({ plan, cluster, known, timedOutRecently }) {
+      if (plan.isBestEffort || (plan.isImpatient && timedOutRecently(plan.first))) return undefined
+      const options = adaptTimeout(cluster, plan.first)
+      return known === undefined ? options : { ...options, known }
+    },
+    isNotFoundFinal: ({ plan }) => plan.mayMiss === true,
+    tolerates: (error, { plan }) => plan.ifFailed !== undefined && isWorthAnotherTry(error),
+    timeoutKey: (plan) => plan.first,
+  },
+  {
+    // A quorum can miss an object that a single vnode has.
+    name: 'confirmAbsent',
+    options({ plan, cluster, errors }) {
+      if (plan.isBestEffort) return undefined
+      return { ...adaptTimeout(cluster, everyVnode), ...pastNodeOf(errors.regular) }
+    },
+    isNotFoundFinal: ({ notFound }) => notFound.regular === true,
+    tolerates: isSilence,
+  },
+  {
+    // One vnode and a longer timeout, avoiding the node that failed. Fail-fast plans ignore a failed confirmation.
+    name: 'lastResort',
+    options({ plan, notFound, errors }) {
+      if (plan.ifFailed === undefined) return undefined
+      const options = { ...plan.ifFailed, ...pastNodeOf(errors.regular) }
+      if (plan.isImpatient) return notFound.regular ? undefined : options
+      return { ...options, ...pastNodeOf(errors.confirmAbsent) }
+    },
+    isNotFoundFinal: () => true,
+    tolerates: isSilence,
+  },
+]
+
+/** Shortens the timeout while a vnode is suspected to be down. */
+function adaptTimeout(cluster: ClusterState, options: GetOptions): GetOptions {
+  return cluster.isInDoubt() ? inHaste(options) : options
+}
