@@ -128,7 +128,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   if (site.spamCheck.state() !== 'unset') void tellWrongKey(site.spamCheck, terminal)
 
   const others = otherSites(server, site.app)
-  const first = { first: site.app, firstUrl: url }
+  const first = { first: site, firstUrl: url }
   const sites = new Sites({
     ...first,
     ...others,

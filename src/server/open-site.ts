@@ -10,8 +10,8 @@ import {
   createApp,
   createRenderedPosts,
   inviteFirst,
-  rendererOf,
   type AppDeps,
+  type AppWithParts,
   type BlogApp,
   type Library,
   type ServedSites,
@@ -62,7 +62,7 @@ export interface SiteOptions {
 
 /** Closing it does not close the blog. */
 export interface RunningSite extends OpenSite {
-  readonly app: BlogApp
+  readonly app: AppWithParts
   readonly spamCheck: SpamCheck
 }
 
@@ -94,13 +94,18 @@ export function openSite(
     copies: { file, version },
     stateFile: openStateFile(environment.dataFolder, environment.site),
   })
-  const site = { blog, url, secret, spamCheck, rendered: rendererOf(app) }
+  const { pages, rendered } = app.parts.web
+  const site = { blog, url, secret, spamCheck, rendered }
   const workers = openWorkers(environment, machine, site)
   workers.start()
   return {
     app,
     spamCheck,
-    fetch: (request, bindings) => app.fetch(request, bindings),
+    fetch(request, bindings) {
+      // The app's middleware would send the same response, but routing and promises add a fifth to its CPU time.
+      const cached = request.method === 'GET' ? pages.fromMemory(request, bindings) : undefined
+      return cached ?? app.fetch(request, bindings)
+    },
     isBusy: () => ['arriving', 'running'].includes(imports.last()?.state ?? ''),
     close: () =>
       closeAll([

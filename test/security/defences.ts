@@ -322,13 +322,13 @@ export const defences: Readonly<Record<string, Defence>> = {
   'own-origin': {
     against: 'Cache poisoning by Host',
     by: 'links are built from the public address',
-    without: `$&
-      const usual = app.fetch
-      app.fetch = (request, ...more) => {
-        const asked = request.headers.get('x-forwarded-host') ?? new URL(request.url).host
-        Object.assign(web.links, createLinks('https://' + asked))
-        return usual(request, ...more)
-      }`,
+    without: `app.use(async (c, next) => {
+        const { createLinks } = await import('./urls/links.ts')
+        const host = c.req.header('x-forwarded-host') ?? new URL(c.req.url).host
+        Object.assign(web.links, createLinks('https://' + host))
+        await next()
+      })
+      $&`,
     test: 'test/unit/http/security/requests.test.ts test/unit/http/security/headers.test.ts',
   },
   'personal-pages': {

@@ -10,7 +10,7 @@ import '../../store/together/open-text.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { homeOf } from '../../commands/store/open-store.ts'
-import { createApp, createSubscriberLetters, rendererOf, type BlogApp } from '../../http/app.tsx'
+import { createApp, createSubscriberLetters, type AppWithParts } from '../../http/app.tsx'
 import { createAnswerLetters } from '../../http/comments/answer-letters.ts'
 import type { PeerNetwork, WholeFile } from '../../kernel/ports.ts'
 import { createAnswerMail } from '../../mail/answer-mail.ts'
@@ -34,7 +34,7 @@ const site = 'blog'
 
 export interface BlogProcess {
   readonly blog: Blog
-  readonly app: BlogApp
+  readonly app: AppWithParts
 }
 
 export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
@@ -83,7 +83,7 @@ function startWorkers(
   { clock, random, log, services }: BlogPorts,
   { blog, app }: BlogProcess,
 ): void {
-  const source = { blog, url: blogUrl, secret: sessionSecret, rendered: rendererOf(app) }
+  const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
   const shared = { clock, random, log, blog, mailer }
   const bulk = { ...shared, letters: createSubscriberLetters(source), openMailer: () => mailer }

@@ -1,0 +1,108 @@
+/** The app's background tasks: persisting and revalidating cached pages, and syncing the local state. */
+
+import type { Hono } from 'hono'
+
+import { recurring } from '../kernel/async.ts'
+import { logStoreError } from '../kernel/errors.ts'
+import { PageCopies } from './cache/page-copies.ts'
+import { PageRevalidator } from './cache/page-revalidator.ts'
+import type { Env } from './request/env.ts'
+import type { AppParts, SiteDeps } from './parts.ts'
+
+type Fetch = Hono<Env>['fetch']
+
+/** The pages that outlive the server, where it is given a file for them. */
+function keepCopies(
+  { copies, blog, clock, log }: SiteDeps,
+  { cache, ownRequest, web: { assets, links, crossposts } }: AppParts,
+  ask: (request: Request) => Promise<unknown>,
+): PageCopies | undefined {
+  if (copies === undefined) return undefined
+  // The stylesheet stands in the page, and its scripts and pictures are asked for by their hash.
+  const files = [assets.stylesheet, assets.commentScript, assets.icon].map(({ path }) => path)
+  const kept = new PageCopies({
+    cache,
+    clock,
+    log,
+    file: copies.file,
+    stamp: [copies.version, blog.site, links.publicUrl, ...files].join(' '),
+    askForFrontPage: async () => {
+      ownRequest.isUnderway = true
+      try {
+        await ask(new Request(links.absolute('/'), { headers: { 'accept-encoding': 'gzip' } }))
+      } finally {
+        ownRequest.isUnderway = false
+      }
+    },
+  })
+  const changed = (): void => kept.changed()
+  blog.onChange(({ kind }) => kept.changed(kind === 'comment' ? 'later' : 'now'))
+  blog.changes.onMany(changed)
+  blog.erasures.onErased(changed)
+  crossposts.onChange(changed)
+  return kept
+}
+
+function createRevalidator(
+  { cache, web }: AppParts,
+  copies: PageCopies | undefined,
+  route: Fetch,
+): PageRevalidator {
+  const { blog, clock, log, frames, links, crossposts } = web
+  const headers = { 'accept-encoding': 'gzip' }
+  return new PageRevalidator({
+    cache,
+    clock,
+    log,
+    isStoreReachable: async () => (await blog.health()).answers,
+    async pollChanges() {
+      const isCurrent = (await blog.changes.poll?.()) === true
+      await frames.load()
+      if (frames.takeRemoval()) {
+        cache.drop(['settings'], { mayStandIn: true })
+        copies?.changed('later')
+      }
+      return isCurrent && !crossposts.isInUse() && blog.ring.state().lateSinceMs === undefined
+    },
+    render: async (key) =>
+      route(new Request(links.absolute(key), { headers }), { isRevalidation: true }),
+    afterRound: async () => copies?.collect(),
+  })
+}
+
+const stateSyncIntervalMs = 15_000
+
+export function createLifecycle(
+  deps: SiteDeps,
+  parts: AppParts,
+  route: Fetch,
+): Record<'start' | 'close', () => Promise<void>> {
+  const copies = keepCopies(deps, parts, async (request) => route(request))
+  const revalidator = createRevalidator(parts, copies, route)
+  const { localState } = deps.blog
+  const stateSync = recurring(
+    deps.clock,
+    () => stateSyncIntervalMs,
+    () =>
+      localState.sync().catch((error: unknown) => {
+        logStoreError(deps.log, 'debug', 'the local state could not be updated', error)
+      }),
+  )
+  return {
+    start: async () => {
+      if (deps.stateFile !== undefined) await localState.load(deps.stateFile)
+      stateSync.start(0)
+      await copies?.start()
+      revalidator.start()
+    },
+    close: async () => {
+      parts.detach()
+      revalidator.stop()
+      // Shutdown does not wait for a request to an unresponsive store.
+      void stateSync.stop()
+      await localState.save()
+      await copies?.stop()
+      await parts.web.rendered.close()
+    },
+  }
+}

@@ -1,0 +1,107 @@
+/** App-wide middleware and the fallback handlers. `app.tsx` registers them in order. */
+
+import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
+
+import type { Web } from './context/app-context.ts'
+import { errorPage } from './pages/error-pages.tsx'
+import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
+import { createMethodCheck } from './request/method-check.ts'
+import { WebError, problemResponse, logFailure } from './request/problem.ts'
+import { headersOfAll } from './request/security.ts'
+import type { Metrics } from './routes/metrics.ts'
+import { serveUnknown } from './routes/unknown-address.ts'
+
+const isApi = (c: Context<Env>): boolean => c.req.path === '/api' || c.req.path.startsWith('/api/')
+
+/** Responds from the page cache. A hit skips all later middleware: the page has its headers, and the cache counts it. */
+export function serveCachedPage({ pages }: Web): MiddlewareHandler<Env> {
+  return async (c, next) => {
+    const cached = isRevalidation(c.env) ? undefined : pages.fromMemory(c.req.raw, c.env)
+    return cached ?? next()
+  }
+}
+
+/** Queues cache misses so that they do not delay cache hits. Requests that share one rendering skip the queue. */
+export function queueUncachedRequests({ pages }: Web): MiddlewareHandler<Env> {
+  return async (c, next) => {
+    const bindings = c.env as NodeBindings | undefined
+    if (bindings?.uncachedTurn !== undefined && !pages.isRenewed(c.req.raw, bindings)) {
+      await bindings.uncachedTurn()
+    }
+    await next()
+  }
+}
+
+/** Records each request's status and duration in the metrics and the debug log. */
+export function recordRequests({ clock, log }: Web, metrics: Metrics): MiddlewareHandler<Env> {
+  return async (c, next) => {
+    const startedMs = clock.monotonicMs()
+    await next()
+    if (isRevalidation(c.env)) return
+    const durationMs = clock.monotonicMs() - startedMs
+    metrics.observe(isApi(c) ? 'api' : 'page', c.req.method, c.res.status, durationMs / 1_000)
+    log.write('debug', 'a request was answered', {
+      method: c.req.method,
+      // defence: queries-in-the-log
+      path: c.req.path,
+      status: c.res.status,
+      ms: Math.round(durationMs * 10) / 10,
+    })
+  }
+}
+
+/** Adds the security headers, and the challenge of a 401 response, unless the handler has set them. */
+export function addDefaultHeaders({ links }: Web): MiddlewareHandler<Env> {
+  const defaults = Object.entries(headersOfAll(links.isHttps))
+  return async (c, next) => {
+    await next()
+    if (isRevalidation(c.env)) return
+    // Pages already have them, and reading `c.res.headers` would allocate a `Headers` object.
+    if (c.get('isDressed') !== true) {
+      for (const [name, value] of defaults) {
+        if (!c.res.headers.has(name)) c.res.headers.set(name, value)
+      }
+    }
+    // RFC 9110 §11.6.1. Browsers do not know this scheme, so they show the page with the sign-in form.
+    if (c.res.status === 401 && !c.res.headers.has('www-authenticate')) {
+      c.res.headers.set('www-authenticate', 'Session realm="ringpost"')
+    }
+  }
+}
+
+/** Error pages render with the cached site settings, so load those before the first response. */
+export function preloadSettings({ frames }: Web): MiddlewareHandler<Env> {
+  let isLoaded = false
+  return async (_c, next) => {
+    if (!isLoaded) await frames.load()
+    isLoaded = true
+    await next()
+  }
+}
+
+export function handleError(
+  web: Web,
+  c: Context<Env>,
+  error: unknown,
+): Response | Promise<Response> {
+  logFailure(web, c, error)
+  return isApi(c) ? problemResponse(error) : web.pages.once(c, errorPage(web, error))
+}
+
+/** Handles OPTIONS, unsupported methods and unknown paths. Call it after all routes are registered. */
+export function handleUnmatched(web: Web, app: Hono<Env>): NotFoundHandler<Env> {
+  const allowedMethods = createMethodCheck(app)
+  const respond = async (c: Context<Env>): Promise<Response> => {
+    const allow = allowedMethods(c.req.path)
+    // A route may pass on a path that it matches: an imported image can have a URL like that of a built-in asset.
+    const isDeclined = allow.includes('GET') && /^(?:GET|HEAD)$/.test(c.req.method)
+    if (allow.length === 0 || isDeclined) {
+      return serveUnknown(web, c, (path) => allowedMethods(path).includes('GET'))
+    }
+    const headers = { allow: allow.join(', ') }
+    if (c.req.method === 'OPTIONS') return new Response(null, { status: 204, headers })
+    throw new WebError('BLOG_METHOD_NOT_ALLOWED', `${headers.allow} may be used here.`, headers)
+  }
+  // An error thrown by a not-found handler would unwind through the middleware and skip the default headers.
+  return (c) => respond(c).catch((error: unknown) => handleError(web, c, error))
+}

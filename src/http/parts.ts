@@ -1,0 +1,174 @@
+/** Creates the services of one site's app, and invalidates their caches when the store changes. */
+
+import type { WholeFile } from '../kernel/ports.ts'
+import { createSpamJudge } from '../spam/judge.ts'
+import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
+import type { StoreChange } from '../store/blog/blog.ts'
+import { readSession } from './admin/common/signed-in.ts'
+import { visitorBar } from './admin/visitor-bar.ts'
+import { createPageCache, type CacheCounts, type PageCache } from './cache/page-cache.ts'
+import { createPageServer } from './cache/serve-page.ts'
+import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
+import { createFrames } from './page-data/layout-data.ts'
+import { createLinks } from './urls/links.ts'
+import { createMadeLately } from './cache/render-memo.ts'
+import { createRelated } from './page-data/related-posts.ts'
+import type { Web } from './context/app-context.ts'
+import { loadAssets } from './files/assets.ts'
+import { createUploads } from './files/uploads.ts'
+import { createRenderedPosts } from './markdown/rendered-posts.ts'
+import { awayNotice } from './pages/error-pages.tsx'
+import { headersOfAll } from './request/security.ts'
+import { createMetrics, type Metrics } from './routes/metrics.ts'
+import { viewCounter } from './views/count-views.ts'
+
+export interface SiteDeps extends Pick<
+  Web,
+  | 'blog'
+  | 'clock'
+  | 'log'
+  | 'config'
+  | 'cluster'
+  | 'search'
+  | 'pictures'
+  | 'downloads'
+  | 'sendLetter'
+  | 'imports'
+  | 'sites'
+  | 'library'
+> {
+  /** Absent: no spam check is set up, and every comment of a stranger is held. */
+  readonly spam?: { readonly check: SpamCheck; readonly mode: 'act' | 'log' }
+  /** Where pages outlive the server, and its version; absent: they do not. */
+  readonly copies?: { readonly file: WholeFile; readonly version: string }
+  /** Where `blog.localState` is saved; absent: it is lost at a restart. */
+  readonly stateFile?: WholeFile
+}
+
+/** Pages that depend on these are outdated by the change. */
+function dependenciesOf(change: StoreChange): readonly string[] {
+  switch (change.kind) {
+    case 'post':
+      return [
+        `post:${change.id}`,
+        ...change.slugs.map((slug) => `slug:${slug}`),
+        ...(change.related ?? []).map((slug) => `in:${slug}`),
+        ...change.listings.map((name) => {
+          if (name.kind === 'all') return 'listing:all'
+          return name.kind === 'tag' ? `listing:tag/${name.tag}` : `listing:month/${name.month}`
+        }),
+        'tags',
+        'months',
+      ]
+    case 'comment':
+      return [`thread:${change.postId}`]
+    case 'settings':
+      return ['settings']
+  }
+}
+
+export interface AppParts {
+  readonly web: Web
+  readonly cache: PageCache
+  readonly metrics: Metrics
+  /** The server asks itself for a page: that is no reader, for whom the store would be asked what has changed. */
+  readonly ownRequest: { isUnderway: boolean }
+  /** Disconnects this site from the services that it shares with other sites. */
+  readonly detach: () => void
+}
+
+/** A further site has one of so many parts of the usual caches. */
+const furtherSiteCacheParts = 16
+
+/** @param firstSite - the parts of the server's first site, if this is an additional one. */
+export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): AppParts {
+  const share = firstSite ? 1 / furtherSiteCacheParts : 1
+  const { changes } = deps.blog
+  const ownRequest = { isUnderway: false }
+  const crossposts = openCrossposts(deps)
+  // The feed does not hear what other servers write at the home of a crosspost.
+  const hearsOthers = (): boolean =>
+    changes.isCurrent(!ownRequest.isUnderway) && !crossposts.isInUse()
+  const cache = createPageCache({ ...deps, hearsOthers }, share)
+  const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
+  // One that is refused or silent counts: it killed spam before, and will again.
+  const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
+  const frames = createFrames({ ...deps, blog, hasSpamCheck })
+  // It reads many more posts than are shown: the page asks `crossposts` about those that are.
+  const related = createRelated(deps)
+  const follow = (change: StoreChange): void => {
+    if (change.kind === 'post') {
+      frames.drop(change.id)
+      related.forget(change.id)
+      cache.drop([`mention:${change.id}`], { mayStandIn: true })
+      cache.outdate()
+    } else if (change.kind === 'settings') frames.drop()
+    // With the store gone right after, an older copy without the new comment is better than none; an
+    // older copy of a post could show what its author has just taken back.
+    // defence: posts-taken-back
+    cache.drop(dependenciesOf(change), { mayStandIn: change.kind !== 'post' })
+  }
+  const { library } = deps
+  deps.blog.onChange((change) => {
+    follow(change)
+    if (change.kind === 'post') library?.tell(deps.blog.site, change.id)
+  })
+  crossposts.onChange(follow)
+  changes.onMany(() => {
+    frames.drop()
+    cache.clear()
+  })
+  deps.blog.erasures.onErased((postId) => {
+    library?.tell(deps.blog.site, postId)
+    frames.drop(postId)
+    related.forget(postId)
+    cache.clear()
+  })
+  const counts = (): CacheCounts => cache.counts()
+  const metrics = firstSite?.metrics ?? createMetrics(counts, deps.blog, deps.search, deps.sites)
+  const stopCounting = firstSite?.metrics.countAlso(counts)
+  const detach = (): void => {
+    crossposts.close()
+    stopCounting?.()
+  }
+  const { spam, ...shared } = deps
+  const links = createLinks(deps.config.publicUrl)
+  const writer = (headers: Headers) => readSession(deps, headers).catch(() => undefined)
+  const web: Web = {
+    ...shared,
+    blog,
+    crossposts,
+    isFurtherSite: firstSite !== undefined,
+    assets: loadAssets(),
+    links,
+    rendered: createRenderedPosts(deps, share),
+    pages: createPageServer({
+      cache,
+      hasSettings: () => frames.ensureSettings(),
+      commonHeaders: headersOfAll(links.isHttps),
+      async visitorBar(headers) {
+        const signedIn = await writer(headers)
+        if (signedIn === undefined) return () => ''
+        return visitorBar(signedIn, headers, frames.known().settings.language)
+      },
+      onDocument: viewCounter(deps.blog.views, frames, links.origin),
+      awayNotice: (fromMs) => awayNotice(fromMs, frames.known().speech),
+    }),
+    writer,
+    frames,
+    related,
+    made: createMadeLately(deps.clock, share),
+    uploads: firstSite?.web.uploads ?? createUploads(),
+    spam: createSpamJudge({
+      check: spam?.check ?? unsetCheck,
+      mode: spam?.mode ?? 'act',
+      clock: deps.clock,
+      blog: deps.blog,
+      language: () => frames.known().settings.language,
+      // Comments may be closed site-wide.
+      mustHold: () => !frames.hasSettings(),
+      onAsked: (said, tookMs) => metrics.spamAsked(said, tookMs, firstSite !== undefined),
+    }),
+  }
+  return { web, cache, metrics, ownRequest, detach }
+}
