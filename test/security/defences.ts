@@ -73,13 +73,13 @@ export const defences: Readonly<Record<string, Defence>> = {
   'session-cookie': {
     against: 'A session stolen by a script or sent along from another site',
     by: 'HttpOnly, SameSite',
-    without: 'const rules = `Path=${path}; Max-Age=${seconds}${secure}`',
+    without: 'return { path, maxAge: seconds, secure }',
     test: 'test/unit/http/admin/login.test.ts',
   },
   'session-cookie-by-https': {
     against: 'A session cookie on an open line',
     by: 'Secure, where the public address is https',
-    without: "const secure = ''",
+    without: 'const secure = false',
     test: 'test/unit/http/admin/login.test.ts',
   },
   signatures: {

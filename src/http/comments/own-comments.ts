@@ -11,6 +11,7 @@
  */
 
 import type { Context } from 'hono'
+import { generateCookie } from 'hono/cookie'
 
 import type { CommentVisitor } from '../../../buckets/comments/schema.ts'
 import { hashTag } from '../../kernel/ids.ts'
@@ -18,6 +19,7 @@ import { latestEntries } from '../../kernel/kept-answers.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
 import type { Web } from '../context/app-context.ts'
+import { cookieOptions, readCookie } from '../request/cookies.ts'
 import type { Env } from '../request/env.ts'
 import { isSignedBy, signatureOf } from '../request/security.ts'
 import type { OwnView, CommentFate, Visit } from './comment-section.tsx'
@@ -52,7 +54,7 @@ export function readOwnComments(
   nowMs: number,
   secret: string,
 ): readonly OwnComment[] {
-  const found = /(?:^|;\s*)ringpost_own=([0-9A-Za-z._-]+)/.exec(cookie ?? '')?.[1]
+  const found = readCookie(cookie, cookieName)
   if (found === undefined || found.length > cookieCharsMax) return []
   const at = found.lastIndexOf('.')
   const named = found.slice(0, Math.max(0, at))
@@ -78,8 +80,7 @@ export function ownCommentsCookie(
   const untilMs = newest.reduce((max, each) => Math.max(max, each.untilMs), 0)
   const seconds = Math.max(0, Math.ceil((untilMs - options.nowMs) / 1_000))
   const value = named === '' ? '' : `${named}.${signatureOf(purpose, named, options.secret)}`
-  const secure = options.isHttps ? '; Secure' : ''
-  return `${cookieName}=${value}; Path=${options.path}; Max-Age=${seconds}; HttpOnly; SameSite=Lax${secure}`
+  return generateCookie(cookieName, value, cookieOptions({ ...options, seconds }))
 }
 
 /** Until when its author may change a comment. Sending it again does not prolong that. */

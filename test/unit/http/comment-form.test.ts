@@ -50,7 +50,7 @@ describe('the comment form', () => {
     expect(sent.status).toBe(303)
     expect(sent.headers.get('location')).toBe('/posts/short?comment=held#comment-notice')
     const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
-    expect(sent.headers.get('set-cookie')).toMatch(/HttpOnly; SameSite=Lax; Secure$/)
+    expect(sent.headers.get('set-cookie')).toMatch(/HttpOnly; Secure; SameSite=Lax$/)
     const own = await app.get('/posts/short', { cookie })
     const html = await own.text()
     expect(own.headers.get('cache-control')).toBe('private, no-store')

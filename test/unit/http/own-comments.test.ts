@@ -25,7 +25,7 @@ const sentBack = (setCookie: string): string => setCookie.split(';')[0] ?? ''
 describe('the cookie of own comments', () => {
   test('names them, for the path of their post and as long as the window is open', () => {
     const set = cookieOf([own(1, nowMs + 100_000), own(2)])
-    expect(set).toMatch(/; Path=\/posts\/a; Max-Age=600; HttpOnly; SameSite=Lax; Secure$/)
+    expect(set).toMatch(/; Max-Age=600; Path=\/posts\/a; HttpOnly; Secure; SameSite=Lax$/)
     const cookie = `theme=dark; ${sentBack(set)}; other=1`
     expect(readOwnComments(cookie, nowMs, secret)).toEqual([own(1, nowMs + 100_000), own(2)])
     expect(readOwnComments(cookie, nowMs + 100_000, secret)).toEqual([own(2)])
@@ -38,7 +38,7 @@ describe('the cookie of own comments', () => {
   })
 
   test('of none ends itself', () => {
-    expect(cookieOf([])).toMatch(/^ringpost_own=; Path=\/posts\/a; Max-Age=0;/)
+    expect(cookieOf([])).toMatch(/^ringpost_own=; Max-Age=0; Path=\/posts\/a;/)
   })
 
   test('keeps the newest of many', () => {

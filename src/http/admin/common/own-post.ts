@@ -1,9 +1,12 @@
 /** Reads the post that an address of `/admin` names, and checks that this person may change it. */
 
+import { setCookie } from 'hono/cookie'
+
 import type { PostView } from '../../../store/blog/blog.ts'
+import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { existing, WebError } from '../../request/problem.ts'
 import type { AdminForm, AdminVisit } from './admin-page.tsx'
-import { demandPost, cookieValue, setCookie } from './signed-in.ts'
+import { demandPost } from './signed-in.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
@@ -56,7 +59,7 @@ const seenSeconds = 3_600
 const entryForm = /^[0-9A-Z]{26}(?:\.[0-9a-f]{64}){1,2}$/
 
 function entriesOf(headers: Headers): readonly (readonly string[])[] {
-  return (cookieValue(headers, seenCookie) ?? '')
+  return (readCookie(headers.get('cookie'), seenCookie) ?? '')
     .split('~')
     .slice(0, postsMax)
     .flatMap((entry) => (entryForm.test(entry) ? [entry.split('.')] : []))
@@ -79,5 +82,5 @@ export function noteSeen({ c, web }: AdminVisit, post: Pick<PostView, 'id' | 're
   const entries = [[post.id, ...revisions], ...others].slice(0, postsMax)
   const value = entries.map((entry) => entry.join('.')).join('~')
   const { isHttps } = web.links
-  setCookie(c, seenCookie, value, { path: '/admin', seconds: seenSeconds, isHttps })
+  setCookie(c, seenCookie, value, cookieOptions({ path: '/admin', seconds: seenSeconds, isHttps }))
 }

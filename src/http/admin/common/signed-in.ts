@@ -1,9 +1,11 @@
 /** Who is signed in: the cookie of a session, which holds only its token; the role; the posts that it may change. */
 
 import type { Context } from 'hono'
+import { getCookie, setCookie } from 'hono/cookie'
 
 import type { AuthorView, Role, PostView } from '../../../store/blog/blog.ts'
 import { reason } from '../../../kernel/faults.ts'
+import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { WebError } from '../../request/problem.ts'
 import type { Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
@@ -67,42 +69,23 @@ const plainName = 'ringpost_session'
 /** With this prefix browsers accept it only from this host by https, not from another one of the same domain. */
 const hostName = `__Host-${plainName}`
 
-/** @returns the value of the first cookie of that name. */
-export function cookieValue(headers: Headers, name: string): string | undefined {
-  for (const part of (headers.get('cookie') ?? '').split(';')) {
-    const at = part.indexOf('=')
-    if (at !== -1 && part.slice(0, at).trim() === name) return part.slice(at + 1).trim()
-  }
-  return undefined
-}
-
 /** @returns the token of the session, under either name; undefined: none was sent. */
 export function sessionToken(headers: Headers): string | undefined {
-  return cookieValue(headers, hostName) ?? cookieValue(headers, plainName)
-}
-
-/** Sets a cookie that no script reads and no other site's form carries. @param options.seconds - 0 deletes it. */
-export function setCookie(
-  c: Context<Env>,
-  name: string,
-  value: string,
-  options: { readonly path: string; readonly seconds: number; readonly isHttps: boolean },
-): void {
-  const { path, seconds, isHttps } = options
-  // defence: session-cookie-by-https
-  const secure = isHttps ? '; Secure' : ''
-  // defence: session-cookie
-  const rules = `Path=${path}; Max-Age=${seconds}; HttpOnly; SameSite=Lax${secure}`
-  c.header('set-cookie', `${name}=${value}; ${rules}`, { append: true })
+  return readCookie(headers.get('cookie'), hostName) ?? readCookie(headers.get('cookie'), plainName)
 }
 
 /** @param token - of a new session; empty: the cookie is deleted. */
 export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolean): void {
   const seconds = token === '' ? 0 : Math.floor(limits.sessionMs / 1_000)
-  setCookie(c, isHttps ? hostName : plainName, token, { path: '/', seconds, isHttps })
+  setCookie(
+    c,
+    isHttps ? hostName : plainName,
+    token,
+    cookieOptions({ path: '/', seconds, isHttps }),
+  )
   // A cookie under the plain name goes, once the new one has the other.
-  if (isHttps && cookieValue(c.req.raw.headers, plainName) !== undefined) {
-    setCookie(c, plainName, '', { path: '/', seconds: 0, isHttps })
+  if (isHttps && getCookie(c, plainName) !== undefined) {
+    setCookie(c, plainName, '', cookieOptions({ path: '/', seconds: 0, isHttps }))
   }
 }
 

@@ -3,12 +3,15 @@
  * post itself says whether it is theirs, so a signed cookie records the last posts for which that check succeeded.
  */
 
+import { getCookie, setCookie } from 'hono/cookie'
+
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
+import { cookieOptions } from '../../request/cookies.ts'
 import { isSignedBy, signatureOf } from '../../request/security.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 import { postIdOf, seenOf } from '../common/own-post.ts'
-import { cookieValue, demandPost, mayWrite, reaches, setCookie } from '../common/signed-in.ts'
+import { demandPost, mayWrite, reaches } from '../common/signed-in.ts'
 
 const cookieName = 'ringpost_editable'
 const purpose = 'editable post 1'
@@ -19,7 +22,7 @@ const describeAccess = (visit: AdminVisit): string => `${postIdOf(visit)} ${visi
 
 function readSignatures({ c }: AdminVisit): readonly string[] {
   return (
-    cookieValue(c.req.raw.headers, cookieName)
+    getCookie(c, cookieName)
       ?.match(/[\w-]+/g)
       ?.slice(0, postsMax) ?? []
   )
@@ -32,11 +35,16 @@ export function recordAccess(visit: AdminVisit, post: PostView | undefined): voi
     return
   const signature = signatureOf(purpose, describeAccess(visit), web.config.secret)
   const value = [...new Set([signature, ...readSignatures(visit)])].slice(0, postsMax).join('~')
-  setCookie(c, cookieName, value, {
-    path: '/admin',
-    seconds: cookieSeconds,
-    isHttps: web.links.isHttps,
-  })
+  setCookie(
+    c,
+    cookieName,
+    value,
+    cookieOptions({
+      path: '/admin',
+      seconds: cookieSeconds,
+      isHttps: web.links.isHttps,
+    }),
+  )
 }
 
 function hasAccess(visit: AdminVisit): boolean {

@@ -2,12 +2,14 @@
 
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
+import { setCookie } from 'hono/cookie'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
+import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import type { Env } from '../../request/env.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { isStoreAway, logFailure } from '../../request/problem.ts'
@@ -21,7 +23,7 @@ import { Field, Submit, Hidden, OwnPassword } from '../common/field.tsx'
 import type { LoginAttempt } from '../common/login-limit.ts'
 import { safeNext } from '../common/addresses.ts'
 import { Notice } from '../common/parts.tsx'
-import { cookieValue, readSession, setCookie, setSessionCookie } from '../common/signed-in.ts'
+import { readSession, setSessionCookie } from '../common/signed-in.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 import { hasPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
 
@@ -41,7 +43,7 @@ const devicePurpose = 'device of'
 
 /** @returns the device, where `account` has signed in on it. */
 function knownDevice(headers: Headers, account: string, secret: string): string | undefined {
-  const value = cookieValue(headers, deviceCookieName) ?? ''
+  const value = readCookie(headers.get('cookie'), deviceCookieName) ?? ''
   const [, device = '', signature = ''] = /^([\w-]{22})\.([\w-]{27})$/.exec(value) ?? []
   if (device === '') return undefined
   return isSignedBy(signature, devicePurpose, `${account} ${device}`, secret) ? device : undefined
@@ -51,11 +53,16 @@ function knownDevice(headers: Headers, account: string, secret: string): string 
 function rememberDevice({ web, c }: Guest, account: string, device: string): void {
   const signed = `${device}.${signatureOf(devicePurpose, `${account} ${device}`, web.config.secret)}`
   const seconds = Math.floor(knownDeviceMs / 1_000)
-  setCookie(c, deviceCookieName, signed, {
-    path: '/admin/login',
-    seconds,
-    isHttps: web.links.isHttps,
-  })
+  setCookie(
+    c,
+    deviceCookieName,
+    signed,
+    cookieOptions({
+      path: '/admin/login',
+      seconds,
+      isHttps: web.links.isHttps,
+    }),
+  )
 }
 
 interface LoginForm {

@@ -82,7 +82,7 @@ describe('signing in', () => {
 
   test('the cookie is for no script, no other site, and over https for no open line', async () => {
     expect(cookieOf(await signIn(), sessionName)).toMatch(
-      /^__Host-ringpost_session=[\w-]{43}; Path=\/; Max-Age=7776000; HttpOnly; SameSite=Lax; Secure$/,
+      /^__Host-ringpost_session=[\w-]{43}; Max-Age=7776000; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
     )
     app = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
     app.blog.addAccount('ana', 'admin')
@@ -207,7 +207,7 @@ describe('signing out', () => {
     const session = await app.blog.signIn('ana')
     const answer = await app.form('/admin/logout', {}, { ...own, ...session })
     expect(answer.headers.get('location')).toBe('/admin/login?signed=out')
-    expect(cookieOf(answer, sessionName)).toMatch(/^__Host-ringpost_session=; Path=\/; Max-Age=0;/)
+    expect(cookieOf(answer, sessionName)).toMatch(/^__Host-ringpost_session=; Max-Age=0; Path=\/;/)
     expect((await app.get('/admin', session)).status).toBe(303)
     expect(await (await app.get('/admin/login?signed=out')).text()).toContain('You are signed out.')
   })
@@ -244,7 +244,7 @@ describe('a session that an earlier version began, under its former name', () =>
       await app.form('/admin/logout', {}, { ...own, ...session }),
     ]) {
       expect(cookieOf(answer, 'ringpost_session')).toMatch(
-        /^ringpost_session=; Path=\/; Max-Age=0;/,
+        /^ringpost_session=; Max-Age=0; Path=\/;/,
       )
     }
     expect(cookieOf(await signIn(), 'ringpost_session')).toBeUndefined()

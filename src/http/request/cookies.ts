@@ -1,0 +1,23 @@
+/** The attributes that all of Ringpost's cookies share, and cookie lookup outside a Hono context. */
+
+import { parse, type CookieOptions } from 'hono/utils/cookie'
+
+export interface CookieScope {
+  readonly path: string
+  /** The lifetime. 0 deletes the cookie. */
+  readonly seconds: number
+  readonly isHttps: boolean
+}
+
+/** Scripts cannot read such a cookie, and browsers omit it from cross-site form posts. */
+export function cookieOptions({ path, seconds, isHttps }: CookieScope): CookieOptions {
+  // defence: session-cookie-by-https
+  const secure = isHttps
+  // defence: session-cookie
+  return { path, maxAge: seconds, secure, httpOnly: true, sameSite: 'Lax' }
+}
+
+/** @returns the value of the first cookie with this name in a `Cookie` header. */
+export function readCookie(header: string | null | undefined, name: string): string | undefined {
+  return parse(header ?? '', name)[name]
+}
