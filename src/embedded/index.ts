@@ -1,11 +1,12 @@
 /**
- * The door of the embedded Riak node: the blog enters here and nowhere else, and then talks to the node's address.
+ * The blog's only entry point to the embedded Riak node. Once the node has started, the blog connects to it like any
+ * Riak client.
  *
  *     const node = await startNode({ machine, dataFolder, pbPort: 0, sync: true, … })
  *     // any Riak client on node.pb
  *     await node.stop()
  *
- * Every command of the blog loads this file: what runs a node is loaded when one starts.
+ * Every CLI command imports this file, so the node implementation is loaded lazily.
  */
 
 import type { EmbeddedNodeOptions, RunningNode } from './commands/embedded-node.ts'

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The program of this folder's own package: `ringpost riak …` without the blog. */
+/** CLI entry point of the standalone package: `ringpost riak …` without the blog. */
 
 import { resolve } from 'node:path'
 import { Command } from 'commander'
@@ -32,7 +32,7 @@ const host: Host = {
 await runProgram({
   create: (terminal, version) => {
     const program = new Command('ringpost')
-      .description('Riak nodes for tests, on this machine.')
+      .description('Run local Riak nodes for testing.')
       .version(version, '--version')
       .showHelpAfterError('(ringpost riak --help lists the commands)')
       .exitOverride()

@@ -40,7 +40,7 @@ const nodes = 3
 /** The challenge: length, code, version, and a nonce with its length. */
 const challengeBytes = 4 + 1 + 1 + 4 + 32
 /** What a node may complain of when one who knows its cookie speaks nonsense. */
-const complaints = ['a question of another node failed'] as const
+const complaints = ['request from a peer failed'] as const
 
 /** Stores and reads its own objects all the time. */
 class Owner {

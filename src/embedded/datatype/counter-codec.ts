@@ -36,7 +36,7 @@ export const counterModule = 'riak_dt_pncounter'
 const counterTag = 71
 const sumTag = 70
 
-/** The typed form, of any data type. */
+/** Encodes any data type in the typed form. */
 export function encodeTyped(
   [module, tag, version]: readonly [module: string, tag: number, version: number],
   term: Term,
@@ -66,18 +66,21 @@ function encodeSums(counter: PnCounter, sumOf: (entry: CounterEntry) => bigint):
   return Buffer.concat([Buffer.of(sumTag, 1), encodeTerm(term)])
 }
 
-/** @param bytes - behind the module's name. @throws {TermError} */
+/** @param bytes - the bytes after the module name. @throws {TermError} */
 export function readCounter(bytes: Buffer): PnCounter {
   const isNow = bytes[0] === counterTag && bytes[1] === 2
   return isNow ? readEntries(bytes.subarray(2), 3) : readOldCounter(bytes)
 }
 
-/** Increments and decrements are stored apart, as in version 1 of the typed form. @throws {TermError} */
+/**
+ * Reads the legacy format, which stores increments and decrements separately, like version 1 of the typed form. @throws
+ * {TermError}
+ */
 export function readOldCounter(bytes: Buffer): PnCounter {
-  if (bytes[0] !== counterTag || bytes[1] !== 1) throw new TermError('no counter')
+  if (bytes[0] !== counterTag || bytes[1] !== 1) throw new TermError('expected a counter')
   const upsEnd = 6 + bytes.readUInt32BE(2)
   const downsEnd = upsEnd + 4 + bytes.readUInt32BE(upsEnd)
-  if (downsEnd !== bytes.length) throw new TermError('bytes after the counter')
+  if (downsEnd !== bytes.length) throw new TermError('trailing bytes after the counter')
   const ups = readSums(bytes.subarray(6, upsEnd))
   const downs = readSums(bytes.subarray(upsEnd + 4))
   return mergeCounters(
@@ -87,7 +90,7 @@ export function readOldCounter(bytes: Buffer): PnCounter {
 }
 
 function readSums(bytes: Buffer): PnCounter {
-  if (bytes[0] !== sumTag || bytes[1] !== 1) throw new TermError('no sums')
+  if (bytes[0] !== sumTag || bytes[1] !== 1) throw new TermError('expected a G-counter')
   return readEntries(bytes.subarray(2), 2)
 }
 
@@ -102,6 +105,6 @@ function readEntries(bytes: Buffer, arity: 2 | 3): PnCounter {
 
 function readSum(term: Term | undefined): bigint {
   const sum = integerOf(term)
-  if (sum < 0n) throw new TermError('no sum')
+  if (sum < 0n) throw new TermError('expected a non-negative sum')
   return sum
 }

@@ -1,13 +1,11 @@
 /**
- * A map of named fields that replicas can change apart: counters, flags, registers, sets and maps. Pure.
+ * The map CRDT, whose fields are counters, flags, registers, sets and maps.
  *
- *     field ──▶ the state that each concurrent update left, by its dot ─┐ merged when the field is read or
- *           ──▶ a tombstone: what was removed from it                  ─┘ updated again
+ * A field holds the state from each concurrent update, keyed by dot, and a tombstone for removed content. These are
+ * merged when the field is read or updated.
  *
- * An update wins over a removal of its field that has not seen it. Only what that removal had not seen stays of the
- * field's former value. All parts of a map share the events that it has seen.
- *
- * Two fields may have one name, if their kinds differ.
+ * An update wins over a concurrent removal, but only the part of the value that the removal had not seen survives. All
+ * fields share the map's version vector. Two fields of different types may have the same name.
  *
  * Source: basho/riak_dt src/riak_dt_map.erl.
  */
@@ -95,7 +93,7 @@ export type MapEntry = {
 }[FieldKind]
 
 interface Field extends FieldName {
-  /** The state that each concurrent update left, by its actor: an actor's later event has seen the earlier one. */
+  /** The state from each concurrent update, by actor. An actor's later event supersedes its earlier one. */
   readonly updates: ReadonlyMap<string, { readonly event: number; readonly state: FieldState }>
   readonly tombstone: FieldState
 }
@@ -139,10 +137,10 @@ const types: {
   },
 }
 
-/** In the order of their modules' names, in which Erlang sorts fields of one name. */
+/** Ordered by module name, which is how Erlang sorts fields with the same name. */
 const kinds = ['counter', 'register', 'map', 'flag', 'set'] as const satisfies FieldKind[]
 
-/** A state is given to the type of its own kind alone. */
+/** The return type is widened: callers must only pass it states of this field's kind. */
 function typeOf({ kind }: FieldName): FieldType<FieldState, MapEntry['value']> {
   return types[kind]
 }
@@ -161,7 +159,7 @@ function byName(a: FieldName, b: FieldName): number {
   return kinds.indexOf(a.kind) - kinds.indexOf(b.kind)
 }
 
-/** All concurrent updates together, without what was removed. */
+/** Merges the field's concurrent updates and applies its tombstone. */
 function stateOf(field: Field): FieldState {
   const type = typeOf(field)
   const updated = [...field.updates.values()].reduce<FieldState>(
@@ -175,19 +173,22 @@ export function fieldRemoval(field: FieldName): Term {
   return tuple(atom('remove'), nameToTerm(field))
 }
 
-/** @param by - an integer, a text, `enable` or `disable`, the steps of a set, or those of a map. */
+/** @param operation - an integer, a string, `enable`, `disable`, or a list of set or map operations. */
 export function fieldUpdate(field: FieldName, by: Term): Term {
   return tuple(atom('update'), nameToTerm(field), by)
 }
 
-/** A map that is being made. */
+/** A mutable map, used during an update or merge. */
 interface Draft {
   readonly seen: Events
   readonly fields: Map<string, Field>
   deferred: Deferred
 }
 
-/** @param by - removals and updates. @throws {NotPresentError} for a removal of what is absent, without a context. */
+/**
+ * @param operation - a list of removals and updates. @throws {NotPresentError} if a missing field is removed without a
+ *   context.
+ */
 export function updateMap(map: DataMap, by: Term, change: Change): DataMap {
   const { actor } = change
   const event = change.event ?? (map.seen.get(actor) ?? 0) + 1
@@ -237,7 +238,7 @@ function removeField(draft: Draft, name: FieldName, context: Events | undefined)
     draft.fields.delete(id)
     return
   }
-  // The tombstone removes from the updates that stay what the context has seen.
+  // The tombstone removes everything the context has seen from the surviving updates.
   const type = typeOf(field)
   const removed = type.within(commonEvents(context, draft.seen), type.empty)
   draft.fields.set(id, { ...field, updates, tombstone: type.merge(removed, field.tombstone) })
@@ -253,7 +254,7 @@ export function mergeMaps(a: DataMap, b: DataMap): DataMap {
     const updates = new Map([...stayingUpdates(id, b, a), ...stayingUpdates(id, a, b)])
     if (updates.size === 0) continue
     const type = typeOf({ kind, name })
-    // Where a side has no such field, all that it has seen of it was removed.
+    // A replica that lacks the field has removed every update to it that it has seen.
     const removedBy = ({ fields: named, seen }: DataMap): FieldState =>
       named.get(id)?.tombstone ?? type.within(seen, type.empty)
     const tombstone = type.merge(removedBy(a), removedBy(b))
@@ -265,7 +266,7 @@ export function mergeMaps(a: DataMap, b: DataMap): DataMap {
   return draft
 }
 
-/** The updates of one side that the other one has as well, or has not seen. */
+/** Returns the updates in `from` that `other` either also has or has not seen. */
 function stayingUpdates(id: string, from: DataMap, other: DataMap) {
   const theirs = other.fields.get(id)?.updates
   return [...(from.fields.get(id)?.updates ?? [])].filter(
@@ -289,7 +290,7 @@ function nameToTerm(field: FieldName): Term {
 function nameFromTerm(term: Term | undefined): FieldName {
   const [name, module] = elementsOf(term, 2)
   const kind = kinds.find((one) => isAtomOf(module, types[one].module))
-  if (kind === undefined) throw new TermError('no kind of field')
+  if (kind === undefined) throw new TermError('unknown field type')
   return { kind, name: latin1(binaryOf(name)) }
 }
 
@@ -312,7 +313,7 @@ function toTerm(field: Field): Term {
   return tuple(states, type.toTerm(field.tombstone))
 }
 
-/** @throws {TermError} where the term is no map. */
+/** @throws {TermError} if the term is not a map. */
 export function mapFromTerm(term: Term): DataMap {
   const [seen, named, deferred] = elementsOf(term, 3)
   return {
@@ -332,7 +333,7 @@ function fromTerm(name: FieldName, term: Term): Field {
   const [states, tombstone = []] = elementsOf(term, 2)
   const updates = pairsOf(states).map(([dot, state]) => {
     const [[actor, event] = []] = eventsFromTerm([dot])
-    if (actor === undefined || event === undefined) throw new TermError('no dot')
+    if (actor === undefined || event === undefined) throw new TermError('expected a dot')
     return [actor, { event, state: type.fromTerm(state) }] as const
   })
   return { ...name, updates: new Map(updates), tombstone: type.fromTerm(tombstone) }

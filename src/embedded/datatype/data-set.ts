@@ -1,10 +1,10 @@
 /**
- * A set that replicas can change apart. An addition wins over a removal that has not seen it. Pure.
+ * The set CRDT (ORSWOT). An addition wins over a concurrent removal.
  *
- *     events seen │ element → the dots of its additions │ removals that wait for additions
+ *     version vector │ element → dots of its additions │ deferred removals
  *
- * An element is there as long as it has a dot. A removal drops the dots that its context has seen; if this replica
- * has not seen all of them yet, the removal is kept until it has.
+ * An element is present while it has a dot. A removal drops the dots covered by its context, and is deferred until this
+ * replica has seen all of them.
  *
  * Source: basho/riak_dt src/riak_dt_orswot.erl; Bieniusa et al., "An Optimized Conflict-free Replicated Set",
  * INRIA RR-8083 (2012).
@@ -52,7 +52,7 @@ export const emptySet: DataSet = {
   deferred: nothingDeferred,
 }
 
-/** In the order of their bytes. */
+/** Returns the elements in byte order. */
 export function setValue(set: DataSet): readonly string[] {
   return inOrder(set.elements).map(([element]) => element)
 }
@@ -62,8 +62,8 @@ export function setStep(kind: 'add_all' | 'remove_all', elements: readonly Uint8
 }
 
 /**
- * @param by - a list of steps, `{add_all,Elements}` or `{remove_all,Elements}`.
- * @throws {NotPresentError} where an element to remove is absent and there is no context.
+ * @param operations - a list of `{add_all,Elements}` and `{remove_all,Elements}`.
+ * @throws {NotPresentError} if a missing element is removed without a context.
  */
 export function updateSet(set: DataSet, by: Term, change: Change): DataSet {
   const seen = new Map(set.seen)
@@ -121,7 +121,7 @@ export function setToTerm({ seen, elements, deferred }: DataSet): Term {
   )
 }
 
-/** @throws {TermError} where the term is no set. */
+/** @throws {TermError} if the term is not a set. */
 export function setFromTerm(term: Term): DataSet {
   const [seen, elements, deferred] = elementsOf(term, 3)
   return {

@@ -1,10 +1,10 @@
 /**
- * The data types that Riak merges itself, and how each is stored as an object's value. Pure.
+ * The Riak data types (CRDTs) and their encoding as object values.
  *
  *     69 │ 2 │ length:32 │ module │ tag │ version │ term       all but counters (`counter-codec.ts`)
  *
- * Invariant: any bytes give a data type or `undefined`, never an exception; equal ones have equal bytes.
- * Not here: which values of an object are merged (`data-values.ts`).
+ * Invariants: decoding arbitrary bytes returns a data type or `undefined` and never throws; equal states have equal
+ * encodings. `data-values.ts` decides which siblings are merged.
  *
  * Source: basho/riak_kv src/riak_kv_crdt.erl, include/riak_kv_types.hrl; basho/riak_dt include/riak_dt_tags.hrl.
  */
@@ -54,14 +54,14 @@ export interface DataType<S> {
   readonly empty: S
   merge(a: S, b: S): S
   /**
-   * @param by - an integer for a counter, steps for a set or map, elements for the others.
+   * @param operation - an integer for a counter, a list of operations for a set or map, otherwise a list of elements.
    * @throws {NotPresentError}
    */
   update(state: S, by: Term, change: Change): S
   encode(state: S): Buffer
 }
 
-/** Module, tag and version of those that are stored as one term. */
+/** Module, tag and version of the data types that are stored as a single term. */
 const storedAs = {
   set: ['riak_dt_orswot', 75, 1],
   map: ['riak_dt_map', 77, 1],
@@ -110,7 +110,10 @@ export const dataTypes: { readonly [F in DataForm]: DataType<DataStates[F]> } = 
   },
 }
 
-/** The value that begins a data type. @param precision - of a hyperloglog; a higher one is reduced to it. */
+/**
+ * Returns the initial value of a data type. @param precision - HyperLogLog precision; merging reduces a higher one to
+ * it.
+ */
 export function emptyData(
   form: DataForm,
   precision?: number,
@@ -124,7 +127,7 @@ export type Decoded<F extends DataForm = DataForm> = {
   readonly [K in F]: { readonly form: K; readonly state: DataStates[K] }
 }[F]
 
-/** @returns undefined where the bytes are no data type: a client's value may begin with the same byte. */
+/** @returns undefined if the bytes are not a data type. A client's value may start with the same tag byte. */
 export function decodeData(bytes: Uint8Array): Decoded | undefined {
   if (bytes[0] !== datatypeTag) return undefined
   try {

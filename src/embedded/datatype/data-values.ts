@@ -1,13 +1,13 @@
 /**
- * Data types among an object's values: the vnode merges them, so that no client ever sees two. Pure.
+ * Merges the CRDT siblings of an object on the vnode, so that clients see a single value.
  *
  *     merge    values without a dot that are data types ──▶ one of each form; other values stay
  *     update   all data types, with or without a dot ──▶ one of each form, one of them changed
  *
- * A client's value has the dot of its write; a data type has none, because it comes from many writes. So a
- * merge never decodes a value with a dot, and what a client stores stays as it is.
+ * A client's value carries the dot of its write. A CRDT has no dot, because it combines many writes. A merge never
+ * decodes a dotted value, so client data is never altered.
  *
- * Not here: what a data type is (`data-type.ts`), when values are merged (`objects/riak-object.ts`).
+ * See `data-type.ts` for the CRDTs, and `objects/riak-object.ts` for when siblings are merged.
  *
  * Source: basho/riak_kv src/riak_kv_crdt.erl `update/3`, `merge_value/2`; riak_object.erl `fold_contents/3`.
  */
@@ -29,7 +29,7 @@ import { setValue } from './data-set.ts'
 import { hyperLogLogValue } from './hyperloglog.ts'
 import { counterValue } from './pn-counter.ts'
 
-/** The fields of an object's value that a merge needs. */
+/** The fields of a sibling that a merge needs. */
 export interface DataCarrier {
   readonly value: Uint8Array
   readonly contentType?: string | undefined
@@ -38,22 +38,22 @@ export interface DataCarrier {
   readonly lastModified: { readonly seconds: number; readonly micros: number }
 }
 
-/** A change of the data type of one form, in the terms of `data-type.ts`. */
+/** A CRDT operation. See `DataType.update` for the format of `by`. */
 export interface DataOp {
   readonly form: DataForm
   readonly by: Term
-  /** What the client has seen, for removals. */
+  /** The client's causal context, used for removals. */
   readonly context?: Events | undefined
 }
 
-/** A data type, and the newest of the values that it was merged from: that one's tag and date are shown. */
+/** A merged CRDT and the newest sibling it came from, which supplies the vtag and modification time. */
 interface MergedData<V> {
   readonly form: DataForm
   readonly state: DataStates[DataForm]
   readonly newest: V
 }
 
-/** @returns the values themselves where there is nothing to merge. */
+/** @returns the input unchanged if there is nothing to merge. */
 export function mergeDataValues<V extends DataCarrier>(values: readonly V[]): readonly V[] {
   const mayBe = (value: V): boolean => value.dot === undefined && value.value[0] === datatypeTag
   if (values.filter(mayBe).length < 2) return values
@@ -62,11 +62,11 @@ export function mergeDataValues<V extends DataCarrier>(values: readonly V[]): re
 }
 
 /**
- * Changes the data type of `op`'s form.
+ * Applies an operation to the CRDT of the matching form.
  *
- * @param actor - whose changes these are: nobody else makes any under this name.
- * @param values - at least one of that form among them (an empty one where there was none).
- * @throws {NotPresentError} where something to remove is absent and there is no context.
+ * @param actor - an actor ID that only the caller uses.
+ * @param values - must include a CRDT of that form, which may be empty.
+ * @throws {NotPresentError} if a missing element is removed without a context.
  */
 export function updateDataValues<V extends DataCarrier>(
   values: readonly V[],
@@ -83,7 +83,7 @@ export function updateDataValues<V extends DataCarrier>(
   return [...others, ...changed.map(write)]
 }
 
-/** @returns an empty one where no value has this form, as Riak reads it. */
+/** @returns an empty CRDT if no sibling has this form, as in Riak. */
 export function dataIn<F extends DataForm>(values: readonly DataCarrier[], form: F): DataStates[F] {
   const { merged } = readData(values, isTagged)
   const one = merged.find((each): each is typeof each & Decoded<F> => each.form === form)
@@ -94,12 +94,12 @@ function isTagged({ value }: DataCarrier): boolean {
   return value[0] === datatypeTag
 }
 
-/** A state is given to the type of its own form alone. */
+/** The return type is widened: callers must only pass it states of this form. */
 function typeOf(form: DataForm): DataType<DataStates[DataForm]> {
   return dataTypes[form]
 }
 
-/** One data type of each form, merged, and all other values. */
+/** Returns one merged CRDT per form, and the remaining siblings. */
 function readData<V extends DataCarrier>(
   values: readonly V[],
   isAsked: (value: V) => boolean,
@@ -128,7 +128,7 @@ function write<V extends DataCarrier>({ form, state, newest }: MergedData<V>): V
   return { ...newest, value: type.encode(state), contentType: type.contentType, dot: undefined }
 }
 
-/** Compares dates, and where they are equal tags: so the order in which values are met does not matter. */
+/** Compares modification times and breaks ties by vtag, so that the result does not depend on sibling order. */
 function isNewer(a: DataCarrier, b: DataCarrier): boolean {
   const order =
     a.lastModified.seconds - b.lastModified.seconds || a.lastModified.micros - b.lastModified.micros
@@ -144,7 +144,7 @@ function isNewer(a: DataCarrier, b: DataCarrier): boolean {
 export const dataKinds = ['counter', 'set', 'gset', 'hll', 'map'] as const
 export type DataKind = (typeof dataKinds)[number]
 
-/** Elements are texts of one character a byte, sorted. */
+/** Set elements are sorted Latin-1 strings. */
 export type DataValue =
   | { readonly kind: 'counter'; readonly value: bigint }
   | { readonly kind: 'set' | 'gset'; readonly value: readonly string[] }
@@ -153,7 +153,7 @@ export type DataValue =
 
 export type DataAnswer = DataValue & { readonly context?: Uint8Array }
 
-/** @param values - of an object; where none has this form, the answer is an empty one. */
+/** @param values - an object's siblings. The result is empty if none has this form. */
 export function answerData(values: readonly DataCarrier[], kind: DataKind): DataAnswer {
   switch (kind) {
     case 'counter':
@@ -173,7 +173,7 @@ export function answerData(values: readonly DataCarrier[], kind: DataKind): Data
   }
 }
 
-/** A counter alone; 0 where no value is one of this form. */
+/** Returns the counter's value, or 0 if no sibling has this form. */
 export function counterIn(values: readonly DataCarrier[], form: CounterForm): bigint {
   return counterValue(dataIn(values, form))
 }

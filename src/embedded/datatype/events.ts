@@ -1,12 +1,12 @@
 /**
- * Which events a data type has seen: for each actor the number of its last one.
+ * Version vectors for CRDTs: the latest event counter seen from each actor.
  *
- * Pure. Actors, names and elements are byte strings, held as texts of one character a byte: they can be keys of a
- * `Map`, and sort as their bytes do.
+ * Actors, names and elements are byte strings. They are held as Latin-1 strings, which work as `Map` keys and sort in
+ * byte order.
  *
- *     [ {actor, number}, … ]     as an external term, the context that a client gives back
+ *     [ {actor, counter}, … ]     the causal context sent to clients, as an external term
  *
- * Not here: the clock of the object around it, which also has times (`objects/vclock.ts`).
+ * The enclosing object has its own vector clock, with timestamps (`objects/vclock.ts`).
  *
  * Source: basho/riak_dt src/riak_dt_vclock.erl.
  */
@@ -30,14 +30,14 @@ export type Events = ReadonlyMap<string, number>
 
 export const noEvents: Events = new Map()
 
-/** Who changes a data type, when, and what the client had seen. */
+/** The actor, time and causal context of a CRDT update. */
 export interface Change {
   readonly actor: string
-  /** The event, where a map around it has made one; else each addition is an event of its own. */
+  /** The event assigned by an enclosing map. If absent, each addition gets a new event. */
   readonly event?: number
   /** Unix time in µs, for registers. */
   readonly micros: number
-  /** Without it, everything counts as seen. */
+  /** If absent, the client is assumed to have seen everything. */
   readonly context?: Events | undefined
 }
 
@@ -45,7 +45,7 @@ export function hasSeen(events: Events, actor: string, event: number): boolean {
   return (events.get(actor) ?? 0) >= event
 }
 
-/** Whether `a` has seen all that `b` has. */
+/** Whether `a` has seen every event in `b`. */
 export function includesEvents(a: Events, b: Events): boolean {
   for (const [actor, event] of b) if (!hasSeen(a, actor, event)) return false
   return true
@@ -57,7 +57,7 @@ export function mergeEvents(a: Events, b: Events): Events {
   return merged
 }
 
-/** What both have seen. */
+/** Returns the events that both have seen (the greatest lower bound). */
 export function commonEvents(a: Events, b: Events): Events {
   const common = new Map<string, number>()
   for (const [actor, event] of a) {
@@ -71,13 +71,13 @@ export function unseenDots(dots: Events, seen: Events): Events {
   return new Map([...dots].filter(([actor, event]) => !hasSeen(seen, actor, event)))
 }
 
-/** Something that stays as long as one of its additions does. */
+/** One replica's view of a set element or flag. */
 export interface Side {
   readonly dots: Events
   readonly seen: Events
 }
 
-/** A dot stays where both sides have it, or where the other side has not seen it: then it was not removed there. */
+/** A dot survives if both sides have it, or if the other side has not seen it and so cannot have removed it. */
 export function survivingDots(a: Side, b: Side): Events {
   const stays =
     (other: Side) =>
@@ -86,7 +86,7 @@ export function survivingDots(a: Side, b: Side): Events {
   return mergeEvents(new Map([...a.dots].filter(stays(b))), new Map([...b.dots].filter(stays(a))))
 }
 
-/** Removals of events that have not arrived yet: each context, and what is removed then. */
+/** Removals that wait for events this replica has not seen: each context, with the names to remove. */
 export type Deferred = ReadonlyMap<
   string,
   { readonly context: Events; readonly names: ReadonlySet<string> }
@@ -94,7 +94,7 @@ export type Deferred = ReadonlyMap<
 
 export const nothingDeferred: Deferred = new Map()
 
-/** Adds a removal where `seen` lacks a part of its context. @param names - none: the whole value. */
+/** Defers a removal if `seen` does not cover its context. @param names - empty to remove the entire value. */
 export function defer(
   deferred: Deferred,
   seen: Events,
@@ -115,7 +115,7 @@ export function mergeDeferred(a: Deferred, b: Deferred): Deferred {
   return merged
 }
 
-/** @throws {TermError} where the term is no dictionary of contexts and lists. */
+/** @throws {TermError} if the term is not a dictionary from contexts to lists. */
 export function deferredFromTerm(
   term: Term | undefined,
   readName: (removed: Term) => string,
@@ -135,13 +135,13 @@ export function eventsToTerm(events: Events): Term {
   return inOrder(events).map(([actor, event]) => tuple(toBytes(actor), event))
 }
 
-/** @throws {TermError} where the term lists no events. */
+/** @throws {TermError} if the term is not a version vector. */
 export function eventsFromTerm(term: Term | undefined): Events {
   const events = new Map<string, number>()
   for (const pair of listOf(term)) {
     const [actor, event] = tupleElements(pair)
     if (!(actor instanceof Uint8Array) || typeof event !== 'number' || event < 0) {
-      throw new TermError('no event')
+      throw new TermError('expected an actor and a counter')
     }
     const name = latin1(actor)
     if (!hasSeen(events, name, event)) events.set(name, event)
@@ -149,19 +149,19 @@ export function eventsFromTerm(term: Term | undefined): Events {
   return events
 }
 
-/** What a client gives back with a removal. */
+/** Encodes the causal context that a client sends back with a removal. */
 export function encodeContext(events: Events): Uint8Array {
   return encodeTerm(eventsToTerm(events))
 }
 
-/** @throws {TermError} on bytes that are no context. */
+/** @throws {TermError} if the bytes are not a valid context. */
 export function decodeContext(bytes: Uint8Array): Events {
   return eventsFromTerm(readTerm(bytes))
 }
 
-/** A removal of what is not there, by a client that did not say what it had seen. */
+/** Thrown when a client removes a missing element or field without a causal context. */
 export class NotPresentError extends Error {
-  /** In Riak's words: `{precondition,{not_present,…}}`. */
+  /** Riak's error text: `{precondition,{not_present,…}}`. */
   readonly text: string
 
   /** @param removed - an element, or the name and module of a field. */

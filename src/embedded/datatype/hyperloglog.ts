@@ -1,11 +1,11 @@
 /**
- * How many different elements were added, estimated: the elements themselves are not kept. Pure.
+ * HyperLogLog: estimates the number of distinct elements without storing them.
  *
  *     SHA-1 of an element:  register, `precision` bits │ as many bits: zeros before the first one │ unused
  *     each register keeps the longest run of zeros, plus one
  *
- * Up to a threshold, 11,500 at the usual precision, the estimate is Riak's, from the number of empty registers.
- * Beyond it Riak corrects a raw estimate by tables; here Ertl's formula does without them. Both err by about 1 %.
+ * Up to a threshold (11,500 at the default precision) this uses linear counting, like Riak. Above it, Riak uses bias
+ * correction tables and this module uses Ertl's estimator. Both have an error of about 1%.
  *
  * Source: OpenRiak/hyper src/hyper.erl, hyper_binary.erl; O. Ertl, "New cardinality estimation algorithms for
  * HyperLogLog sketches", arXiv:1702.01284, algorithm 6.
@@ -25,7 +25,7 @@ import {
 } from '../terms/external-term.ts'
 
 export interface HyperLogLog {
-  /** 4 to 16; there are 2 to the power of it registers. */
+  /** From 4 to 16. There are 2^precision registers. */
   readonly precision: number
   readonly registers: Uint8Array
 }
@@ -33,7 +33,7 @@ export interface HyperLogLog {
 /** Riak's default of the property `hll_precision`. */
 export const precisionDefault = 14
 
-/** Estimates up to here are made from the empty registers, by precision from 4 on. */
+/** Linear counting thresholds, indexed by precision − 4. */
 const thresholds = [10, 20, 40, 80, 220, 400, 900, 1800, 3100, 6500, 11_500, 20_000, 50_000]
 
 export function emptyHyperLogLog(precision: number = precisionDefault): HyperLogLog {
@@ -71,7 +71,7 @@ export function hyperLogLogValue({ precision, registers }: HyperLogLog): number 
   const { length } = registers
   const counts = new Array<number>(precision + 2).fill(0)
   for (const value of registers) {
-    // One that was merged from a higher precision may be larger.
+    // A register merged from a higher precision may exceed the maximum.
     const most = Math.min(value, precision + 1)
     counts[most] = (counts[most] ?? 0) + 1
   }
@@ -112,10 +112,10 @@ function tau(share: number): number {
   return sum / 3
 }
 
-/** Bits of a register where all are stored. */
+/** Bits per register in the dense encoding. */
 const registerBits = 6
 
-/** Few registers are listed, many are packed, as in Riak. */
+/** Uses the sparse encoding if few registers are set, otherwise the dense one, as in Riak. */
 export function hyperLogLogToTerm({ precision, registers }: HyperLogLog): Term {
   const { length } = registers
   const filled = [...registers.entries()].filter(([, value]) => value > 0)
@@ -145,16 +145,16 @@ function packed(registers: Uint8Array): Uint8Array {
   return bytes
 }
 
-/** @throws {TermError} where the term is no hyperloglog. */
+/** @throws {TermError} if the term is not a HyperLogLog. */
 export function hyperLogLogFromTerm(term: Term): HyperLogLog {
   const [name, precision, stored] = elementsOf(term, 3)
   const isKnown = typeof precision === 'number' && thresholds[precision - 4] !== undefined
-  if (!isAtomOf(name, 'hyper') || !isKnown) throw new TermError('no hyperloglog')
+  if (!isAtomOf(name, 'hyper') || !isKnown) throw new TermError('expected a HyperLogLog')
   const [, form = []] = elementsOf(stored, 2)
   const [kind, first, second] = tupleElements(form)
   const { registers } = emptyHyperLogLog(precision)
   const raise = (place: number, value: number): void => {
-    if (!(value < 2 ** registerBits)) throw new TermError('no register')
+    if (!(value < 2 ** registerBits)) throw new TermError('invalid register value')
     registers[place] = Math.max(registers[place] ?? 0, value)
   }
   const isDense = isAtomOf(kind, 'dense')

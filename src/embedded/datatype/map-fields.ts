@@ -1,8 +1,8 @@
 /**
- * What a map holds beside sets and maps: counters, flags and registers.
+ * The CRDTs that exist only inside maps: embedded counters, flags and LWW registers.
  *
- * Pure. Unlike a counter outside a map (`pn-counter.ts`), each sum here has the event that it was last raised in, so
- * that a removed field does not come back with its old value.
+ * Unlike a standalone counter (`pn-counter.ts`), an embedded counter records the event that last changed each sum, so
+ * that a removed field does not reappear with its old value.
  *
  * Source: basho/riak_dt src/riak_dt_emcntr.erl, riak_dt_od_flag.erl, riak_dt_lwwreg.erl.
  */
@@ -37,13 +37,13 @@ import {
 import { pairsOf } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
-/** What a map needs of each kind of field: `S` is its state, `V` what clients read. */
+/** The operations of a field type. `S` is its state and `V` the value that clients read. */
 export interface FieldType<S, V> {
-  /** Its name in a stored map. */
+  /** The Erlang module name that identifies the type in a stored map. */
   readonly module: string
   readonly empty: S
   value(state: S): V
-  /** Gives it the events that the map around it has seen. */
+  /** Returns the state with the enclosing map's version vector. */
   within(seen: Events, state: S): S
   update(state: S, by: Term, change: Change): S
   merge(a: S, b: S): S
@@ -68,7 +68,7 @@ export const fieldCounter: FieldType<FieldCounter, bigint> = {
   empty: { seen: noEvents, sums: new Map() },
   value: ({ sums }) => [...sums.values()].reduce((sum, { up, down }) => sum + up - down, 0n),
   within: (seen, counter) => ({ ...counter, seen }),
-  /** @param by - an integer. */
+  /** @param operation - an integer. */
   update({ seen, sums }, by, { actor, event = 0 }) {
     const amount = integerOf(by)
     const { up, down } = sums.get(actor) ?? { up: 0n, down: 0n }
@@ -100,14 +100,14 @@ export const fieldCounter: FieldType<FieldCounter, bigint> = {
     const [seen, sums] = elementsOf(term, 2)
     const read = pairsOf(sums).map(([actor, sum]): [string, FieldSum] => {
       const [event, up, down] = elementsOf(sum, 3)
-      if (typeof event !== 'number') throw new TermError('no event')
+      if (typeof event !== 'number') throw new TermError('expected an event counter')
       return [latin1(binaryOf(actor)), { event, up: integerOf(up), down: integerOf(down) }]
     })
     return { seen: eventsFromTerm(seen), sums: new Map(read) }
   },
 }
 
-/** On as long as a dot of an `enable` is left. */
+/** A flag is enabled while it has at least one dot. */
 export interface Flag {
   readonly seen: Events
   readonly dots: Events
@@ -119,7 +119,7 @@ export const fieldFlag: FieldType<Flag, boolean> = {
   empty: { seen: noEvents, dots: noEvents, deferred: nothingDeferred },
   value: ({ dots }) => dots.size > 0,
   within: (seen, flag) => ({ ...flag, seen }),
-  /** @param by - `enable` or `disable`. */
+  /** @param operation - `enable` or `disable`. */
   update({ seen, dots, deferred }, by, { actor, event = 0, context }) {
     if (isAtomOf(by, 'enable')) {
       const dot = new Map([[actor, event]])
@@ -158,7 +158,7 @@ export const fieldFlag: FieldType<Flag, boolean> = {
   },
 }
 
-/** The text that was assigned last. */
+/** A last-write-wins register. */
 export interface Register {
   readonly text: string
   /** Unix time in µs. */
@@ -170,7 +170,7 @@ export const fieldRegister: FieldType<Register, string> = {
   empty: { text: '', micros: 0 },
   value: ({ text }) => text,
   within: (_seen, register) => register,
-  /** An assignment by a clock that is behind is dropped, as in Riak. */
+  /** An assignment with an older timestamp is ignored, as in Riak. */
   update: (register, by, { micros }) =>
     micros >= register.micros ? { text: latin1(binaryOf(by)), micros } : register,
   merge(a, b) {
@@ -180,7 +180,7 @@ export const fieldRegister: FieldType<Register, string> = {
   toTerm: ({ text, micros }) => tuple(toBytes(text), micros),
   fromTerm(term) {
     const [text, micros] = elementsOf(term, 2)
-    if (typeof micros !== 'number') throw new TermError('no time')
+    if (typeof micros !== 'number') throw new TermError('expected a timestamp')
     return { text: latin1(binaryOf(text)), micros }
   },
 }

@@ -1,14 +1,12 @@
 /**
- * A counter that replicas can change apart: for each actor the sum of its increments and of its decrements. Pure.
+ * The PN-counter CRDT: a sum of increments and a sum of decrements for each actor.
  *
  *     [ actor │ up │ down ]…      value = Σ up − Σ down
  *
- * Only the vnode that owns an actor raises its two numbers, so of two copies the larger is the newer,
- * and a merge is the larger of each.
+ * Only the vnode that owns an actor increases its sums, so a merge takes the maximum of each.
  *
- * Invariants: one entry an actor, ascending by actor, so that equal counters have equal bytes; numbers
- * never fall. They are bigint: an Erlang integer has no end.
- * Not here: bytes (`counter-codec.ts`), objects and their siblings (`data-values.ts`).
+ * Invariants: there is one entry per actor, sorted by actor, so equal counters have equal encodings; sums never
+ * decrease. They are bigints because Erlang integers are unbounded. See also `counter-codec.ts` and `data-values.ts`.
  *
  * Source: basho/riak_dt src/riak_dt_pncounter.erl; Shapiro et al., INRIA RR-7506 (2011), §3.1.3.
  */
@@ -18,13 +16,13 @@ import { compareBytes, equalBytes } from '../../kernel/bytes.ts'
 export interface CounterEntry {
   /** The vnode's actor id, as in the object's clock. */
   readonly actor: Uint8Array
-  /** Sum of what was added, ≥ 0. */
+  /** Sum of increments, ≥ 0. */
   readonly up: bigint
-  /** Sum of what was taken away, ≥ 0. */
+  /** Sum of decrements, ≥ 0. */
   readonly down: bigint
 }
 
-/** At most one entry an actor, ascending by actor. */
+/** At most one entry per actor, sorted by actor. */
 export type PnCounter = readonly CounterEntry[]
 
 export const emptyCounter: PnCounter = []
@@ -33,7 +31,7 @@ export function counterValue(counter: PnCounter): bigint {
   return counter.reduce((sum, { up, down }) => sum + up - down, 0n)
 }
 
-/** @param by - negative: a decrement; 0 changes nothing and adds no entry. */
+/** @param amount - negative to decrement. Zero adds no entry. */
 export function incrementCounter(counter: PnCounter, actor: Uint8Array, by: bigint): PnCounter {
   if (by === 0n) return counter
   const { up = 0n, down = 0n } = counter.find((entry) => equalBytes(entry.actor, actor)) ?? {}
@@ -60,8 +58,8 @@ function larger(a: CounterEntry, b: CounterEntry): CounterEntry {
 }
 
 /**
- * One entry an actor, ascending by actor: of counters, and of the clocks of objects.
- * @param keep - the entry to keep of two with the same actor.
+ * Sorts counter or vector clock entries by actor and removes duplicates.
+ * @param keep - combines two entries that have the same actor.
  */
 export function oneByActor<E extends { readonly actor: Uint8Array }>(
   entries: readonly E[],

@@ -1,10 +1,10 @@
 /**
- * Terms as riak_dt stores them: perhaps compressed, with dictionaries in either of two forms.
+ * Reads terms as riak_dt stores them: optionally compressed, with two dictionary formats.
  *
  *     version 1     [{key, value}, …], sorted
  *     version 2     Erlang's `dict`: {dict, size, …, {{[[key | value], …], …}, …}}
  *
- * Pure. Both are read; version 1 is written, which every Riak reads, and which is the same for equal values.
+ * Both formats are read. Version 1 is written, because it is canonical and every Riak version reads it.
  *
  * Source: OTP lib/stdlib/src/dict.erl; basho/riak_dt src/riak_dt.erl `to_binary/1`.
  */
@@ -22,11 +22,11 @@ import {
   elementsOf,
 } from '../terms/external-term.ts'
 
-/** A dictionary within maps within maps: each takes twelve levels. */
+/** Each nested map adds twelve levels of term nesting. */
 const depthMax = 12 * limits.riakMapDepthMax + 64
 const compressedTag = 80
 
-/** @throws {TermError} where the bytes are no term. */
+/** @throws {TermError} if the bytes are not a valid term. */
 export function readTerm(bytes: Uint8Array): Term {
   return decodeTerm(inflated(bytes), depthMax)
 }
@@ -34,14 +34,14 @@ export function readTerm(bytes: Uint8Array): Term {
 /** Erlang's `compressed`: 131, 80, the length, and a zlib stream of the term after its 131. */
 function inflated(bytes: Uint8Array): Uint8Array {
   if (bytes[1] !== compressedTag) return bytes
-  if (bytes.length < 6) throw new TermError('the term ends early')
+  if (bytes.length < 6) throw new TermError('the term is truncated')
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(2)
   if (length > limits.riakObjectBytesMax) throw new TermError('the term is too long')
   try {
     const body = inflateSync(bytes.subarray(6), { maxOutputLength: length })
     return Buffer.concat([bytes.subarray(0, 1), body])
   } catch (cause) {
-    throw new TermError('the term does not inflate', { cause })
+    throw new TermError('cannot decompress the term', { cause })
   }
 }
 
@@ -54,14 +54,14 @@ export function pairsOf(term: Term | undefined): readonly (readonly [key: Term, 
     })
   }
   const [name, , , , , , , , segments] = elementsOf(term, 9)
-  if (!isAtomOf(name, 'dict')) throw new TermError('no dictionary')
+  if (!isAtomOf(name, 'dict')) throw new TermError('expected a dictionary')
   return elementsOf(segments)
     .flatMap((segment) => elementsOf(segment))
     .flatMap(listOf)
     .map(dictPair)
 }
 
-/** `[key | value]`: a longer list where the value is a list itself. */
+/** Parses `[key | value]`, which is a proper list if the value is itself a list. */
 function dictPair(term: Term): readonly [Term, Term] {
   if (isList(term)) {
     const [key, ...value] = term
@@ -70,5 +70,5 @@ function dictPair(term: Term): readonly [Term, Term] {
     const [key, ...more] = term.head
     if (key !== undefined) return [key, more.length === 0 ? term.tail : { ...term, head: more }]
   }
-  throw new TermError('no pair')
+  throw new TermError('expected a key-value pair')
 }

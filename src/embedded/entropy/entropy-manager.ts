@@ -1,14 +1,11 @@
 /**
- * Active anti-entropy: compares replicas that nobody reads, and repairs the differences.
+ * Active anti-entropy (AAE): compares replicas in the background and repairs differences.
  *
- *     tick ──▶ a vnode without trees? build them
- *          └─▶ the next vnode of this node ──▶ each other vnode that should hold the same keys
- *                 trees equal: nothing more │ differ: list those segments ──▶ read each key that differs
+ * Each tick either builds a missing hash tree or runs exchanges between the next local vnode and the other vnodes in
+ * its preflists. Keys that differ are read from all replicas, which triggers read repair.
  *
- * A repair is a read of all replicas, which updates stale ones as any read does.
- *
- * Invariants: primaries only, and only while both are up; a converged cluster that is idle writes nothing; one
- * exchange at a time.
+ * Invariants: exchanges run one at a time, between primaries that are both up; an idle, converged cluster writes
+ * nothing.
  *
  * Source: basho/riak_kv src/riak_kv_entropy_manager.erl, riak_kv_exchange_fsm.erl.
  */
@@ -47,7 +44,7 @@ export interface EntropyOptions extends TreesOptions {
 export interface EntropyReport {
   readonly partition: number
   readonly builtMs: number | undefined
-  /** The last exchange, and when each other vnode was compared. */
+  /** Time of the latest exchange. `allMs` is the time since which every other vnode has been compared. */
   readonly lastMs: number | undefined
   readonly allMs: number | undefined
   readonly repaired: Readonly<Repaired>
@@ -68,9 +65,9 @@ const entriesService = service(
   z.custom<readonly TreeEntry[]>(),
 )
 const answerMsMax = 60_000
-/** Repairs in one exchange; the next one finds the rest. */
+/** Maximum repairs per exchange. The next exchange finds the rest. */
 const repairsMax = 1_000
-/** Repairs at once; each reads all replicas. */
+/** Each repair reads all replicas. */
 const repairsTogether = 8
 
 interface Exchanged extends Repaired {
@@ -118,7 +115,7 @@ export class EntropyManager {
       this.#trees.load(metaKeys.partitionOf(key), utf8(value))
       taken.push({ kind: 'del', key })
     }
-    // Deletes them from the disk: the first write makes them outdated.
+    // Delete the saved trees, because the first write makes them stale.
     if (taken.length > 0) await disk.write(taken, { sync: true })
     this.#ticks.start()
   }
@@ -176,7 +173,7 @@ export class EntropyManager {
     if (due === undefined) return false
     this.#builtAtMs = now
     await this.#trees.build(due, () => !this.#isStopped)
-    // The tree shows what the disk lacks; the reads that repair it must see that, too.
+    // Clear the object cache, so that repair reads see the same missing objects as the new tree.
     this.#options.vnodes.forgetKept()
     return true
   }
@@ -202,7 +199,7 @@ export class EntropyManager {
     const { peers, clock } = this.#options
     const mine = this.#trees.of(partition)?.trees.get(id) ?? emptyTree()
     const asked = peers.call(node, treeService, { partition: other, id }, answerMsMax)
-    // Where the other vnode has no tree yet, or its node is down, a later exchange compares them.
+    // If the remote vnode has no tree yet or is down, leave the comparison to a later exchange.
     const theirs = await asked.catch(() => undefined)
     if (theirs === undefined) return
     const segments = new Set(
@@ -236,11 +233,11 @@ export class EntropyManager {
     ])
     const differing = differingKeys(mine, theirs)
     if (differing.length === 0) {
-      // The key was written meanwhile, or one of the trees is wrong: rebuild this node's.
+      // Either a concurrent write caused the difference or a tree is wrong. Rebuild the local one.
       this.#trees.forget(partition)
       return 0
     }
-    log.write('debug', 'replicas differ and are repaired', {
+    log.write('debug', 'repairing divergent replicas', {
       partition,
       other,
       count: differing.length,
@@ -253,7 +250,7 @@ export class EntropyManager {
   }
 }
 
-/** Keys that only one side holds, or with different clocks. */
+/** Returns the keys that are missing on one side or have different vector clocks. */
 function differingKeys(a: readonly TreeEntry[], b: readonly TreeEntry[]): readonly Bkey[] {
   const left = new Map(a.map((entry) => [bkeyName(entry.at), entry]))
   const differing: Bkey[] = []

@@ -42,7 +42,7 @@ export interface TreesOptions {
   readonly clock: Clock
 }
 
-/** Objects read in one turn while a tree is built or a segment is listed. */
+/** Objects read between yields to the event loop. */
 const sliceObjects = 500
 
 export class PartitionTrees {
@@ -53,7 +53,7 @@ export class PartitionTrees {
     this.#options = options
   }
 
-  /** @returns undefined where it was never built. */
+  /** @returns undefined if the partition's trees have not been built. */
   of(partition: number): VnodeTrees | undefined {
     const kept = this.#kept.get(partition)
     return kept?.builtMs === undefined ? undefined : { trees: kept.trees, builtMs: kept.builtMs }
@@ -106,7 +106,7 @@ export class PartitionTrees {
     return entries
   }
 
-  /** The trees for the disk, when the node stops in order; after a crash it builds them anew. */
+  /** Serialises the trees on a clean shutdown. After a crash they are rebuilt. */
   save(): readonly { readonly partition: number; readonly text: string }[] {
     return [...this.#kept].flatMap(([partition, { trees, builtMs }]) => {
       if (builtMs === undefined) return []
@@ -135,7 +135,7 @@ export class PartitionTrees {
     let read = 0
     for await (const { at, bytes } of backend.objects(partition)) {
       if (++read % sliceObjects === 0) await new Promise<void>((go) => clock.afterTurn(go))
-      // An unreadable object counts as absent: another replica's copy replaces it.
+      // Treat a corrupt object as missing, so that another replica repairs it.
       const object = readableObject(bytes)
       if (object !== undefined) yield { at, object }
     }
@@ -163,7 +163,7 @@ function fromBase64(text: string): HashTree {
 }
 
 /*
- * A summary of a vnode's objects in 4 KB: by comparing two of them, vnodes see whether they hold the same. Pure.
+ * A 4 KB hash tree over a vnode's objects. Vnodes compare trees to detect divergence.
  *
  *     key ──SHA-1──▶ first primary (the tree) │ segment (0–1023) │ seed
  *     segment = XOR over its objects of mix(seed, clock)
@@ -185,7 +185,7 @@ export function emptyTree(): HashTree {
   return new Uint32Array(segmentCount)
 }
 
-/** The place of an object in the trees, from the hash that places it on the ring. */
+/** An object's location in a tree, derived from its ring hash. */
 export interface TreeLocation {
   readonly segment: number
   readonly seed: number

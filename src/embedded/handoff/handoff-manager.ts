@@ -1,16 +1,12 @@
 /**
- * Decides which data leaves this node, and when: partitions that the ring gives to another owner, and writes
- * that were kept for a node that was down.
+ * Schedules outbound handoff: ownership transfers, and hinted handoff from fallback vnodes.
  *
  *     tick ──▶ ring.transfers() ──▶ copy, and forward new writes ──▶ ring.transferred()
- *          └─▶ data of a partition that another node owns ──owner up, at rest──▶ give it back
+ *          └─▶ fallback vnode ──primary up, vnode idle──▶ hinted handoff
  *
- *     a write ──▶ is its partition being copied? ──▶ forward it at once
- *
- * Invariants: at most `handoffConcurrency` at once; until the ring names the new owner every write is forwarded,
- * so that no read misses it afterwards. A write that could not be forwarded stays here, and is given back like
- * a hint once the partition has its new owner. What was sent to a future owner stays there, although the ring
- * still names the old one.
+ * Invariants: at most `handoffConcurrency` transfers run concurrently. Every write is forwarded until the ring names
+ * the new owner, so that later reads do not miss it. A write that cannot be forwarded goes by hinted handoff after
+ * ownership changes. A future owner keeps the data it receives even while the ring still names the old owner.
  *
  * Source: basho/riak_core src/riak_core_vnode_manager.erl, riak_core_handoff_manager.erl.
  */
@@ -40,7 +36,7 @@ export interface HandoffManagerOptions extends Omit<SenderWorld, 'mayGoOn'> {
   readonly timers: Pick<ClusterTimers, 'handoffTickMs' | 'vnodeInactivityMs' | 'handoffConcurrency'>
 }
 
-/** A transfer under way, for the console. */
+/** An active transfer, as shown by `riak-admin`. */
 export interface ActiveHandoff extends HandoffProgress {
   readonly kind: HandoffKind
   readonly partition: number
@@ -51,14 +47,14 @@ export interface ActiveHandoff extends HandoffProgress {
 
 export interface HandoffReport {
   readonly active: readonly ActiveHandoff[]
-  /** Partitions that are kept for another owner. */
+  /** Partitions waiting for hinted handoff. */
   readonly waiting: readonly { readonly partition: number; readonly to: string }[]
 }
 
-/** The forwarding of writes to a partition that gets a new owner. */
+/** Write forwarding state of a partition during an ownership transfer. */
 interface Forwarding {
   readonly to: string
-  /** Writes that are not forwarded yet, the newest of each key. */
+  /** The latest write for each key that has not been forwarded yet. */
   readonly unsent: Map<string, { readonly at: Bkey; readonly object: RiakObject }>
   isSending: boolean
   /** The copy is complete: only the unsent writes are missing. */
@@ -69,13 +65,13 @@ export class HandoffManager {
   readonly #options: HandoffManagerOptions
   readonly #active = new Map<number, ActiveHandoff>()
   readonly #forwarding = new Map<number, Forwarding>()
-  /** Partitions with data, whoever owns them → time of the last write. */
+  /** Time of the last write to each non-empty local partition, whether primary or fallback. */
   readonly #held = new Map<number, number>()
-  /** `riak-admin handoff disable outbound`: transfers under way end, no others begin. */
+  /** Cleared by `riak-admin handoff disable outbound`. Active transfers finish, but no new ones start. */
   isOutboundOn = true
   #ticking: Timer | undefined
   #isStopped = false
-  /** Most outgoing transfers at once (`riak-admin transfer-limit`). */
+  /** Maximum concurrent outbound transfers (`riak-admin transfer-limit`). */
   limit: number
 
   constructor(options: HandoffManagerOptions) {
@@ -107,7 +103,7 @@ export class HandoffManager {
     return { active: [...this.#active.values()], waiting }
   }
 
-  /** Partitions with data that belong to another node, without a transfer to this one. */
+  /** Non-empty partitions that another node owns and that are not being transferred to this node. */
   #foreign(): readonly number[] {
     const foreign = [...this.#held.keys()].filter((partition) => this.#isForeign(partition))
     return foreign.toSorted((a, b) => a - b)
@@ -148,40 +144,39 @@ export class HandoffManager {
     return isFree && this.isOutboundOn && this.#options.peers.isServing(to)
   }
 
-  /** The owner changes: copies the whole partition and forwards every write from now on. */
+  /** Copies the partition to its new owner and forwards all further writes. */
   async #handOver(partition: number, to: string): Promise<void> {
     const forwarding = { to, unsent: new Map(), isSending: false, isComplete: false }
     this.#forwarding.set(partition, forwarding)
     const isDone = await this.#run({ kind: 'ownership', partition, to })
     if (isDone && (await this.#sendOn(partition, forwarding))) {
       forwarding.isComplete = true
-      // Forwards writes that came between the copy's end and this line.
+      // Forward writes that arrived since the copy finished.
       void this.#sendOn(partition, forwarding)
       this.#options.ring.transferred(partition)
     } else this.#forwarding.delete(partition)
   }
 
-  /** Gives data that was kept for another node back to it. */
   async #giveBack(partition: number, to: string): Promise<void> {
     const isDone = await this.#run({ kind: 'hinted', partition, to })
     if (isDone && (await this.#options.backend.isEmpty(partition))) this.#held.delete(partition)
   }
 
-  /** @returns false where the transfer has to begin again. */
+  /** @returns false if the transfer must be retried. */
   async #run(job: HandoffJob): Promise<boolean> {
     const { clock, log } = this.#options
     const { kind, partition, to } = job
     const progress = { kind, partition, to, startedMs: clock.nowMs(), objects: 0, bytes: 0 }
     this.#active.set(partition, progress)
     try {
-      // This node may become the owner meanwhile: then the data stays.
+      // Stop if this node becomes the owner during the handoff.
       const mayGoOn = (): boolean =>
         !this.#isStopped && (kind !== 'hinted' || this.#isForeign(partition))
       await runHandoff({ ...this.#options, mayGoOn }, job, progress)
-      log.write('debug', 'a partition was handed over', { ...progress })
+      log.write('debug', 'handoff completed', { ...progress })
       return !this.#isStopped
     } catch (error) {
-      log.write('info', 'a handoff did not come to its end and is begun again', {
+      log.write('info', 'handoff failed and will be retried', {
         ...job,
         reason: error instanceof Error ? error.message : String(error),
       })
@@ -196,11 +191,11 @@ export class HandoffManager {
     const forwarding = this.#forwarding.get(partition)
     if (forwarding === undefined) return
     forwarding.unsent.set(bkeyName(at), { at, object })
-    // During the copy they wait for its end.
+    // Writes are queued until the copy finishes.
     if (forwarding.isComplete) void this.#sendOn(partition, forwarding)
   }
 
-  /** @returns whether the new owner has every write until now. */
+  /** @returns whether all writes so far have reached the new owner. */
   async #sendOn(partition: number, forwarding: Forwarding): Promise<boolean> {
     if (forwarding.isSending) return false
     forwarding.isSending = true
@@ -214,15 +209,15 @@ export class HandoffManager {
       }
       return true
     } catch (error) {
-      // They stay here, and are given back like hints once the partition has its new owner.
-      log.write('info', 'writes could not be sent on to a new owner yet', { partition, error })
+      // Hinted handoff delivers these writes once ownership has changed.
+      log.write('info', 'could not forward writes to the new owner', { partition, error })
       return false
     } finally {
       forwarding.isSending = false
     }
   }
 
-  /** Ends the forwarding for partitions that have their new owner, or keep the old one. */
+  /** Stops forwarding for transfers that have completed or been cancelled. */
   #forgetForwarding(transfers: readonly { readonly partition: number }[]): void {
     for (const [partition, { isComplete }] of this.#forwarding) {
       const isPlanned = transfers.some((transfer) => transfer.partition === partition)

@@ -1,13 +1,12 @@
 /**
- * Sends one partition to another node: batch after batch, each acknowledged before the next.
+ * Sends a partition to another node in batches, each acknowledged before the next is sent.
  *
  *     ownership   copy all ──▶ copy what was written meanwhile ──▶ the old owner keeps its data
  *     hinted      offer by clock ──▶ copy what is wanted ──▶ delete what is unchanged ──▶ nothing is left
  *
- * Invariants: an object is deleted only when the receiver has it on its disk and it has not changed since it was read.
- * Unreadable objects are skipped. In a hinted handoff they are also deleted, as in Riak: otherwise the partition would
- * be tried for ever. A handoff that fails begins again from its first object, which costs time and no value.
- * Not here: when one begins (`handoff-manager.ts`).
+ * Invariant: an object is deleted only after the receiver has stored it, and only if it has not changed since it was
+ * read. Corrupt objects are skipped. Hinted handoff also deletes them, as in Riak, or it would retry the partition
+ * forever. A failed handoff restarts from the first object and loses no data. `handoff-manager.ts` does the scheduling.
  *
  * Source: basho/riak_core src/riak_core_handoff_sender.erl `start_fold/5`.
  */
@@ -31,15 +30,15 @@ const dot = z.object({ actor: bytesSchema, counter: z.int(), timestamp: z.int() 
 const offers = z.array(z.object({ at: bkeySchema, vclock: z.array(dot).readonly() }))
 const copies = z.array(z.object({ at: bkeySchema, bytes: bytesSchema })).readonly()
 
-/** Refused above the receiver's limit. */
+/** Rejected if the receiver has reached its concurrency limit. */
 const beginService = service('handoff.begin', partition)
-/** The reply says of each object whether the receiver wants it. */
+/** The reply indicates which of the objects the receiver needs. */
 const offerService = service('handoff.offer', z.object({ partition, offers }), z.array(z.boolean()))
-/** Answered when all of them are on the disk. */
+/** Replies once all objects are on disk. */
 const storeService = service('handoff.store', z.object({ partition, copies }))
 const endService = service('handoff.end', partition)
 
-/** A batch of a handoff, as in Riak. */
+/** Handoff batch limits, as in Riak. */
 const handoffBatchBytes = 1_048_576
 const handoffBatchObjects = 500
 
@@ -61,16 +60,16 @@ export interface SenderWorld {
   readonly peers: Peers
   readonly backend: VnodeBackend
   readonly vnodes: LocalVnodes
-  /** Asked between two batches and before anything is deleted: false ends the handoff. */
+  /** Checked between batches and before deleting. Returning false stops the handoff. */
   readonly mayGoOn: () => boolean
 }
 
 interface DecodedCopy extends StoredObject {
-  /** undefined: the bytes are no object. */
+  /** Undefined if the object is corrupt. */
   readonly vclock: Vclock | undefined
 }
 
-/** @throws PeerError where the receiver is down, refuses or takes too long. */
+/** @throws PeerError if the receiver is down, rejects the handoff or times out. */
 export async function runHandoff(
   world: SenderWorld,
   job: HandoffJob,
@@ -112,7 +111,7 @@ export async function runHandoff(
   }
 }
 
-/** Resolves when all of them are on the receiver's disk. @throws PeerError */
+/** Resolves once the receiver has stored all objects. @throws PeerError */
 export function sendCopies(
   peers: Peers,
   { partition, to }: Omit<HandoffJob, 'kind'>,
@@ -122,11 +121,10 @@ export function sendCopies(
 }
 
 /*
- * The receiving side of a handoff: merges each object into the stored one, as a replica's put does. A stale
- * object can therefore never win, and one that comes twice changes nothing.
+ * The handoff receiver merges each object like a replica put, so stale objects never win and duplicates have no effect.
  *
- * Invariants: `store` answers when the whole batch is on the disk; no more than `handoffConcurrency`
- * partitions come in at once; no object is refused, since the ones behind it would wait as well.
+ * Invariants: `store` replies once the entire batch is on disk; at most `handoffConcurrency` inbound transfers run
+ * concurrently; no object is rejected, since that would block the rest of the partition.
  *
  * Source: basho/riak_core src/riak_core_handoff_receiver.erl, riak_kv src/riak_kv_vnode.erl `handle_handoff_data/2`.
  */
@@ -137,17 +135,17 @@ export interface ReceiverOptions {
   readonly buckets: Buckets
   readonly clock: Clock
   readonly concurrency: number
-  /** `riak-admin handoff disable inbound`: transfers under way end, no others begin. */
+  /** False after `riak-admin handoff disable inbound`. Active transfers finish, but no new ones start. */
   readonly isOpen: () => boolean
 }
 
-/** A partition from one sender. */
+/** An inbound transfer. */
 interface Incoming {
   readonly from: string
   readonly heardMs: number
 }
 
-/** For objects whose bucket type has not arrived yet: settings that lose no value. */
+/** Settings that keep every sibling, for objects whose bucket type has not propagated to this node yet. */
 const keepsAll: VnodeSettings = {
   allowMult: true,
   lastWriteWins: false,
@@ -158,12 +156,12 @@ const keepsAll: VnodeSettings = {
 export function receiveHandoffs(options: ReceiverOptions): void {
   const { peers, vnodes, clock, concurrency, isOpen } = options
   const incoming = new Map<string, Incoming>()
-  /** After a handoff's end forwarded writes still come in; they do not count as a transfer. */
+  /** Forwarded writes keep arriving after a handoff ends, and do not count as a transfer. */
   const heard = (from: string, partition: number): void => {
     const id = `${partition} ${from}`
     if (incoming.has(id)) incoming.set(id, { from, heardMs: clock.monotonicMs() })
   }
-  // Frees the places of a sender that died, so that the hints of others need not wait.
+  // Release a failed sender's slots, so that other senders do not have to wait.
   peers.onChange((node, isUp) => {
     if (isUp) return
     for (const [id, { from }] of incoming) if (from === node) incoming.delete(id)

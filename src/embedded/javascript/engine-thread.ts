@@ -1,11 +1,11 @@
 /**
- * This side of an engine's thread: sends it a call, and always gets an end of that call.
+ * The main thread's handle on a JavaScript worker thread.
  *
  *     run ──call──▶ thread      stop(): sets one word of shared memory, which the engine reads as it runs;
  *     ◀──lines───────┘          if it does not stop within `javascriptGraceMs`, the thread is terminated
  *
- * Only this side measures time. Invariants: one call at a time; `run` settles exactly once and never
- * rejects; after `lost`, or an answer that is not fit, the thread must not be used again (`isOver`).
+ * All timers run on this side. Invariants: one call runs at a time; `run` resolves exactly once and never rejects;
+ * after a `lost` result or one with `isReusable: false`, the thread must not be used again (`isTerminated`).
  *
  * Source: basho/erlang_js src/js_driver.erl (`call_driver`: the caller measures the time).
  */
@@ -15,21 +15,21 @@ import { assert } from '../../kernel/errors.ts'
 import type { Clock, Thread, Threads, Timer } from '../../kernel/ports.ts'
 import type { SandboxAnswer, SandboxCall } from './sandbox-pool.ts'
 
-/** Node's heap in such a thread, for the texts of a call. */
+/** Node.js heap limit of a worker, which holds a call's arguments and results. */
 const javascriptThreadHeapMiB = 256
 /** The stack of an engine's thread; QuickJS's own limit is smaller. */
 const javascriptThreadStackMiB = 32
-/** Time for an engine to stop; then its thread is terminated. */
+/** Grace period for an interrupted engine before its thread is terminated. */
 export const javascriptGraceMs = 250
-/** Time for a thread to start. */
+/** Thread startup timeout. */
 export const javascriptStartMsMax = 20_000
 
-/** How a call ended; `lost`: the thread ended with it, and why. */
+/** The outcome of a call. `lost` means that the thread exited. */
 export type ThreadAnswer =
   | { readonly kind: 'lines'; readonly answer: SandboxAnswer }
   | { readonly kind: 'lost'; readonly reason: string }
 
-/** The worker lies beside this file: as JavaScript where it is compiled, as TypeScript in the sources. */
+/** The worker script has this file's extension: `.js` when compiled, `.ts` in the source tree. */
 const program = new URL(`./javascript-worker${extname(import.meta.url)}`, import.meta.url)
 
 const stoppedBefore: SandboxAnswer = { lines: '', end: 'stopped', reason: '', isFit: true }
@@ -37,14 +37,14 @@ const stoppedBefore: SandboxAnswer = { lines: '', end: 'stopped', reason: '', is
 export class EngineThread {
   readonly #clock: Clock
   readonly #thread: Thread
-  /** 1: stop. The only memory that both sides share. */
+  /** Set to 1 to interrupt the call. This is the only shared memory. */
   readonly #stop: Int32Array
-  /** Runs until the thread is ready; after `stop`, until the engine has stopped. */
+  /** The startup timeout or, after `stop`, the grace period. */
   #patience: Timer | undefined
   #isReady = false
   #isOver = false
   #settle: ((answer: ThreadAnswer) => void) | undefined
-  /** Sends the call that waits for the thread to be ready. */
+  /** Sends the pending call once the thread is ready. */
   #begin: (() => void) | undefined
 
   constructor(
@@ -71,10 +71,10 @@ export class EngineThread {
     return this.#isOver
   }
 
-  /** @param begun - called when the engine has received the call: its time counts from here. */
+  /** @param onStart - called when the call is sent to the engine, which is when its time limit starts. */
   run(call: SandboxCall, begun: () => void): Promise<ThreadAnswer> {
     assert(this.#settle === undefined, 'an engine runs one call at a time')
-    assert(!this.#isOver, 'a thread that is over runs nothing')
+    assert(!this.#isOver, 'a terminated thread cannot run a call')
     return new Promise((settle) => {
       this.#settle = settle
       this.#begin = () => {
@@ -86,7 +86,7 @@ export class EngineThread {
     })
   }
 
-  /** Stops the running call; does nothing where none runs. */
+  /** Interrupts the current call, if any. */
   stop(): void {
     if (this.#begin) {
       this.#begin = undefined
@@ -105,7 +105,7 @@ export class EngineThread {
   }
 
   #receive(message: SandboxAnswer | 'ready'): void {
-    // A thread that was given up may still send a message.
+    // A terminated thread may still deliver a message.
     if (this.#isOver) return
     this.#patience?.cancel()
     this.#patience = undefined
@@ -131,7 +131,7 @@ export class EngineThread {
     const settle = this.#settle
     this.#settle = undefined
     this.#begin = undefined
-    // While the thread starts, the timer is the thread's and not the call's.
+    // The startup timeout belongs to the thread, so it outlives the call.
     if (this.#isReady || this.#isOver) {
       this.#patience?.cancel()
       this.#patience = undefined

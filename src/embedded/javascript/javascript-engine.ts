@@ -1,31 +1,34 @@
 /**
- * The interface of JavaScript phases: runs a job's code outside the main thread, within limits.
+ * The engine interface for JavaScript phases, which run off the main thread under resource limits.
  *
  *     map phase ──batch of values as JSON text──▶ engine (a thread) ──JSON text──▶ next phase
  *
- * Values and results cross as JSON text, so that a job's computation never blocks the thread that serves
- * requests. Invariant: a call ends exactly once, by its deadline at the latest, whatever the code does; a call
- * that failed leaves nothing behind that a later one could see.
+ * Values and results are passed as JSON text. Invariants: a call completes exactly once, no later than its deadline,
+ * whatever the code does; a failed call leaves no state visible to later calls.
  *
- * Not here: which inputs reach a function (Riak 2.x hands a missing object past a map function to the
- * next phase, and to a reduce function as `{"not_found": {bucket, key, keydata}}`).
+ * The caller decides which inputs reach a function. In Riak 2.x a missing object bypasses a map function, and reaches a
+ * reduce function as `{"not_found": {bucket, key, keydata}}`.
  *
  * Source: basho/riak_kv src/riak_kv_js_vm.erl, priv/mapred_builtins.js; basho/erlang_js
  * src/js_driver.erl, c_src/spidermonkey.c (what an error is).
  */
 
 import { limits } from '../../kernel/limits.ts'
-/** What a phase names: code as text, or one of the built-in functions (`Riak.mapValuesJson`). */
+/** A phase's function: source code, or the name of a built-in such as `Riak.mapValuesJson`. */
 export type JavascriptFunction =
   | { readonly kind: 'source'; readonly source: string }
   | { readonly kind: 'name'; readonly name: string }
 
 /**
- * The kind of an error where its message does not tell.
+ * Error categories.
  *
- * `exception`: thrown, or no JavaScript; also no memory left, endless recursion. `undefined`: nothing was returned.
- * `not-a-list`: something else than a list. `timeout`: the call's limit or the job's. `too-large`: more was returned
- * than may be. `overload`: too many calls wait. `unavailable`: the thread broke, or the engine is closed.
+ *     exception     a thrown value, syntax error, out of memory or stack overflow
+ *     undefined     the function returned nothing
+ *     not-a-list    the result is not an array
+ *     timeout       the call or the job timed out
+ *     too-large     the result exceeds the size limit
+ *     overload      the call queue is full
+ *     unavailable   the thread crashed or the engine is closed
  */
 export type JavascriptFault =
   | 'exception'
@@ -39,54 +42,53 @@ export type JavascriptFault =
 export interface JavascriptError {
   readonly kind: 'error'
   readonly fault: JavascriptFault
-  /** In SpiderMonkey's words where both engines know the error: `ReferenceError: x is not defined`. */
+  /** Uses SpiderMonkey's wording for errors common to both engines, such as `ReferenceError: x is not defined`. */
   readonly message: string
-  /** Line of the phase's source, from 1; 0 where none is known. */
+  /** One-based line number in the phase's source, or 0 if unknown. */
   readonly lineno: number
-  /** The line of a syntax error; `unknown` for whatever happens at run time. */
+  /** The source line of a syntax error, or `unknown` for a runtime error. */
   readonly source: string
 }
 
 /** The result for one input of a map batch, or for a whole reduce call. */
 export type JavascriptResult =
-  /** A JSON list, as text: what was returned. */
+  /** The returned array, as JSON text. */
   { readonly kind: 'list'; readonly json: string } | JavascriptError
 
 export interface JavascriptCall {
-  /** Each element one JSON text, the arguments of one call: `[value, keyData, arg]`, `[values, arg]`. */
+  /** One JSON argument list per invocation: `[value, keyData, arg]` or `[values, arg]`. */
   readonly argumentLists: readonly string[]
   readonly what: JavascriptFunction
   /**
-   * Stands for the job, the same in all its calls. Calls of one job and function may share globals, as they
-   * did in Riak, which makes small calls several times cheaper; without it no two calls share anything.
+   * Identifies the job. Calls with the same job and function may share globals, as in Riak, which makes small calls
+   * several times cheaper. If absent, every call is isolated.
    */
   readonly job?: object
-  /** What is left of the job's time, ms; a call also has a limit of its own. */
+  /** The job's remaining time. A per-call limit also applies. */
   readonly timeoutMs: number
 }
 
 export interface JavascriptEngine {
   /**
-   * Calls the function once for each list of arguments, in order; ends at the first error, which is
-   * then the last result. (Where a thread had to be ended, results before the error are lost with it.)
+   * Calls the function once per argument list, in order, and stops at the first error, which becomes the last result.
+   * If the thread has to be terminated, the earlier results are lost.
    *
-   * All calls of one batch share one set of globals, and no other job sees them. A call that runs too
-   * long, or wants more memory than it may have, is an `error` too. Never rejects.
+   * A batch shares one set of globals, isolated from other jobs. Exceeding the time or memory limit also produces an
+   * `error` result. Never rejects.
    */
   call(call: JavascriptCall): Promise<readonly JavascriptResult[]>
-  /** Ends all calls of this job, waiting or running: nobody needs their results. */
+  /** Cancels the job's queued and running calls. */
   endJob(job: object): void
-  /** Ends what runs; later calls are answered `unavailable`. Idempotent. */
+  /** Cancels all calls. Later calls fail with `unavailable`. Idempotent. */
   close(): Promise<void>
 }
 
 /*
- * Reads the lines that `sandbox-prelude.ts` writes: the results, and the job's messages for the log.
- *
- * Read in the thread that wants the results, so that a batch crosses between threads as one text.
+ * Parses the results and log messages written by `sandbox-prelude.ts`. This runs on the main thread, so that a batch
+ * crosses threads as a single string.
  */
 
-/** File name of the phase's source in stack traces; `placeOf` looks for it. */
+/** The phase's file name in stack traces, which `errorPosition` searches for. */
 export const phaseFile = 'phase'
 
 export interface LogLine {
@@ -99,7 +101,7 @@ export interface ReadLines {
   readonly logged: readonly LogLine[]
 }
 
-/** Riak's reporter wrote `unknown` where an error has no line of the source. */
+/** The source line defaults to `unknown`, as in Riak. */
 export function javascriptError(
   fault: JavascriptFault,
   message: string,
@@ -108,7 +110,7 @@ export function javascriptError(
   return { kind: 'error', fault, message, lineno: at.lineno, source: at.source }
 }
 
-/** @param source - of the phase, for the line of a syntax error; empty for a built-in. */
+/** @param source - the phase's source, used to quote a syntax error. Empty for a built-in. */
 export function readLines(lines: string, source: string): ReadLines {
   const results: JavascriptResult[] = []
   const logged: LogLine[] = []
@@ -147,7 +149,7 @@ function errorOf(
   }
 }
 
-/** Rewrites an error that both engines know in SpiderMonkey's words. */
+/** Translates a QuickJS error message to its SpiderMonkey equivalent, if there is one. */
 export function inRiaksWords(message: string): string {
   switch (message) {
     case 'InternalError: stack overflow':
@@ -163,7 +165,10 @@ export function inRiaksWords(message: string): string {
   }
 }
 
-/** `at f (phase:3:7)`, `at phase:3:7`: the innermost place in the phase's source, else in a built-in. */
+/**
+ * Finds the innermost stack frame (`at f (phase:3:7)`, `at phase:3:7`) in the phase's source or, failing that, in a
+ * built-in.
+ */
 function errorPosition(
   message: string,
   stack: string,
@@ -175,7 +180,7 @@ function errorPosition(
   const isCompiled = message.startsWith('SyntaxError') && /^ *at phase:\d+:\d+\s*$/.test(stack)
   if (!isCompiled) return { lineno: found, source: 'unknown' }
   const lines = source.split('\n')
-  // The source ends before the bracket that `compile` adds on a line of its own.
+  // Exclude the extra line on which `compile` adds the closing parenthesis.
   const lineno = Math.min(found, lines.length)
   const line = lines[lineno - 1] ?? ''
   return { lineno, source: line.slice(0, limits.javascriptErrorCharsMax) }

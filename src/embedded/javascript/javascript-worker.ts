@@ -1,4 +1,4 @@
-/** The program of an engine's thread: receives one call at a time, sends back its lines. */
+/** Worker thread entry point. Runs one call at a time and posts its output. */
 
 import { setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
@@ -14,7 +14,7 @@ function yieldToOthers(): void {
   try {
     setPriority(0, niceness)
   } catch {
-    // Not permitted: the system then shares the time evenly.
+    // If this is not permitted, keep the default priority.
   }
 }
 

@@ -1,18 +1,16 @@
 /**
- * The engine of JavaScript phases: a few threads, and the order in which calls run.
+ * The thread pool and scheduler for JavaScript phases.
  *
- *     call ──▶ fresh ──┐                    ┌─▶ result
- *              slow ───┴─▶ thread 1 … N ────┤
- *               ▲                           │ ran longer than `javascriptQuickMs` while a fresh
- *               └───────── begun again ◀────┘ call waited and no thread was quick
+ * New calls enter the `fresh` queue. A call that runs longer than `javascriptQuickMs` is slow. If a fresh call is
+ * waiting and all threads run slow calls, one is preempted and moved to the `slow` queue.
  *
- * Functions are pure, so a slow call may be stopped and begun again: ten endless loops
- * occupy all threads for a quarter of a second each, then share all threads but one, and other calls run
- * before them. Threads start with the first call, end after idling, and keep no process alive.
+ * Functions are pure, so a preempted call can be restarted. Ten infinite loops each occupy a thread for a quarter of a
+ * second, then share all threads but one at a lower priority. Threads start on demand, exit when idle and do not keep
+ * the process alive.
  *
- * Invariants: a call settles exactly once: by its job's deadline, or within `javascriptCallMsMax` of
- * running. While fresh calls wait, at most N − 1 threads run slow ones; while slow ones wait, one does.
- * Not here: what a call does (`sandbox-pool.ts`), how a thread is stopped (`engine-thread.ts`).
+ * Invariants: a call settles exactly once, by its job's deadline or after running for `javascriptCallMsMax`. While
+ * fresh calls wait, at most N − 1 threads run slow calls; while slow calls wait, at least one does. See also
+ * `sandbox-pool.ts` and `engine-thread.ts`.
  *
  * Source: basho/riak_kv src/riak_kv_js_manager.erl (a pool of virtual machines);
  * basho/erlang_js src/js_driver.erl (5 s a call).
@@ -33,13 +31,13 @@ import {
 
 /** Number of engines, each in its own thread. */
 const javascriptWorkers = 2
-/** The longest JavaScript call. */
+/** Time limit for one call. */
 export const javascriptCallMsMax = 5_000
-/** A longer call is interrupted if another one waits, and started again later. */
+/** A call that runs longer than this may be preempted and restarted later. */
 export const javascriptQuickMs = 250
-/** Threads without a call for this long are ended. */
+/** Idle threads are terminated after this time. */
 export const javascriptIdleMs = 30_000
-/** Calls that may wait; further ones are refused as overload. */
+/** Maximum queue length. Further calls fail with `overload`. */
 export const javascriptCallsMax = 1_024
 
 export interface EngineDeps {
@@ -52,16 +50,16 @@ export interface EngineOptions {
   readonly workers?: number
   readonly callMsMax?: number
   readonly quickMs?: number
-  /** The program of a thread; tests replace it. */
+  /** Overrides the worker script in tests. */
   readonly file?: URL
 }
 
 interface Task {
   readonly call: JavascriptCall
-  /** undefined once the call has been answered. */
+  /** Undefined once the call has settled. */
   settle: ((results: readonly JavascriptResult[]) => void) | undefined
   deadline: Timer | undefined
-  /** It has run for longer than `javascriptQuickMs`. */
+  /** Whether the call has run for longer than `javascriptQuickMs`. */
   isSlow: boolean
 }
 
@@ -69,11 +67,11 @@ interface Task {
 interface Lane {
   readonly thread: EngineThread
   task: Task | undefined
-  /** The job of its last call: the next call of that job is cheaper in this thread. */
+  /** The job this thread last ran, whose sandbox it can reuse. */
   job: object | undefined
   timers: readonly Timer[]
-  /** Why it was stopped: `gives-way` puts the call back into `slow`, `timeout` ends it. */
-  stopped: 'gives-way' | 'timeout' | undefined
+  /** Why the call was interrupted: `preempted` requeues it as slow, `timeout` fails it. */
+  stopped: 'preempted' | 'timeout' | undefined
 }
 
 const closedError = javascriptError('unavailable', 'the JavaScript engine is closed')
@@ -96,7 +94,7 @@ class ThreadPool implements JavascriptEngine {
   /** In the order in which their calls began. */
   #busy: Lane[] = []
   #free: Lane[] = []
-  /** The names of jobs in the threads. */
+  /** The IDs by which worker threads identify jobs. */
   readonly #names = new WeakMap<object, string>()
   #named = 0
   #idle: Timer | undefined
@@ -111,7 +109,7 @@ class ThreadPool implements JavascriptEngine {
   call(call: JavascriptCall): Promise<readonly JavascriptResult[]> {
     if (this.#isClosed) return Promise.resolve([closedError])
     if (this.#fresh.length + this.#slow.length >= javascriptCallsMax) {
-      return Promise.resolve([javascriptError('overload', 'too many calls wait')])
+      return Promise.resolve([javascriptError('overload', 'too many queued calls')])
     }
     return new Promise((settle) => {
       const task: Task = { call, settle, deadline: undefined, isSlow: false }
@@ -163,13 +161,13 @@ class ThreadPool implements JavascriptEngine {
     return first ?? this.#fresh.shift() ?? this.#slow.shift()
   }
 
-  /** Fresh calls wait and only slow ones run: stops the slow call that has run least. */
+  /** If fresh calls are waiting and only slow calls are running, preempts the most recently started one. */
   #relieve(): void {
     if (this.#fresh.length === 0 || this.#busy.length < this.#workers) return
     const isRoomComing = this.#busy.some((lane) => !lane.task?.isSlow || lane.stopped)
     const latest = this.#busy.at(-1)
     if (isRoomComing || !latest) return
-    latest.stopped = 'gives-way'
+    latest.stopped = 'preempted'
     latest.thread.stop()
   }
 
@@ -221,20 +219,20 @@ class ThreadPool implements JavascriptEngine {
 
   #conclude(task: Task, answer: ThreadAnswer, stopped: Lane['stopped']): void {
     const hasEnded = answer.kind === 'lines' && answer.answer.end !== 'stopped'
-    if (task.settle && !hasEnded && stopped === 'gives-way' && !this.#isClosed) {
+    if (task.settle && !hasEnded && stopped === 'preempted' && !this.#isClosed) {
       this.#slow.push(task)
       return
     }
     const read = readAnswer(task.call, answer, stopped)
     for (const line of read.logged)
-      this.#deps.log.write('info', 'a JavaScript phase says', { ...line })
+      this.#deps.log.write('info', 'log message from a JavaScript phase', { ...line })
     if (answer.kind === 'lost' && !this.#isClosed) {
-      this.#deps.log.write('warn', 'a JavaScript engine was ended', { reason: answer.reason })
+      this.#deps.log.write('warn', 'JavaScript worker terminated', { reason: answer.reason })
     }
     finish(task, read.results)
   }
 
-  /** Ends a call, waiting or running. */
+  /** Fails a queued or running call. */
   #end(task: Task, error: JavascriptError): void {
     for (const queue of [this.#fresh, this.#slow]) {
       const at = queue.indexOf(task)

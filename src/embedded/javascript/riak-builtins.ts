@@ -1,17 +1,17 @@
 /**
- * Riak's built-in functions of JavaScript phases, as source text for the engine, in ES5, as the phases around them are.
+ * Riak's built-in JavaScript functions, as ES5 source for the sandbox.
  *
  *     map     (value, keyData, arg) → list     value: {bucket, key, vclock, values: [{metadata, data}]}
  *     reduce  (values, arg) → list             either may hold {"not_found": {bucket, key, keydata}}
  *
- * Old behaviour that jobs may rely on is kept: `reduceLimit(n)` gives n − 1 values, `reduceSlice` gives
- * everything where the end lies beyond it, `mapByFields` compares loosely, texts are summed by joining them.
- * `reduceSort` takes the source of a comparator; without a usable one it sorts in the default order.
+ * Quirks that jobs may rely on are preserved: `reduceLimit(n)` returns n − 1 values, `reduceSlice` returns everything
+ * if the end is out of range, `mapByFields` compares loosely, and `reduceSum` concatenates strings. `reduceSort` takes
+ * a comparator's source, and uses the default order if that is invalid.
  *
  * Source: basho/riak_kv priv/mapred_builtins.js (behaviour, not text).
  */
 
-/** The globals that it defines. */
+/** The globals that `riakBuiltins` defines. */
 export const riakBuiltinNames = ['Riak', 'RiakHelper'] as const
 
 export const riakBuiltins = `(function (global) {
@@ -61,7 +61,7 @@ export const riakBuiltins = `(function (global) {
   }
 
   function comparator(source) {
-    // In brackets: a function without a name is an expression, not a statement.
+    // The parentheses make an anonymous function parse as an expression.
     return typeof source === 'string' ? (0, eval)('(' + source + '\\n)') : undefined
   }
 

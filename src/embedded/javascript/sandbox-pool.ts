@@ -1,15 +1,15 @@
 /**
- * The sandboxes of one thread: runs each call in a new one, or in the one that its job and function had before.
+ * One thread's sandboxes, cached by job and function.
  *
  *     call ──▶ sandbox: runtime, context, prelude, the phase's function ──lines──▶ javascript-engine.ts
  *              kept for the next call of the same job and function, unless a call failed
  *
- * Making a sandbox takes half a millisecond: little beside a batch of 64 values, much beside a reduce call of
- * twenty small ones. Values enter as one text, and results leave as one.
+ * Creating a sandbox takes half a millisecond, which is negligible for a batch of 64 values but significant for a
+ * reduce over twenty small ones. Arguments and results are each passed as one string.
  *
- * Invariants: a sandbox runs one function for one job; after a failed call it is not used again. After an answer
- * with `isFit: false` the whole engine must not be used: its memory is damaged, or has grown.
- * Not here: threads and time (`javascript-worker.ts`, `open-javascript-engine.ts`).
+ * Invariants: a sandbox runs one function for one job, and is discarded after a failed call. After a result with
+ * `isReusable: false` the entire engine must be discarded, because its memory is corrupt or too large. See
+ * `open-javascript-engine.ts` for threads and timeouts.
  *
  * Source: basho/riak_kv src/riak_kv_js_vm.erl (`define_anon_js`, `invoke_js`).
  */
@@ -32,7 +32,7 @@ import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
 
 /** An engine with more memory is replaced, because WebAssembly memory never shrinks. */
 const javascriptMemoryBytesKept = 67_108_864
-/** Compiled functions that an engine keeps: the map and the reduce function of a job. */
+/** Sandbox cache size: enough for one job's map and reduce functions. */
 const javascriptSandboxesKept = 2
 /** QuickJS's limit for its stack; the stack of the thread is larger. */
 const javascriptStackBytesMax = 262_144
@@ -46,7 +46,7 @@ export interface SandboxCall {
 }
 
 export interface SandboxAnswer {
-  /** The prelude's output; whole lines. */
+  /** The prelude's output, in complete lines. */
   readonly lines: string
   /** `broken`: the engine failed and the prelude could not report it. */
   readonly end: 'done' | 'stopped' | 'broken'
@@ -56,7 +56,7 @@ export interface SandboxAnswer {
 }
 
 export interface SandboxPool {
-  /** @param isStopped - asked after every few thousand steps of the job's code. */
+  /** @param isStopped - polled every few thousand steps of the job's code. */
   run(call: SandboxCall, isStopped: () => boolean): SandboxAnswer
 }
 
@@ -68,7 +68,7 @@ interface KeptSandbox {
 
 export async function openSandboxPool(): Promise<SandboxPool> {
   const loaded = await loadQuickjs()
-  /** In order of their last use. */
+  /** Least recently used first. */
   let kept: readonly KeptSandbox[] = []
 
   function takeSandbox({ job, what }: SandboxCall): Sandbox {
@@ -88,11 +88,11 @@ export async function openSandboxPool(): Promise<SandboxPool> {
       const told = { stop: false }
       try {
         const sandbox = takeSandbox(call)
-        const { lines, isWell, reason } = sandbox.run(
+        const { lines, succeeded, reason } = sandbox.run(
           call.argumentLists,
           () => (told.stop ||= isStopped()),
         )
-        if (isWell && call.job !== undefined) keepSandbox(call.job, call.what, sandbox)
+        if (succeeded && call.job !== undefined) keepSandbox(call.job, call.what, sandbox)
         else sandbox.close()
         const end = told.stop ? 'stopped' : reason === '' ? 'done' : 'broken'
         return {
@@ -111,18 +111,17 @@ export async function openSandboxPool(): Promise<SandboxPool> {
 }
 
 /*
- * The WebAssembly module of QuickJS, with a limit on its memory and a faster way to pass texts.
+ * Loads the QuickJS WebAssembly module with a memory limit and faster string encoding.
  *
- * The memory is created here, so that it has a maximum. (The heap limit of a runtime does not count gaps
- * between its blocks: with 128 MiB of heap the memory grew to a gigabyte.) Texts are written by the platform's
- * encoder instead of character by character: a batch of 170 kB takes a fifth of the time.
+ * The memory is created here so that it has a maximum. A runtime's heap limit ignores fragmentation: with a 128 MiB
+ * heap, memory grew to a gigabyte. `TextEncoder` writes a 170 kB batch five times faster than the default encoder.
  */
 
-/** WebAssembly memory of an engine: its heap and the gaps in it. */
+/** An engine's WebAssembly memory limit, including fragmentation. */
 const javascriptMemoryBytesMax = 201_326_592
 
 const wasmPageBytes = 65_536
-/** The size that the module itself asks for. */
+/** The initial size that the module requires. */
 const wasmPagesInitial = 256
 
 interface QuickjsModule {
@@ -140,7 +139,7 @@ async function loadQuickjs(): Promise<QuickjsModule> {
   const release = quickjsRelease as unknown as QuickJSSyncVariant
   const variant = newVariant(release, { wasmMemory: memory })
   const load = await variant.importModuleLoader()
-  assert(typeof load === 'function', 'a variant with a memory of its own loads by a function')
+  assert(typeof load === 'function', 'a variant with custom memory must have a loader function')
   const encoder = new TextEncoder()
   const quickjs = await newQuickJSWASMModuleFromVariant({
     ...variant,
@@ -171,18 +170,18 @@ async function loadQuickjs(): Promise<QuickjsModule> {
 const javascriptHeapBytesMax = 134_217_728
 
 interface RunAnswer {
-  /** The prelude's output; whole lines. */
+  /** The prelude's output, in complete lines. */
   readonly lines: string
-  /** Every list of arguments has a result. */
-  readonly isWell: boolean
-  /** The engine's own error, which the prelude could not report; else empty. */
+  /** Whether every argument list produced a result. */
+  readonly succeeded: boolean
+  /** An engine error that the prelude could not report, or an empty string. */
   readonly reason: string
 }
 
 interface Sandbox {
-  /** @throws Error where the engine itself is broken. */
+  /** @throws Error if the engine has crashed. */
   run(argumentLists: readonly string[], isStopped: () => boolean): RunAnswer
-  /** @throws Error where the engine itself is broken. */
+  /** @throws Error if the engine has crashed. */
   close(): void
 }
 
@@ -194,7 +193,7 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
   runtime.setInterruptHandler(() => isStopped())
   const context = runtime.newContext()
   const scope = new Scope()
-  // The prelude is ours: if it fails, the engine is broken and not the job.
+  // The prelude is trusted code, so a failure here is an engine error rather than a job error.
   const evaluated = context.evalCode(sandboxPrelude, 'prelude', { type: 'global' })
   const prelude = scope.manage(context.unwrapResult(evaluated))
   offerBuiltins(context, prelude)
@@ -205,7 +204,7 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
       Scope.withScope((local) => {
         isStopped = askIsStopped
         const result = start(local, argumentLists)
-        // Lines written before a stop or an error count, too.
+        // Collect the output written before an interrupt or error.
         isStopped = () => false
         const lines = invoke(context, local, prelude, 'take')
         return { ...result, lines: context.getString(local.manage(context.unwrapResult(lines))) }
@@ -239,7 +238,7 @@ function compile(context: QuickJSContext, what: JavascriptFunction): CallResult 
   if (what.kind === 'name') {
     return context.evalCode(JSON.stringify(what.name), phaseFile, { type: 'global' })
   }
-  // In brackets: a function without a name is an expression, not a statement.
+  // The parentheses make an anonymous function parse as an expression.
   return context.evalCode(`(${what.source}\n)`, phaseFile, { type: 'global' })
 }
 
@@ -271,8 +270,9 @@ function endOf(
   local: Scope,
   result: CallResult,
 ): Omit<RunAnswer, 'lines'> {
-  if (!result.error) return { isWell: context.dump(local.manage(result.value)) === 1, reason: '' }
+  if (!result.error)
+    return { succeeded: context.dump(local.manage(result.value)) === 1, reason: '' }
   // Stopped, or too little memory for the prelude to report the error.
   const message = local.manage(context.getProp(local.manage(result.error), 'message'))
-  return { isWell: false, reason: context.getString(message) || 'broken' }
+  return { succeeded: false, reason: context.getString(message) || 'broken' }
 }

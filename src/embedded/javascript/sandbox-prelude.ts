@@ -1,14 +1,14 @@
 /**
- * Runs inside the engine, between it and the job's code: calls the function for each list of arguments
- * and writes one line a result.
+ * The harness that runs inside the sandbox. It calls the job's function for each argument list and writes one line per
+ * result.
  *
  *     L["tag","key"]            a list, as JSON
  *     E"fault\0message\0stack"  the error that ended the call; the last line
  *     S"file\0words"            written by ejsLog
  *
- * Invariant: it runs before the job's code and keeps its own references, so that a job that overwrites `JSON` or
- * `Array.prototype` affects only itself. A line is text from the engine's own `JSON.stringify`, which contains no line
- * break. Errors are written as texts, not lists: a job's `toJSON` on a prototype would be called for lists.
+ * It captures the built-ins it needs before the job's code runs, so a job that overwrites `JSON` or `Array.prototype`
+ * affects only itself. Each line comes from the original `JSON.stringify` and contains no line break. Errors are
+ * written as strings, because arrays would invoke a `toJSON` that the job put on a prototype.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -30,10 +30,10 @@ export const sandboxPrelude: string = `(function (global) {
   var call = Function.prototype.call
   var define = Object.defineProperty
   var evaluate = eval
-  var cut = call.bind(String.prototype.slice)
+  var slice  = call.bind(String.prototype.slice)
   var split = call.bind(String.prototype.split)
   var lines = ''
-  var said = 0
+  var logCount = 0
 
   function fail(fault, message, stack) {
     lines += 'E' + stringify(fault + '\\0' + message + '\\0' + stack) + '\\n'
@@ -47,12 +47,12 @@ export const sandboxPrelude: string = `(function (global) {
         var name = text(error.name)
         message = text(error.message)
         if (name !== 'Error') message = name + ': ' + message
-        stack = cut(text(error.stack), 0, 4096)
+        stack = slice(text(error.stack), 0, 4096)
       } else {
         message = 'uncaught exception: ' + text(error)
       }
-      message = cut(message, 0, ${limits.javascriptErrorCharsMax})
-    } catch (worse) {
+      message = slice(message, 0, ${limits.javascriptErrorCharsMax})
+    } catch (nestedError) {
       message = 'undefined error'
     }
     fail('exception', message, stack)
@@ -72,7 +72,7 @@ export const sandboxPrelude: string = `(function (global) {
     return true
   }
 
-  /** Returns [function, its this], or an error in Riak's words. */
+  /** Returns [function, its this], or reports Riak's error message. */
   function find(name) {
     var parts = split(name, '.')
     var self = undefined
@@ -89,14 +89,14 @@ export const sandboxPrelude: string = `(function (global) {
   }
 
   global.ejsLog = function ejsLog(file, words) {
-    if (arguments.length !== 2 || ++said > ${javascriptLogLinesMax}) return false
-    lines += 'S' + stringify(cut(text(file), 0, 255) + '\\0' + cut(text(words), 0, ${javascriptLogCharsMax})) + '\\n'
+    if (arguments.length !== 2 || ++logCount > ${javascriptLogLinesMax}) return false
+    lines += 'S' + stringify(slice(text(file), 0, 255) + '\\0' + slice(text(words), 0, ${javascriptLogCharsMax})) + '\\n'
     return true
   }
 
   return {
     fail: failWith,
-    /** Defines the built-ins on demand: most jobs bring a function of their own. */
+    /** Defines the built-ins on demand: most jobs supply their own function. */
     offer: function (names, source) {
       function build() {
         names.forEach(function (name) {
@@ -119,7 +119,7 @@ export const sandboxPrelude: string = `(function (global) {
         })
       })
     },
-    /** Stops at the first error. @param f - a function, or a built-in's name. @returns 1: all is well */
+    /** Stops at the first error. @param f - a function, or a built-in's name. @returns 1 on success */
     run: function (f, lists) {
       try {
         var found = typeof f === 'string' ? find(f) : [f, undefined]
@@ -137,7 +137,7 @@ export const sandboxPrelude: string = `(function (global) {
     take: function () {
       var taken = lines
       lines = ''
-      said = 0
+      logCount = 0
       return taken
     },
   }

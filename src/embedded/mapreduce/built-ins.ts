@@ -1,7 +1,6 @@
 /**
- * The functions of Riak's module `riak_kv_mapreduce`, on terms, with the same crashes.
- *
- * Pure, except that long lists are worked on in turns.
+ * The functions of Riak's `riak_kv_mapreduce` module, including their errors. They yield to the event loop on long
+ * lists.
  *
  * Source: basho/riak_kv src/riak_kv_mapreduce.erl.
  */
@@ -27,7 +26,7 @@ import { memberOf, binaryText, structOf } from './props.ts'
 import { compareTerms, termId } from './term-order.ts'
 import { type Turns, stepsBetweenLooks } from './flow.ts'
 
-/** The object of an input; undefined: not found. */
+/** A map input and its object, which is undefined if not found. */
 export interface MapArgument {
   readonly target: MapTarget
   readonly object: RiakObject | undefined
@@ -75,7 +74,7 @@ function isDatum(term: Term): boolean {
   return !((elements.length === 2 || elements.length === 3) && isAtomOf(elements[0], 'not_found'))
 }
 
-/** @returns undefined where one of them is no number. */
+/** @returns undefined if either term is not a number. */
 function add(a: Term, b: Term): Term | undefined {
   if (isInteger(a) && isInteger(b)) return integer(BigInt(a) + BigInt(b))
   const [x, y] = [a, b].map((term) =>
@@ -84,7 +83,7 @@ function add(a: Term, b: Term): Term | undefined {
   return x === undefined || y === undefined ? undefined : { float: x + y }
 }
 
-/** A reduce that turns each element into another, or into none. */
+/** Creates a reduce function that transforms each element and drops undefined results. */
 function mapping(change: (term: Term) => Term | undefined): BuiltInReduce {
   return async (list, turns) => {
     const changed: (Term | undefined)[] = []
@@ -104,7 +103,7 @@ const reduceSum: BuiltInReduce = async (list, turns) => {
 const reduceCountInputs: BuiltInReduce = async (list, turns) => {
   let count: Term = 0
   await turns.each(list, (term) => {
-    // Riak takes an integer for the count of an earlier call, so integer values are miscounted as in Riak.
+    // Riak treats an integer as the count from an earlier call, so integer inputs are miscounted here too.
     count = add(isInteger(term) ? term : 1, count) ?? count
   })
   return [count]
@@ -158,7 +157,7 @@ function integerOf(term: Term): Term {
   throw new ErlangError(atom('badarg'))
 }
 
-/** A merge sort, which can pause. */
+/** A merge sort that yields to the event loop. */
 const reduceSort: BuiltInReduce = async (list, turns) => {
   if (list.length <= stepsBetweenLooks) return list.toSorted(compareTerms)
   const half = Math.floor(list.length / 2)

@@ -3,8 +3,8 @@
  *
  *     inputs ◀─pull─ phase 0 ◀─pull─ phase 1 ◀─pull─ client
  *
- * Nothing is computed before it is asked for: a slow client slows the job, and an aborted job stops at once.
- * A kept phase also hands its results to the client, and waits until it asks for more.
+ * Evaluation is lazy, so a slow client applies backpressure and an aborted job stops immediately. A phase with `keep`
+ * also sends its results to the client, and waits until the client requests more.
  *
  * Source: basho/riak_pipe (fittings and their queues); basho/riak_kv src/riak_kv_mrc_sink.erl.
  */
@@ -32,7 +32,7 @@ export interface JobWorld {
   readonly cluster: Cluster
   readonly transport: Pick<VnodeTransport, 'getMany'>
   readonly modules: RegisteredModules
-  /** Absent: JavaScript is off. */
+  /** Undefined if JavaScript is disabled. */
   readonly javascript: JavascriptEngine | undefined
   readonly pattern: MakePattern
   listKeys(of: BucketId, options: ListOptions): AsyncIterable<readonly Uint8Array[]>
@@ -48,26 +48,25 @@ export interface JobContext {
   readonly held: HeldBytes
   /** Milliseconds until the job's timeout. */
   leftMs(): number
-  /** Hands results to the client. Resolves when it asks for more; rejects when the job is over. */
+  /** Sends results to the client. Resolves when it requests more, and rejects if the job has ended. */
   keep(results: JobResults): Promise<void>
 }
 
 /*
- * Counts and limits the memory of results that wait for the next phase or for the client.
- *
- * Pure. Invariant: a job that exceeds its own limit, or that of all jobs, fails; no result is dropped.
+ * Memory accounting for buffered results. A job that exceeds the per-job or node-wide limit fails; results are never
+ * dropped.
  */
 
-/** Results of a job that its client has not read yet, and values between two phases. */
+/** Per-job limit on results buffered for the client or between phases. */
 const mapReduceHeldBytesMax = 67_108_864
-/** The same for all jobs together. */
+/** The corresponding limit across all jobs. */
 const mapReduceHeldBytesTotal = 268_435_456
 
 export interface HeldTotal {
   bytes: number
 }
 
-/** The bytes of one job. */
+/** Tracks one job's buffered bytes. */
 export class HeldBytes {
   readonly #total: HeldTotal
   #bytes = 0
@@ -92,7 +91,7 @@ export class HeldBytes {
     this.#total.bytes -= given
   }
 
-  /** Frees everything: the job is over. */
+  /** Called when the job ends. */
   giveAll(): void {
     this.give(this.#bytes)
   }
@@ -107,7 +106,7 @@ export class HeldBytes {
  * Source: basho/riak_kv src/riak_kv_mapreduce.erl (arities 3 and 2).
  */
 
-/** One value of a stored object; a tombstone's is empty. */
+/** One sibling of a stored object. A tombstone has an empty value. */
 export interface MapValue {
   readonly value: Uint8Array
   readonly isTombstone: boolean
@@ -115,15 +114,15 @@ export interface MapValue {
 
 /** The argument of a map function: an object, or a key that was not found. */
 export interface MapInput extends Location {
-  /** Siblings, at least one; undefined: not found. */
+  /** The object's siblings, or undefined if it was not found. */
   readonly values: readonly MapValue[] | undefined
   readonly keyData: JsonValue | undefined
 }
 
-/** @param arg - the phase's argument, if any. May throw: the job then fails in Riak's form. */
+/** An exception fails the job with a Riak-style error. @param arg - the phase's argument, if any. */
 export type MapFunction = (input: MapInput, arg: JsonValue | undefined) => readonly JsonValue[]
 
-/** Called again with its own output and further inputs, in any order. */
+/** Must support re-reduce: it is called again with its own output and further inputs, in any order. */
 export type ReduceFunction = (
   values: readonly JsonValue[],
   arg: JsonValue | undefined,
@@ -137,25 +136,20 @@ export interface RegisteredModule {
 export type RegisteredModules = ReadonlyMap<string, RegisteredModule>
 
 /*
- * Divides the thread's time between requests and jobs.
+ * Cooperative scheduling of jobs on the main thread, in place of Erlang's preemptive scheduler.
  *
  *     turn of the event loop:  requests … │ one job, `mapReduceSliceMs` at most │ requests … │ next job
  *
- * When a job's turn is over it waits for the next one, behind the other jobs. It also asks for a turn after every
- * wait for the disk, a timer or another thread.
- *
- * Invariant: one job runs in each turn, whatever the number of jobs.
- *
- * Erlang's scheduler interrupts a process after some reductions; here a job has to pause by itself.
+ * A turn is one time slice. A job rejoins the back of the queue when its slice expires, and after waiting for the disk,
+ * a timer or another thread. Only one job runs per event loop iteration.
  */
 
-/** After so much work on the main thread, other requests get a turn. */
+/** The length of a time slice. */
 const mapReduceSliceMs = 5
 
-/** After so many short steps the time is checked. */
 export const stepsBetweenLooks = 1_000
 
-/** Gives one turn in each round of the event loop, in the order of requests. */
+/** Grants one time slice per event loop iteration, in FIFO order. */
 export class TurnQueue {
   readonly clock: Clock
   readonly #waiting: (() => void)[] = []
@@ -179,7 +173,7 @@ export class TurnQueue {
   }
 }
 
-/** The turns of one job. */
+/** Divides one job's work into time slices. */
 export class Turns {
   readonly #queue: TurnQueue
   #endsAtMs = 0
@@ -188,7 +182,7 @@ export class Turns {
     this.#queue = queue
   }
 
-  /** The turn has used up its time: call `await next()`. */
+  /** Whether the current slice has expired. If so, call `await next()`. */
   isOver(): boolean {
     return this.#queue.clock.monotonicMs() >= this.#endsAtMs
   }
@@ -201,7 +195,7 @@ export class Turns {
     }
   }
 
-  /** For a long list of short steps. */
+  /** Runs a short step for each element, yielding whenever the slice expires. */
   async each<T>(list: readonly T[], step: (element: T) => void): Promise<void> {
     for (const [at, element] of list.entries()) {
       if (at > 0 && at % stepsBetweenLooks === 0 && this.isOver()) await this.next()
@@ -209,7 +203,7 @@ export class Turns {
     }
   }
 
-  /** Waits for the next turn; call it after any other wait, too. */
+  /** Waits for the next time slice. Call this after any other wait, too. */
   async next(): Promise<void> {
     await this.#queue.turn()
     this.#endsAtMs = this.#queue.clock.monotonicMs() + mapReduceSliceMs

@@ -15,7 +15,7 @@ import { binaryText } from './props.ts'
 
 const batchInputs = 256
 
-/** @throws JobFailedError where they cannot be read. */
+/** @throws JobFailedError if the inputs cannot be read. */
 export async function* inputsOf(context: JobContext, inputs: JobInputs): Flow {
   switch (inputs.kind) {
     case 'keys':
@@ -40,7 +40,7 @@ function requireType(context: JobContext, of: BucketId): void {
   throw inputsFailed(noType)
 }
 
-/** Riak's crash on the properties of an unknown type, with the words by which clients know it. */
+/** Riak's crash reason for an unknown bucket type. Clients match on it. */
 export const noType: Term = tuple(atom('function_clause'), [tuple(atom('error'), atom('no_type'))])
 
 async function* keysOf(
@@ -70,14 +70,14 @@ async function* filteredKeys(context: JobContext, of: JobBucket, exprs: readonly
         return filters.accepts(key)
       } catch (error) {
         if (!(error instanceof ErlangError)) throw error
-        // In Riak the vnode's fold fails, and the worker has no clause for its answer.
+        // In Riak the vnode's fold fails, and the worker has no clause for the reply.
         throw inputFailed('listkeys', atom('function_clause'), coverInput(context, of, exprs))
       }
     }
     yield* keysOf(context, of, accepts)
     return
   }
-  // In Riak the vnodes crash and nobody answers: the job waits for its timeout, here too.
+  // In Riak the vnodes crash without replying, so the job hangs until it times out.
   await new Promise<never>(() => undefined)
 }
 

@@ -1,7 +1,7 @@
 /**
- * JavaScript phases: finds the code, passes arguments as JSON text, returns answers and errors in Riak's form.
+ * Loads and calls the code of JavaScript phases, and converts results and errors to Riak's format.
  *
- * Values cross only as text: no object of a job's code ever reaches this program.
+ * Values are passed only as JSON text, so no object created by a job reaches the host.
  *
  * Source: basho/riak_kv 2.9 src/riak_kv_mrc_map.erl `map_js/3`, riak_kv_w_reduce.erl `js_runner/1`, riak_kv_js_vm.erl.
  */
@@ -27,13 +27,13 @@ import { endOfString } from './json-reader.ts'
 /** A JavaScript call ends at most this long after its job. */
 const mapReduceJavascriptGraceMs = 100
 
-/** @param failed - the job's error where the named object holds no code. */
+/** @param failed - creates the job error if the stored function cannot be loaded. */
 export async function codeOf(
   context: JobContext,
   code: JavascriptCode,
   failed: (reason: Term) => Error,
 ): Promise<JavascriptFunction> {
-  if (code.kind === 'at-hand') return code.what
+  if (code.kind === 'inline') return code.what
   const bkey = tuple(bucketTerm(code.at), code.at.key)
   const target = { at: code.at, bkey, keyData: undefinedTerm }
   const [found] = await readObjects(context.world, [target])
@@ -62,24 +62,22 @@ export function errorTerm(error: JavascriptError): Term {
   if (fault === 'timeout' || fault === 'overload') return atom(fault)
   if (fault === 'not-a-list') return atom('non_list_result')
   const [message, source] = [Buffer.from(error.message), Buffer.from(error.source)]
-  // Riak's driver words `undefined` itself, not the engine.
+  // In Riak the driver reports an `undefined` result, in a different format from the engine.
   const report =
     fault === 'undefined' ? { error: message, lineno: 0, source } : { lineno, message, source }
   return Object.entries(report).map(([name, value]) => tuple(Buffer.from(name), value))
 }
 
 /*
- * Splits a JSON list into the texts of its elements, without parsing them.
+ * Splits a JSON array into the source text of its elements without parsing them. It yields to the event loop, because
+ * the array may be megabytes long.
  *
- * Works in turns: lists from JavaScript phases may be megabytes long.
- *
- * Invariant: the elements joined by commas, in brackets, are the list again (less white space).
- * Not here: whether an element is valid; the text comes from an engine's own `JSON.stringify`.
+ * Joining the elements reproduces the array, apart from whitespace. They are not validated, since the text comes from
+ * the engine's `JSON.stringify`.
  *
  * Source: RFC 8259.
  */
 
-/** After so many characters the time is checked. */
 const charsBetweenLooks = 65_536
 
 export async function jsonElements(list: string, turns: Turns): Promise<readonly string[]> {
@@ -154,7 +152,7 @@ function metadataOf(value: ObjectValue): JsonValue {
   }
 }
 
-/** @returns undefined where a value, or the key, is not UTF-8 and therefore has no JSON. */
+/** @returns undefined if the bucket, the key or a value is not valid UTF-8. */
 export function objectJson(at: InputKey, object: RiakObject): string | undefined {
   if (!isUtf8(at.key) || !isUtf8(at.bucket)) return undefined
   const values: string[] = []

@@ -1,6 +1,6 @@
 /**
- * The ways a job fails, as Riak's terms; each protocol words them itself. Where Riak crashes before anything runs, an
- * `ErlangError` is thrown instead.
+ * Job failures as Riak terms, which each protocol formats itself. Cases in which Riak crashes before the job starts
+ * throw `ErlangError` instead.
  * Source: basho/riak_kv src/riak_kv_mapred_json.erl `jsonify_pipe_error/2`, riak_kv_wm_mapred.erl `format_error/1`,
  * riak_kv_pb_mapred.erl `process_stream/3`.
  */
@@ -10,14 +10,14 @@ import { prettyTerm } from '../terms/pretty-term.ts'
 import { structFrom } from './props.ts'
 
 export type JobFailure =
-  /** The body is no job at all. */
+  /** The request body is not a job. */
   | { readonly kind: 'not-json' | 'missing-field' | 'too-large' }
   | { readonly kind: 'invalid-json'; readonly reason: Term }
   /** Its inputs or its query are invalid. */
   | { readonly kind: 'invalid'; readonly part: 'inputs' | 'query'; readonly reason: Term }
-  /** A job that is a term, and an invalid one. */
+  /** An invalid job in Erlang term format. */
   | { readonly kind: 'invalid-term'; readonly reason: Term }
-  /** An invalid phase. `phase` is its number, or the name of its place. */
+  /** An invalid phase, identified by its index or its Riak Pipe fitting name. */
   | { readonly kind: 'refused'; readonly phase: Term; readonly text: string }
   /** A phase failed while running: `{struct, […]}`, which both protocols show as JSON. */
   | { readonly kind: 'phase'; readonly told: Term }
@@ -37,12 +37,12 @@ export class JobFailedError extends Error {
   }
 }
 
-/** The error of a job whose parts cannot be read. */
+/** Creates the error for invalid inputs or an invalid query. */
 export function invalidJob(part: 'inputs' | 'query', reason: Term): JobFailedError {
   return new JobFailedError({ kind: 'invalid', part, reason })
 }
 
-/** Riak prints about this much of a term. */
+/** Riak truncates printed terms to about this length. */
 const printedChars = 500
 
 /** As a binary, since it is sent in JSON. */
@@ -75,7 +75,7 @@ export function workerNotStarted(phase: number, input: Term): JobFailedError {
   return inputFailed(phase, [atom('worker_startup_failed')], input, 'result')
 }
 
-/** A map function returned no list, or JavaScript an error. */
+/** A map function returned something other than a list, or a JavaScript call failed. */
 export function inputRefused(phase: number, error: Term, input: Term): JobFailedError {
   return phaseFailed({ phase, error: printedBinary(error), input: printedBinary(input) })
 }
@@ -95,8 +95,8 @@ export function inputsFailed(reason: Term): JobFailedError {
 }
 
 /**
- * An exception of Erlang: where Riak crashes for the same input, clients see its class and reason. Riak prints a stack behind
- * them; here only `told` stands there, the words by which programs know the error.
+ * An Erlang exception, thrown for input that crashes Riak. Clients see its class and reason. In place of Riak's full
+ * stack trace it has only the terms that clients match on.
  */
 export class ErlangError extends Error {
   override readonly name = 'ErlangError'
@@ -105,7 +105,7 @@ export class ErlangError extends Error {
   readonly told: readonly Term[]
 
   constructor(reason: Term, kind: ErlangError['class'] = 'error', told: readonly Term[] = []) {
-    super('Riak crashes here')
+    super('emulated Erlang exception')
     this.class = kind
     this.reason = reason
     this.told = told

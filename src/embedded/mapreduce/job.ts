@@ -26,7 +26,7 @@ import { binaryText } from './props.ts'
 import { invalidJob } from './job-errors.ts'
 
 export interface JobBucket extends BucketId {
-  /** The job named the type `default` itself: to Riak that is another bucket, which only jobs can name. */
+  /** Set if the job names the type `default` explicitly. Riak treats that as a separate, always empty bucket. */
   readonly isVoid?: boolean
 }
 
@@ -34,13 +34,13 @@ export type JobInputs =
   /** Each `{B,K}`, `{{B,K},KeyData}` or `{{{T,B},K},KeyData}`; never empty in JSON. */
   | { readonly kind: 'keys'; readonly list: readonly Term[] }
   | { readonly kind: 'bucket'; readonly of: JobBucket }
-  /** Unchecked: errors in the filters show when the job runs. */
+  /** The filters are not validated until the job runs. */
   | { readonly kind: 'filtered'; readonly of: JobBucket; readonly filters: readonly Term[] }
   | {
       readonly kind: 'index'
       readonly of: JobBucket
       readonly field: Uint8Array
-      /** Equal ends mean an exact match. */
+      /** Equal bounds mean an exact match. */
       readonly from: Uint8Array
       readonly to: Uint8Array
       readonly isRange: boolean
@@ -51,31 +51,31 @@ export type JobInputs =
       readonly function: string
       readonly arg: Term
     }
-  /** Riak's search, which is no longer part of it. */
+  /** Riak Search, which has been removed from Riak. */
   | { readonly kind: 'search' }
 
 /** The function of a map or reduce phase. */
 export type PhaseFunction =
   | { readonly kind: 'modfun'; readonly module: string; readonly function: string }
-  /** Erlang source, or an object that holds some: not allowed, as by Riak's default settings. */
+  /** Inline or stored Erlang source. Disallowed, as in Riak's default configuration. */
   | { readonly kind: 'strfun'; readonly of: Term }
-  /** JavaScript source, or an object that holds some. */
+  /** Inline or stored JavaScript source. */
   | { readonly kind: 'jsanon'; readonly of: Term }
   | { readonly kind: 'jsfun'; readonly name: Term }
-  /** Anything else, only in jobs that are terms. */
+  /** Any other function spec. Only possible in Erlang term jobs. */
   | { readonly kind: 'unknown'; readonly term: Term }
 
 export type Phase =
   | {
       readonly kind: 'map' | 'reduce'
       readonly function: PhaseFunction
-      /** The atom `none` where there is none. */
+      /** The atom `none` if the phase has no argument. */
       readonly arg: Term
       readonly isKept: boolean
     }
   | {
       readonly kind: 'link'
-      /** undefined: any. */
+      /** Undefined matches any bucket. */
       readonly bucket: Uint8Array | undefined
       readonly tag: Uint8Array | undefined
       readonly isKept: boolean
@@ -96,7 +96,7 @@ export function bucketOf(term: Term | undefined): JobBucket | undefined {
   return defaultType.equals(type) ? { type, bucket, isVoid: true } : { type, bucket }
 }
 
-/** The reverse of `bucketOf`; the default type is left out. */
+/** The inverse of `parseBucketTerm`. Omits the default type. */
 export function bucketTerm(of: JobBucket): Term {
   const isUntyped = defaultType.equals(of.type) && of.isVoid !== true
   return isUntyped ? of.bucket : tuple(of.type, of.bucket)
@@ -104,7 +104,7 @@ export function bucketTerm(of: JobBucket): Term {
 
 export const undefinedTerm: Term = atom('undefined')
 
-/** An input for one key; where the bucket has a type, with key data. */
+/** Builds the input for one key. Typed buckets require key data. */
 export function inputTerm(of: JobBucket, key: Uint8Array): Term {
   const bucket = bucketTerm(of)
   return bucket instanceof Uint8Array
@@ -124,11 +124,11 @@ export interface MapTarget {
   readonly keyData: Term
 }
 
-/** The object that a map phase looks up for an input. @returns undefined for a value that is no input. */
+/** Returns the object that a map input refers to, or undefined if the term is not a valid input. */
 export function targetOf(input: Term): MapTarget | undefined {
   const [first, second] = pairOf(input)
   if (first !== undefined && second !== undefined) {
-    // {{B,K},KeyData}: Riak takes any tuple of two elements in first place for the key.
+    // {{B,K},KeyData}: Riak treats any pair in the first position as bucket and key.
     return pairOf(first).length > 0 ? makeTarget(first, second) : makeTarget(input, undefinedTerm)
   }
   if (!isList(input)) return undefined
@@ -157,7 +157,7 @@ export function isNull(term: Term): boolean {
  * Source: basho/riak_kv src/riak_index.erl `parse_fields/1`.
  */
 
-/** A term in the form of a query: text, integers in decimal. @returns undefined where it does not parse. */
+/** Converts an index term to query text, with integers in decimal. @returns undefined if it is invalid. */
 function termText(field: string, value: Term): Uint8Array | undefined {
   if (field.endsWith('_int')) {
     if (isInteger(value)) return Buffer.from(String(value))
@@ -167,7 +167,7 @@ function termText(field: string, value: Term): Uint8Array | undefined {
   return value instanceof Uint8Array ? value : undefined
 }
 
-/** @param terms - one: an exact match; two: a range. @throws JobFailedError that names all errors. */
+/** @param terms - one for an exact match, two for a range. @throws JobFailedError listing all errors. */
 export function indexInputs(of: JobBucket, index: Term, terms: readonly Term[]): JobInputs {
   const given = binaryText(index) ?? ''
   const name = given.toLowerCase()
@@ -180,7 +180,7 @@ export function indexInputs(of: JobBucket, index: Term, terms: readonly Term[]):
     const reasons = bad.map((term) => tuple(atom('field_parsing_failed'), tuple(field, term)))
     throw invalidJob('inputs', reasons)
   }
-  // The ends of a range may come in either order.
+  // The bounds of a range may be in either order.
   const [first = noBytes, second = first] = texts
   const isInOrder = name.endsWith('_int')
     ? (parseIntTerm(first) ?? 0n) <= (parseIntTerm(second) ?? 0n)

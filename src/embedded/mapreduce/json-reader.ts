@@ -1,15 +1,13 @@
 /**
- * Reads JSON as Riak does: into terms, with the same leniences, in turns.
+ * Parses JSON into Erlang terms, as leniently as Riak does.
  *
  *     {"a":[1,"x",null]}  ──▶  {struct,[{<<"a">>,[1,<<"x">>,null]}]}
  *
- * Accepted beyond JSON: a comma before a closing bracket, any constant as a name, raw control characters and
- * unknown escapes in strings. Integers of any size are exact; `1.0` is a float: `JSON.parse` knows neither.
+ * It also accepts trailing commas, any scalar as a key, and raw control characters and unknown escapes in strings.
+ * Unlike with `JSON.parse`, integers of any size are exact and `1.0` is a float.
  *
- * Pure. It yields now and then, so that a large job never blocks the thread.
- *
- * Invariants: bytes become a term, an error with its place or a refusal, nothing else; depth and number of values
- * are bounded. Strings without escapes are views into the bytes.
+ * The parser yields periodically, so that a large job never blocks the thread. Any input produces a `JsonParseResult`;
+ * depth and value count are bounded. Strings without escapes are views into the input.
  *
  * Source: mochiweb src/mochijson2.erl `decode/1` (3.x).
  */
@@ -20,24 +18,24 @@ import { struct } from './props.ts'
 import { latin1, utf8 } from '../../kernel/bytes.ts'
 import { parsedJson } from '../../kernel/json.ts'
 
-/** Nested lists and objects in a request. */
+/** Maximum nesting depth of a request. */
 const mapReduceJsonDepthMax = 256
-/** Values, lists and objects in a request: each needs some 200 bytes while the job runs. */
+/** Maximum values, arrays and objects per request. Each uses about 200 bytes while the job runs. */
 export const mapReduceJsonValuesMax = 1_000_000
-/** A string with escapes in a request, such as JavaScript source. */
+/** Maximum size of a string that contains escapes, such as JavaScript source. */
 export const mapReduceEscapedBytesMax = 1_048_576
 
 export type JsonRead =
   | { readonly kind: 'term'; readonly term: Term }
-  /** No JSON. `reason` is `{syntax_error,{line,L},{column,C}}`. */
+  /** A syntax error. `reason` is `{syntax_error,{line,L},{column,C}}`. */
   | { readonly kind: 'invalid'; readonly reason: Term }
-  /** Riak's reader throws: the text does not count as JSON. */
+  /** Riak's parser throws in this case, and the body is reported as not being JSON. */
   | { readonly kind: 'bad-utf8' }
   /** More values, or deeper nesting, than a job may have. */
   | { readonly kind: 'too-large' }
 
 class Stop extends Error {
-  override readonly name = 'Stop'
+  override readonly name = 'ParseAbort'
   readonly outcome: JsonRead
 
   constructor(outcome: Exclude<JsonRead, { kind: 'term' }>) {
@@ -47,9 +45,11 @@ class Stop extends Error {
 }
 
 const valuesBetweenPauses = 500
-/** No person writes a longer number. */
+/** Far longer than any realistic number literal. */
 const numberCharsMax = 4_096
-/** White space, and the token behind it: of a string only its quote. Empty at the end of the text. */
+/**
+ * Matches whitespace and the next token (only the opening quote of a string). The token is empty at the end of input.
+ */
 const tokenForm =
   /[ \t\r\n]*(?:([[\]{},:"]|null|true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|$)|)/y
 const escapes = /(?:\\u.{0,4})+|\\./gs
@@ -67,7 +67,7 @@ export function* readJson(bytes: Uint8Array): Generator<void, JsonRead> {
 
 class JsonReader {
   readonly #bytes: Uint8Array
-  /** One character a byte. */
+  /** The input as Latin-1, so that indexes are byte offsets. */
   readonly #text: string
   #at = 0
   #values = 0

@@ -1,5 +1,5 @@
 /**
- * Writes terms as JSON, as Riak does. `JSON.stringify` knows no terms, and other escapes and float forms.
+ * Serialises Erlang terms as JSON with Riak's escapes and float format, which differ from those of `JSON.stringify`.
  *
  *     <<"a">> → "a"   none → "none"   [{a,1},{a,2}] → {"a":1,"a":2}   {struct,[]} → {}
  *     {a,b} → crash   <<255>> → crash   é → \u00e9
@@ -7,8 +7,7 @@
  * A list whose first element is a pair becomes an object, even with repeated names: Riak cannot tell the two
  * apart. A term that has no JSON form is an `ErlangError`.
  *
- * Pure. `writeJson` makes the text; `jsonIolist` the nested list of bytes that Riak has before it sends, and that its
- * errors print.
+ * `writeJson` returns a string. `jsonIolist` returns the iolist that Riak builds, which appears in its error messages.
  *
  * Source: mochiweb src/mochijson2.erl `encode/1`, mochinum.erl `digits/1` (3.x).
  */
@@ -116,7 +115,7 @@ function charsOf(list: readonly Term[]): string | undefined {
   return isText ? String.fromCodePoint(...(list as readonly number[])) : undefined
 }
 
-/** The text in the form that Riak has before it sends: nested lists of bytes and binaries. @throws ErlangError */
+/** Returns the JSON as the iolist that Riak builds. @throws ErlangError */
 export function jsonIolist(term: Term): Term {
   if (isInteger(term)) return chars(String(term))
   if (term instanceof Uint8Array) return iolistString(term)

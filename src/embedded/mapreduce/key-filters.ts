@@ -29,14 +29,14 @@ import { printTerm } from '../terms/print-term.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { InvalidQueryError, termFilter } from '../query/term-filter.ts'
 
-/** Tests many texts against one pattern, within a time limit; undefined where the pattern is invalid. */
+/** Compiles a pattern into a time-limited matcher. Returns undefined if the pattern is invalid. */
 export type MakePattern = (pattern: string) => ((text: Uint8Array) => boolean) | undefined
 
 export type KeyFilters =
   /** @throws ErlangError on a key that a function cannot handle. */
   | { readonly kind: 'filters'; readonly accepts: (key: Uint8Array) => boolean }
   | { readonly kind: 'unknown'; readonly name: Term }
-  /** Invalid arguments: Riak's vnodes crash on them, and nobody answers. */
+  /** Invalid arguments, on which Riak's vnodes crash without replying. */
   | { readonly kind: 'broken' }
 
 type Filter = (value: Term) => Term
@@ -48,7 +48,7 @@ class BrokenFilterError extends Error {
 }
 
 function broken(): never {
-  throw new BrokenFilterError('a filter has the wrong arguments')
+  throw new BrokenFilterError('invalid key filter arguments')
 }
 
 function clause(): never {
@@ -72,7 +72,7 @@ function compared(holds: (value: Term, other: Term) => boolean): Maker {
 /** Exactly equal: 1 is not 1.0. */
 const isSame = (a: Term, b: Term): boolean => isFloat(a) === isFloat(b) && compareTerms(a, b) === 0
 
-/** A filter that reads a text of this form as a number. */
+/** Creates a filter that parses a string matching `format` as a number. */
 function parsed(form: RegExp, number: (text: string) => Term): Maker {
   return () => (value) => {
     const text = plainText(charsOf(value)) ?? ''
@@ -130,7 +130,7 @@ const similarTo: Maker = ([other = broken(), most = broken()]) => {
   return (value) => truth(compareTerms(levenshtein(charIds(charsOf(value)), ids), most) <= 0)
 }
 
-/** @param from - where in the value the argument must stand. */
+/** @param from - returns the offset at which the argument must occur in the value. */
 function containing(from: (spareChars: number) => number): Maker {
   return ([part = broken()]) => {
     const wanted = charIds(charsOf(part))
@@ -167,7 +167,7 @@ const makers: ReadonlyMap<string, Maker> = new Map<string, Maker>([
   ['int_to_string', () => (value) => (isInteger(value) ? toBytes(String(value)) : badArgument())],
   ['string_to_int', parsed(/^[+-]?\d+$/, (text) => integer(BigInt(text)))],
   ['float_to_string', () => (of) => (isFloat(of) ? toBytes(floatText(of.float)) : badArgument())],
-  // Erlang's floats need a fraction: "1" is none.
+  // An Erlang float needs a fractional part, so "1" is invalid.
   ['string_to_float', parsed(/^[+-]?\d+\.\d+(?:[eE][+-]?\d+)?$/, (text) => finite(Number(text)))],
   ['to_upper', cased(/[a-z\u00e0-\u00f6\u00f8-\u00fe]/g, -32)],
   ['to_lower', cased(/[A-Z\u00c0-\u00d6\u00d8-\u00de]/g, 32)],
@@ -223,8 +223,8 @@ export function filterName(name: string): string {
 }
 
 /*
- * Texts of key filters: lists of characters, like Erlang's strings. Any other value becomes a list with its
- * printed form as the only element: so a comparison's `true` does not equal the text `"true"`.
+ * Key filters represent strings as Erlang charlists. Other values become a one-element list containing their printed
+ * form, so the atom `true` does not equal the string `"true"`.
  *
  *     <<"ab">> ─▶ [97,98]      12 ─▶ [49,50]      true ─▶ ["true"]
  *
@@ -233,7 +233,7 @@ export function filterName(name: string): string {
 
 type Chars = readonly Term[]
 
-/** One character a byte. */
+/** Converts a Latin-1 string to a charlist. */
 const codes = (text: string): readonly number[] => [...Buffer.from(text, 'latin1')]
 
 function charsOf(value: Term): Chars {
@@ -260,7 +260,7 @@ function textBytes(value: Term): Uint8Array | undefined {
   return parts.every((part) => part !== undefined) ? Buffer.concat(parts) : undefined
 }
 
-/** An id for each character, to compare texts by. */
+/** Maps each character to a value that can be compared with `===`. */
 function charIds(chars: Chars): readonly (number | string)[] {
   return chars.map((char) => (typeof char === 'number' ? char : termId(char)))
 }
@@ -278,17 +278,17 @@ function tokensOf(chars: Chars, separators: Chars): readonly Chars[] {
 }
 
 /*
- * The number of characters to insert, delete or change to turn one text into another. Limited, since the work
- * grows with the product of the lengths. Compares characters that may be terms, which no package does.
+ * Levenshtein distance, with a size limit because it takes quadratic time. Characters may be arbitrary terms, which no
+ * library supports.
  * Source: V. Levenshtein, "Binary codes capable of correcting deletions, insertions and reversals", 1966.
  */
 
-/** Steps of one comparison: some milliseconds. */
+/** Limits one comparison to a few milliseconds. */
 const stepsMax = 1_000_000
 
 type Characters = Uint8Array | readonly (number | string)[]
 
-/** @throws ErlangError `system_limit` where the texts are too long. */
+/** @throws ErlangError `system_limit` if the strings are too long. */
 export function levenshtein(a: Characters, b: Characters): number {
   if (a.length * b.length > stepsMax) throw new ErlangError(atom('system_limit'))
   let above = Array.from({ length: b.length + 1 }, (_, at) => at)
@@ -312,7 +312,7 @@ export function levenshtein(a: Characters, b: Characters): number {
  * Source: basho/riak_kv src/riak_kv_mapred_filters.erl `matches/1`.
  */
 
-/** Texts up to this length are short. */
+/** The longest input that may be matched without a time limit. */
 const shortBytes = 512
 const openRepetitionsMax = 2
 
@@ -323,7 +323,7 @@ function isHarmless(pattern: string): boolean {
   return open <= openRepetitionsMax && !/\)[*+?{]/.test(bare) && !/\\[1-9]/.test(pattern)
 }
 
-/** On bytes: one character each. */
+/** Patterns match bytes as Latin-1 characters. */
 export function patternsWith(clock: Clock): MakePattern {
   return (text) => {
     const filter = unlessInvalid(() => termFilter(text, clock))

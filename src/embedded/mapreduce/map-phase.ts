@@ -22,25 +22,25 @@ import { ahead } from '../../kernel/async.ts'
 import { writeJson } from './json-writer.ts'
 import type { JsonValue } from '../../kernel/json.ts'
 
-/** Inputs for one JavaScript call of a map phase, and the length of their JSON. */
+/** Batch limits for one JavaScript call: number of inputs and JSON length. */
 const mapReduceJavascriptInputs = 64
 const mapReduceJavascriptChars = 1_048_576
-/** Calls of a job at the JavaScript engine: one runs while the next is prepared. */
+/** In-flight JavaScript calls per job: one runs while the next is prepared. */
 const mapReduceJavascriptCalls = 2
 /** The largest object that is passed to JavaScript, as JSON. */
 export const javascriptObjectBytesMax = 4_194_304
 
-/** Reads at once before any size is known. */
+/** Read batch size before any object size is known. */
 const firstReads = 8
 
 export interface MapPhase {
   readonly number: number
   readonly phase: Extract<PhaseCall, { readonly kind: 'map' }>
-  /** The next phase is a map: the results must be keys of objects. */
+  /** Whether the next phase is a map, in which case results must be bucket/key pairs. */
   readonly feedsMap: boolean
 }
 
-/** The worker's input, which Riak prints where the function fails. */
+/** Builds the worker input that Riak prints when the function fails. */
 export function inputOf({ target, object }: MapArgument): Term {
   if (object === undefined) {
     return tuple(tuple(atom('error'), atom('notfound')), target.bkey, target.keyData)
@@ -86,8 +86,8 @@ async function* targetBatches(
 }
 
 /**
- * Fails on results that are no keys of objects. In Riak the worker that sends them on notices, and reports its own
- * input; for kept results another worker does, whose input is the result itself.
+ * Fails if a result is not a bucket/key pair. Riak reports the input of the worker that forwards the result. With
+ * `keep` that is a separate worker, whose input is the result itself.
  */
 function requireKeys(map: MapPhase, input: MapArgument, rows: readonly Term[]): void {
   const bad = rows.find((row) => targetOf(row) === undefined)
@@ -133,7 +133,7 @@ async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow 
   }
 }
 
-/** Calls a function of the job: it may throw, or return what is no list. */
+/** Calls a map function, and fails the job if it throws or does not return a list. */
 function checked<T>(map: MapPhase, input: MapArgument, call: () => readonly T[]): readonly T[] {
   let result: unknown
   try {
@@ -145,7 +145,7 @@ function checked<T>(map: MapPhase, input: MapArgument, call: () => readonly T[])
   throw inputRefused(map.number, atom('non_list_result'), inputOf(input))
 }
 
-/** undefined for none. */
+/** Converts a phase argument to JSON. The atom `none` becomes undefined. */
 export function jsonArgument(arg: Term): JsonValue | undefined {
   return isAtomOf(arg, 'none') ? undefined : jsonOfTerm(arg)
 }
@@ -157,7 +157,7 @@ function callRegistered(call: MapFunction, input: MapArgument, arg: Term): reado
   return call({ ...location, values: input.object?.values, keyData: data }, jsonArgument(arg))
 }
 
-/** The term for an exception of a registered function: its message, without anything about this machine. */
+/** Converts an exception to a term. Only the message is included, to avoid leaking host details. */
 export function thrownTerm(error: unknown): Term {
   if (error instanceof ErlangError) return error.reason
   const message = error instanceof Error ? error.message : String(error)

@@ -29,21 +29,21 @@ import { runMap } from './map-phase.ts'
 import { callsOf, wantsPrereduce, type PhaseCall } from './phase-functions.ts'
 import { runPrereduce, runReduce } from './reduce-phase.ts'
 
-/** Jobs at the same time in a node; further ones are refused as overload. */
+/** Maximum concurrent jobs per node. Further jobs fail with `overload`. */
 export const mapReduceJobsMax = 64
 
-/** For `status`, where a job is called a pipeline. */
+/** Statistics for `riak-admin status`, which calls jobs pipelines. */
 export interface JobStats {
   readonly active: { pipeline: number }
   add(measure: 'pipeline_create' | 'pipeline_create_error'): void
 }
 
 export interface MapReduce {
-  /** For parsing a job in turns, before it starts. */
+  /** Returns a time slicer for parsing a job before it starts. */
   turns(): Turns
   /** @throws JobFailedError `refused`, `overload`; ErlangError */
   start(job: Job): JobRun
-  /** Ends all jobs. */
+  /** Aborts all jobs. */
   stop(): void
 }
 
@@ -86,19 +86,19 @@ export function createMapReduce(world: JobWorld, clock: Clock, stats: JobStats):
   }
 }
 
-/** Results that wait for the client, and the phase that waits with them. */
+/** Results waiting for the client, with callbacks for the phase that is blocked on them. */
 interface Offer {
   readonly results: JobResults
-  readonly goOn: () => void
+  readonly resume: () => void
   readonly stop: (why: Error) => void
 }
 
-/** A running job. The caller must take all its results, or abort it. */
+/** A running job. The caller must consume all its results or abort it. */
 export class JobRun {
-  /** For writing long results in turns; also counts their bytes. */
+  /** Lets the caller serialise large results within the job's time slices. */
   readonly turns: Turns
   readonly held: HeldBytes
-  /** How many phases are kept. */
+  /** The number of phases with `keep`. */
   readonly keeps: number
   /** Without phases the inputs are the results. */
   readonly hasPhases: boolean
@@ -106,7 +106,7 @@ export class JobRun {
   readonly #flow: Flow
   readonly #onEnd: (run: JobRun) => void
   readonly #timer: Timer
-  /** More than one where a phase reads ahead of the next. The first is with the client. */
+  /** The client is consuming the first entry. There are more if a phase reads ahead. */
   readonly #offers: Offer[] = []
   #hasBegun = false
   /** undefined while the job runs. */
@@ -137,7 +137,7 @@ export class JobRun {
 
   /** The next results, `undefined` at the end. @throws JobFailedError, ErlangError; the job is then over, as after `abort`. */
   async next(): Promise<JobResults | undefined> {
-    this.#offers.shift()?.goOn()
+    this.#offers.shift()?.resume()
     if (!this.#hasBegun) void this.#run()
     if (this.#end === undefined && this.#offers.length === 0) {
       await new Promise<void>((resolve) => {
@@ -154,14 +154,14 @@ export class JobRun {
   }
 
   #keep(results: JobResults): Promise<void> {
-    return new Promise((goOn, stop) => {
-      this.#offers.push({ results, goOn, stop })
+    return new Promise((resume, stop) => {
+      this.#offers.push({ results, resume, stop })
       if (this.#end === undefined) this.#wake?.()
       else stop(over())
     })
   }
 
-  /** Results of the last phase were handed to the client by `keep`, or nobody wants them. */
+  /** Drains the pipeline. The rows are discarded, since `keep` has already sent any that the client requested. */
   async #run(): Promise<void> {
     this.#hasBegun = true
     try {
@@ -178,7 +178,7 @@ export class JobRun {
     this.#timer.cancel()
     this.held.giveAll()
     this.#context.world.javascript?.endJob(this.#context)
-    // A phase that waits for something else ends when that arrives.
+    // A phase that is blocked on something else stops when it resumes.
     for (const { stop } of this.#offers) stop(over())
     this.#wake?.()
     this.#onEnd(this)
@@ -189,7 +189,7 @@ function over(): Error {
   return new Error('the job is over')
 }
 
-/** A listing has the job's own timeout, and may notice it before the job's timer does. */
+/** Key listing uses the job's timeout, and may time out before the job's own timer fires. */
 function jobError(error: unknown): Error {
   const isTimeout = error instanceof RiakError && error.text === 'timeout'
   if (isTimeout) return new JobFailedError({ kind: 'timeout' })

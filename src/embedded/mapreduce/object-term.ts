@@ -33,7 +33,7 @@ const slotOf = {
 
 type Name = keyof typeof slotOf
 
-/** `[Name | Value]`: a longer list where the value is a list itself. */
+/** Builds `[Name | Value]`, which is a proper list if the value is itself a list. */
 function entry(name: Term, value: Term): Term {
   return isList(value) ? [name, ...value] : { head: [name], tail: value }
 }

@@ -1,9 +1,9 @@
 /**
- * Checks a JSON job in Riak's order, with Riak's error messages.
+ * Parses a JSON job, with Riak's validation order and error messages.
  *
  *     {"inputs": I, "query": [{"map": {…}}, {"reduce": {…}}, {"link": {…}}], "timeout": ms}
  *
- * It works in turns, so that a job of megabytes does not block the thread.
+ * It yields to the event loop, so that a multi-megabyte job does not block the thread.
  *
  * Source: basho/riak_kv src/riak_kv_mapred_json.erl `parse_request/1`.
  */
@@ -41,7 +41,7 @@ import inputFormats from './input-formats.json' with { type: 'json' }
 /** Riak's default for a job. */
 const mapReduceTimeoutMsDefault = 60_000
 
-/** The request; a list of 100,000 keys takes some 5 MiB. */
+/** Maximum request size. A list of 100,000 keys is about 5 MiB. */
 const mapReduceJobBytesMax = 16_777_216
 
 /** @throws JobFailedError, ErlangError */
@@ -76,7 +76,7 @@ async function checkInputs(inputs: Term, turns: Turns): Promise<JobInputs> {
   return { kind: 'keys', list }
 }
 
-/** What Riak's parser says: texts, and terms as JSON. */
+/** Builds an error message like Riak's parser, from strings and JSON-encoded terms. */
 const saying = (...parts: readonly (string | Term)[]): Term =>
   parts.map((part) => (typeof part === 'string' ? chars(part) : jsonIolist(part)))
 
@@ -98,7 +98,7 @@ export function keyInput(input: Term): Term {
   return tuple(tuple(tuple(type, bucket), key), keyData)
 }
 
-/** Inputs other than a list of keys, for which it returns undefined: see `keyInput`. @throws JobFailedError */
+/** Parses all input types except a key list, for which it returns undefined (see `keyInput`). @throws JobFailedError */
 export function otherInputs(term: Term): JobInputs | undefined {
   if (term instanceof Uint8Array) {
     return { kind: 'bucket', of: { type: defaultType, bucket: term } }
@@ -284,7 +284,7 @@ function namedFunction(module: Uint8Array, name: Uint8Array, spec: readonly Term
   return { kind: 'modfun', module: latin1(module), function: latin1(name) }
 }
 
-/** Anything but a number above 0 counts as none. */
+/** Uses the default timeout unless the term is a positive number. */
 export function timeoutOf(term: Term | undefined): number {
   const whole = isInteger(term) ? Number(term) : NaN
   const ms = isFloat(term) ? Math.ceil(term.float) : whole

@@ -37,7 +37,7 @@ import { invalidJob, JobFailedError } from './job-errors.ts'
 import { timeoutOf } from './parse-json-job.ts'
 import { optionOf } from './props.ts'
 
-/** A request in Erlang's format, which is parsed in one turn. */
+/** Maximum size of an Erlang term job, which is parsed without yielding. */
 const mapReduceTermJobBytesMax = 1_048_576
 
 function refuse(reason: Term): JobFailedError {

@@ -1,6 +1,6 @@
 /**
- * Finds and checks the function of each phase before anything runs: Riak's own, registered ones or JavaScript; or
- * fails in Riak's words. Pure.
+ * Resolves each phase's function (built-in, registered or JavaScript) before the job starts, or fails with Riak's error
+ * message.
  * Source: basho/riak_pipe src/riak_pipe_v.erl `validate_function/3`; basho/riak_kv src/riak_kv_mrc_map.erl
  * `validate_arg/1`, riak_kv_w_reduce.erl `reduce_compat/1`.
  */
@@ -17,10 +17,9 @@ import { memberOf, optionOf, structOf } from './props.ts'
 
 /** JavaScript code: in the job itself, or in an object that is read when the phase begins. */
 export type JavascriptCode =
-  | { readonly kind: 'at-hand'; readonly what: JavascriptFunction }
+  | { readonly kind: 'inline'; readonly what: JavascriptFunction }
   | { readonly kind: 'stored'; readonly at: InputKey }
 
-/** A function of Riak's own, a registered one, or JavaScript. */
 type Call<BuiltIn, Registered> =
   | { readonly kind: 'built-in'; readonly call: BuiltIn }
   | { readonly kind: 'registered'; readonly call: Registered }
@@ -39,14 +38,14 @@ export type PhaseCall = { readonly arg: Term; readonly isKept: boolean } & (
   | { readonly kind: 'reduce'; readonly call: ReduceCall }
 )
 
-/** @throws ErlangError for a phase that Riak cannot build; JobFailedError `refused` for one that it refuses. */
+/** @throws ErlangError if Riak would crash building a phase; JobFailedError `refused` if validation fails. */
 export function callsOf(world: JobWorld, phases: readonly Phase[]): readonly PhaseCall[] {
   // Riak builds all reduce phases before it checks any phase.
   for (const phase of phases) if (phase.kind === 'reduce') requireBuildable(world, phase.function)
   return phases.map((phase, at) => callOf(world, phase, phaseLabel(phases, at)))
 }
 
-/** How a refusal names the phase: by a number only if it is the last one. */
+/** Returns the phase's name in error messages. Only the last phase is named by its index alone. */
 function phaseLabel(phases: readonly Phase[], at: number): Term {
   const before = phases[at - 1]
   const phase = phases[at]
@@ -56,7 +55,7 @@ function phaseLabel(phases: readonly Phase[], at: number): Term {
   return tuple(atom(phase?.kind === 'reduce' ? 'reduce' : 'xform_map'), at)
 }
 
-/** Whether the argument asks to run the next phase, a reduce, where this one's results are made. */
+/** Whether a map phase's argument sets `do_prereduce`. */
 export function wantsPrereduce(arg: Term): boolean {
   const props = structOf(arg) ?? (isList(arg) ? arg : [])
   const asked = memberOf(props, 'do_prereduce') ?? optionOf(props, 'do_prereduce')
@@ -154,10 +153,10 @@ function javascriptCode(
     term instanceof Uint8Array ? utf8(term) : undefined
   if (of.kind === 'jsfun') {
     const name = text(of.name)
-    return name === undefined ? undefined : { kind: 'at-hand', what: { kind: 'name', name } }
+    return name === undefined ? undefined : { kind: 'inline', what: { kind: 'name', name } }
   }
   const source = text(of.of)
-  if (source !== undefined) return { kind: 'at-hand', what: { kind: 'source', source } }
+  if (source !== undefined) return { kind: 'inline', what: { kind: 'source', source } }
   const [bucket, key] = tupleElements(of.of)
   const place = isList(bucket) ? { tuple: bucket } : bucket
   const found = bucketOf(place)
@@ -177,7 +176,7 @@ function notBuildable(of: PhaseFunction): ErlangError {
     // Riak looks up a setting for Erlang source that it does not have by default.
     return new ErlangError(tuple(atom('badmatch'), tuple(atom('allow_strfun'), atom('undefined'))))
   }
-  // Clients recognise by these words that a cluster runs no JavaScript.
+  // Clients match on this stack frame to detect that a cluster has no JavaScript support.
   const script = of.kind === 'jsanon' ? of.of : of.kind === 'jsfun' ? of.name : undefined
   const told =
     script === undefined

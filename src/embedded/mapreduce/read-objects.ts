@@ -17,11 +17,11 @@ import { inputsFailed } from './job-errors.ts'
 import type { MapTarget } from './job.ts'
 import { noType } from './inputs.ts'
 
-/** Objects that a map phase reads at the same time, and their size together. */
+/** Limits on the number and total size of objects that a map phase reads concurrently. */
 export const mapReduceReadObjects = 128
 const mapReduceReadBytes = 4_194_304
 
-/** How many objects to read next, after these. */
+/** Chooses the next batch size from the sizes of the objects just read. */
 export function nextReadCount(count: number, objects: readonly MapArgument[]): number {
   const values = objects.flatMap(({ object }) => object?.values ?? [])
   const bytes = values.reduce((sum, { value }) => sum + value.length, 0)
@@ -36,7 +36,7 @@ interface PendingRead {
   object: RiakObject | undefined
 }
 
-/** @returns in the order of the targets. @throws JobFailedError where a type is unknown, or no primary is up. */
+/** @returns the objects in target order. @throws JobFailedError if a bucket type is unknown or no primary is up. */
 export async function readObjects(
   world: JobWorld,
   targets: readonly MapTarget[],
@@ -70,7 +70,7 @@ function primariesOf(world: JobWorld, target: MapTarget): readonly VnodeRef[] {
   }
   if (at.isVoid === true) return []
   const { preflist } = place(world.cluster, at, { sloppyQuorum: false })
-  // No primary could be asked: that does not mean "not found".
+  // Unreachable primaries must not be reported as "not found".
   if (preflist.length === 0) throw inputsFailed(tuple(atom('error'), [atom('preflist_exhausted')]))
   return preflist
 }

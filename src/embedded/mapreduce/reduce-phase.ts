@@ -34,7 +34,7 @@ import type { JsonValue } from '../../kernel/json.ts'
 /** Inputs for one call of a reduce function (mapred_reduce_phase_batch_size). */
 const mapReduceBatch = 20
 
-/** After how many inputs the function is called; Infinity: once, at the end. */
+/** Returns the number of inputs per call. Infinity means a single call at the end. */
 export function batchSizeOf(arg: Term): number {
   const of = (name: string): Term | undefined =>
     isList(arg) ? optionOf(arg, name) : memberOf(structOf(arg) ?? [], name)
@@ -49,7 +49,7 @@ export function batchSizeOf(arg: Term): number {
 
 export type ReducePhase = Extract<PhaseCall, { readonly kind: 'reduce' }>
 
-/** @param feedsMap - the next phase is a map: the results must be keys of objects. */
+/** @param feedsMap - whether the next phase is a map, in which case results must be bucket/key pairs. */
 export async function* runReduce(
   context: JobContext,
   number: number,
@@ -78,9 +78,9 @@ export async function* runReduce(
 }
 
 /**
- * Reduces the outputs of a map phase batch by batch, where they are made (`do_prereduce`).
+ * Reduces each batch of map results as it is produced (`do_prereduce`).
  *
- * @param number - the map phase's: Riak reports failures under it.
+ * @param phaseIndex - the index of the map phase, under which Riak reports failures.
  */
 export async function* runPrereduce(
   context: JobContext,
@@ -213,7 +213,7 @@ function failed(number: number, error: unknown, last: Term | undefined): Error {
   }
   const { reason, class: type } = error
   if (last !== undefined) return inputFailed(number, reason, last, type)
-  // Erlang takes a thrown value for the callback's answer, and an invalid one.
+  // Erlang treats a thrown value as an invalid return value of the callback.
   if (type === 'throw') return reduceExited(number, tuple(atom('bad_return_value'), reason))
   return reduceFailed(number, reason)
 }

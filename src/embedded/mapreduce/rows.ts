@@ -130,7 +130,7 @@ export function toNotFound(term: Term): Term {
   return struct([tuple(name('not_found'), struct(members))])
 }
 
-/** The reverse, for a JavaScript reduce that has returned the object. */
+/** The inverse of `toNotFound`, for objects returned by a JavaScript reduce. */
 function fromNotFound(term: Term): Term {
   const members = structOf(memberOf(structOf(term) ?? [], 'not_found') ?? []) ?? []
   const names = ['bucket', 'key', 'keydata', 'bucket_type']
@@ -140,7 +140,7 @@ function fromNotFound(term: Term): Term {
   return tuple(atom('not_found'), bkey, data)
 }
 
-/** So many rows are measured; the rest of a longer batch is assumed to be alike. */
+/** The size of a longer batch is extrapolated from this many rows. */
 const weighedRows = 200
 
 /** The approximate size of a batch in memory, in bytes. */

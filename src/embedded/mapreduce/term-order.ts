@@ -52,7 +52,7 @@ function elementsOf(term: Term): readonly Term[] {
   return isList(term) ? term : []
 }
 
-/** @returns negative, 0 or positive, as a sort wants it. `1` and `1.0` are equal. */
+/** A sort comparator. `1` and `1.0` are equal. */
 export function compareTerms(a: Term, b: Term): number {
   if (a instanceof Uint8Array && b instanceof Uint8Array) return compareBytes(a, b)
   const byKind = rank(a) - rank(b)
@@ -76,7 +76,7 @@ export function compareTerms(a: Term, b: Term): number {
   }
 }
 
-/** Equal for exactly equal terms: `1` is not `1.0`. */
+/** Returns a key for exact equality, under which `1` differs from `1.0`. */
 export function termId(term: Term): string {
   if (term instanceof Uint8Array) return `b${latin1(term)}`
   if (typeof term === 'number') return `n${term}`

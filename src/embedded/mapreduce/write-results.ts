@@ -1,10 +1,8 @@
 /**
- * Writes results as a JSON list (or object) for the client, piece by piece.
+ * Serialises job results as a JSON array or object, in ASCII-only chunks.
  *
- *     rows ──▶ element, element, … ──▶ pieces of text, ASCII only
- *
- * A list whose first element is a pair is written as an object, as in Riak; a later element that is no pair is
- * then a crash. JSON values are written unchanged. Long elements are cut, so that none blocks the thread.
+ * As in Riak, a list that starts with a pair is written as an object, and any later non-pair is an error. JSON values
+ * are written unchanged. Long elements are split so that they do not block the thread.
  *
  * Pure. Source: mochiweb src/mochijson2.erl; basho/riak_kv src/riak_kv_mapred_json.erl
  * `jsonify_bkeys/2`, `jsonify_not_found/1`.
@@ -16,7 +14,7 @@ import { ErlangError } from './job-errors.ts'
 import { asciiJson, isProplist, writeJson } from './json-writer.ts'
 import { toNotFound, type Rows } from './rows.ts'
 
-/** Characters of a piece, and bytes of a part of a long binary. */
+/** Chunk size, in characters for text and in bytes for binaries. */
 const pieceChars = 65_536
 
 /** Writes the key of an input as `[B,K]`, `[B,K,D]` or `[B,K,D,T]`. */
@@ -32,14 +30,14 @@ function bkeyRow(term: Term): Term {
   return [name ?? [], key, isNothing ? atom('null') : data, type ?? []]
 }
 
-/** @returns the rows in the form for clients. */
+/** Converts rows to the format that clients receive. */
 export function presentRows(rows: Rows, hasPhases: boolean): Rows {
   if (rows.kind !== 'terms') return rows
   const list = rows.list.map((term) => (hasPhases ? toNotFound(term) : bkeyRow(term)))
   return { kind: 'terms', list }
 }
 
-/** Splits rows where pairs and other values meet: in one message they would be a crash. */
+/** Splits rows into runs of pairs and non-pairs, which cannot share a message. */
 export function* splitMixed(rows: Rows): Generator<Rows, void, undefined> {
   if (rows.kind !== 'terms') {
     yield rows
@@ -62,7 +60,7 @@ export class ListWriter {
   #count = 0
   #isObject = false
 
-  /** @returns the end of the list; for an empty one its beginning, too. */
+  /** @returns the closing bracket, or `[]` if nothing was written. */
   end(): string {
     if (this.#count === 0) return '[]'
     return this.#isObject ? '}' : ']'
@@ -70,8 +68,8 @@ export class ListWriter {
 
   /**
    * @param rows - from `presentRows`.
-   * @returns pieces; each element begins with the bracket or comma before it.
-   * @throws ErlangError where a row has no JSON form, or is no pair among pairs.
+   * @returns chunks of JSON. Each element includes its leading bracket or comma.
+   * @throws ErlangError if a row cannot be serialised, or a non-pair follows a pair.
    */
   *elements(rows: Rows): Generator<string, void, undefined> {
     if (rows.kind === 'terms') {
@@ -113,12 +111,12 @@ function notAPair(): ErlangError {
 }
 
 function* pieces(text: string): Generator<string, void, undefined> {
-  // Each half of a surrogate pair is escaped on its own, so a text may be cut anywhere.
+  // Each half of a surrogate pair is escaped separately, so the text can be split anywhere.
   for (let at = 0; at < text.length; at += pieceChars)
     yield asciiJson(text.slice(at, at + pieceChars))
 }
 
-/** A string of megabytes in pieces, cut between characters. */
+/** Writes a large string in chunks, split at character boundaries. */
 function* longString(bytes: Uint8Array): Generator<string, void, undefined> {
   yield '"'
   for (let at = 0; at < bytes.length;) {

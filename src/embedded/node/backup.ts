@@ -1,13 +1,13 @@
 /**
- * A logical backup: reads every object of a cluster once, with its clock, all siblings and their dates, and
- * restores such objects into any cluster.
+ * Logical backup and restore. A backup reads each object in the cluster once, with its vector clock and all siblings,
+ * and can be restored into any cluster.
  *
  *     buckets of each active type ──▶ keys ──▶ a read of all replicas ──▶ a record each
  *     a record ──▶ the object, merged with the stored one
  *
- * Invariant: data that is newer than the backup stays, since the merge compares clocks. Objects that were deleted
- * since the backup come back: after a while no trace of a deletion is left.
- * Not here: files (`commands/backup.ts`), bucket types and properties, tombstones.
+ * A restore merges by vector clock, so newer data is preserved. Objects deleted since the backup reappear once their
+ * tombstones have been reaped. Bucket types, properties and tombstones are not included. `commands/backup.ts` handles
+ * the files.
  *
  * Source: basho/riak_kv src/riak_kv_backup.erl.
  */
@@ -24,15 +24,14 @@ type BackedUpNode = Pick<
   'bucketTypes' | 'listBuckets' | 'listKeys' | 'get' | 'preflist' | 'restore'
 >
 
-/** Objects read or written at once. */
 const together = 32
-/** Lists of a large cluster take minutes. */
+/** Listing a large cluster takes minutes. */
 const listMsMax = 600_000
 
 /**
- * @param owner - only objects that this node holds; default: all.
- * @returns records in batches.
- * @throws RiakError where not every key can be listed, or one cannot be read.
+ * @param owner - limits the backup to objects with a replica on this node.
+ * @returns batches of records.
+ * @throws RiakError if listing fails or an object cannot be read.
  */
 export async function* backupRecords(
   node: BackedUpNode,
@@ -74,14 +73,14 @@ export interface Restored {
   readonly failures: ReadonlyMap<string, number>
 }
 
-/** @throws ByteFieldsError, ObjectCodecError where a record is damaged. */
+/** @throws ByteFieldsError, ObjectCodecError if a record is corrupt. */
 export async function restoreRecords(
   node: BackedUpNode,
   records: AsyncIterable<Uint8Array>,
 ): Promise<Restored> {
   let objects = 0
   const failures = new Map<string, number>()
-  /** @returns why it could not be restored. */
+  /** @returns the failure reason, or undefined on success. */
   const restore = async (record: Uint8Array): Promise<string | undefined> => {
     const reader = new ByteReader(record)
     const at = { type: reader.block(), bucket: reader.block(), key: reader.block() }

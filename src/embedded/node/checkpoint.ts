@@ -1,13 +1,12 @@
 /**
- * A copy of a node's disk while the node runs on it: one snapshot, into an empty disk.
+ * Copies a consistent snapshot of a running node's disk to an empty disk.
  *
- *     disk ──scan, one snapshot──▶ batches ──▶ an empty disk
- *             └ all but m:vnode: a node on the copy counts as a new actor
+ * The copy contains every write acknowledged before it started, with its index entries. Later batches are included
+ * atomically or not at all.
  *
- * Invariants: every write that was acknowledged before the copy began is in it, with its index entries; of later
- * batches each is in it whole or not at all. A node on the copy must never repeat a dot: clients may know dots
- * that the original made after the snapshot, and a repeated dot is a write that replicas silently drop (kv679).
- * So the vnodes' identities are not copied, as if Riak's vnode status files were lost.
+ * Vnode IDs (`m:vnode`) are omitted, as if Riak's vnode status files were lost, so a node started from the copy is a
+ * new actor. Otherwise it could reuse a dot that the original issued after the snapshot, and replicas would silently
+ * drop that write (kv679).
  *
  * Source: basho/riak_kv src/riak_kv_vnode_status_mgr.erl; basho/riak_kv#679; LevelDB's snapshots.
  */
@@ -22,14 +21,14 @@ const checkpointBatchBytes = 1_048_576
 
 export interface CheckpointSize {
   readonly records: number
-  /** Keys and values together. */
+  /** Total size of keys and values. */
   readonly bytes: number
 }
 
 /** Greater than every key on the disk: all begin with a letter. */
 const beyondAll = Uint8Array.of(0xff)
 
-/** @param into - empty; the caller closes it, and deletes it if this fails. @throws the errors of both disks. */
+/** Disk errors propagate. @param into - an empty disk. The caller closes it, and deletes it on failure. */
 export async function copyDisk(from: Disk, into: Disk): Promise<CheckpointSize> {
   const identities = metaKeys.allVnodes()
   let changes: DiskChange[] = []

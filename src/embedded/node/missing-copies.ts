@@ -1,12 +1,13 @@
 /**
- * Copies of partitions that this node owns and never got: its disk was emptied, or it took the place of a dead node.
+ * Repairs partitions that this node owns but never received, because its disk was wiped or it force-replaced a failed
+ * node.
  *
- *     lacks copies ──▶ left out of coverage ──▶ every key of its partitions is read from the others ──▶ takes part again
+ *     replicas missing ──▶ leave coverage ──▶ read-repair every missing key ──▶ rejoin coverage
  *
- * An index query reads one copy of each key: without this it would miss keys, and nobody would know. Riak's operators do
- * the same by hand (`remove_node_from_coverage`, `repair_node`, `reset_node_for_coverage`).
+ * A coverage query reads one replica of each key, so it would otherwise silently miss keys. Riak operators do the same
+ * manually (`remove_node_from_coverage`, `repair_node`, `reset_node_for_coverage`).
  *
- * Invariant: it is on the disk that copies are missing, until a pass over all keys has found none missing.
+ * Invariant: a marker stays on disk until a full scan finds no missing replicas.
  *
  * Source: basho/riak_kv src/riak_client.erl; OpenRiak/riak_kv docs/OperationsAndTroubleshootingGuide.md.
  */
@@ -37,7 +38,7 @@ export interface MissingCopiesOptions {
   readonly clock: Clock
   readonly log: Log
   readonly ring: () => RingState
-  /** Keys that a partition of this node should hold and does not. @throws RiakError where not all can be seen. */
+  /** Yields the keys missing from local partitions. @throws RiakError if full coverage is unavailable. */
   readonly missing: () => AsyncGenerator<readonly Bkey[]>
   /** Reads all replicas of a key, so that read repair stores it here. */
   readonly repair: (at: Bkey) => Promise<void>
@@ -46,7 +47,7 @@ export interface MissingCopiesOptions {
 const pauseMs = 1_000
 const repairsTogether = 8
 
-/** Whether the change of the ring made `self` the owner of partitions that nobody handed over to it. */
+/** Whether a ring change gave `self` partitions without a handoff. */
 export function hasUnsentPartitions(before: RingState, after: RingState, self: string): boolean {
   if (membersOf(after).length < 2) return false
   const own = partitionsOf(after, self)
@@ -83,7 +84,7 @@ export class MissingCopies {
     this.#pausing?.cancel()
   }
 
-  /** Call it after each change of the ring. */
+  /** Must be called after every ring change. */
   ringChanged(): void {
     const { self, disk, log, ring } = this.#options
     const before = this.#seen
@@ -93,14 +94,17 @@ export class MissingCopies {
       this.#areMissing = true
       const mark = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
       disk.write([mark], { sync: true }).catch((error: unknown) => {
-        log.write('error', 'it could not be stored that this node lacks copies', { error })
+        log.write('error', 'could not record that this node is missing replicas', { error })
       })
       this.#goOn()
     }
     this.#tell()
   }
 
-  /** A node that is about to join may get partitions of a dead one in the same moment. */
+  /**
+   * A joining node also stays out of coverage, because it may inherit a failed node's partitions when the join is
+   * committed.
+   */
   #tell(): void {
     const { self, peers } = this.#options
     peers.cover(!this.#areMissing && statusOf(this.#seen, self) !== 'joining')
@@ -110,7 +114,10 @@ export class MissingCopies {
     if (this.#isRunning) return
     this.#isRunning = true
     const { log } = this.#options
-    log.write('info', 'this node lacks copies: index queries ask the others until it has them')
+    log.write(
+      'info',
+      'node is missing replicas and is excluded from coverage queries until it is repaired',
+    )
     void this.#run()
   }
 
@@ -122,7 +129,8 @@ export class MissingCopies {
         isWhole = (await this.#fetch()) === 0
       } catch (error) {
         // Too few nodes are up to see every key.
-        if (!(error instanceof RiakError)) log.write('warn', 'copies are still missing', { error })
+        if (!(error instanceof RiakError))
+          log.write('warn', 'node repair failed and will be retried', { error })
       }
       if (!isWhole) await new Promise<void>((end) => (this.#pausing = clock.after(pauseMs, end)))
     }
@@ -131,10 +139,10 @@ export class MissingCopies {
     this.#areMissing = false
     await disk.write([{ kind: 'del', key: metaKeys.missingCopies() }], { sync: true })
     this.#tell()
-    log.write('info', 'this node has all its copies: index queries ask it again')
+    log.write('info', 'node repair completed; rejoining coverage queries')
   }
 
-  /** @returns how many copies were missing. */
+  /** @returns the number of missing keys. */
   async #fetch(): Promise<number> {
     const { missing, repair } = this.#options
     let count = 0
@@ -147,17 +155,18 @@ export class MissingCopies {
   }
 }
 
-// Finds the keys that other nodes hold and a node should hold as well.
-
 interface CopySearch {
   readonly self: string
   readonly queries: QueryMachinery
   readonly vnodes: LocalVnodes
-  /** Active ones. */
+  /** The active bucket types. */
   readonly types: readonly string[]
 }
 
-/** @throws RiakError `insufficient_vnodes_available` while a key may be on nodes that are down alone. */
+/**
+ * Yields the keys that other nodes hold and this node should hold but lacks. @throws RiakError
+ * `insufficient_vnodes_available` if some keys may exist only on nodes that are down.
+ */
 export async function* findMissing(search: CopySearch): AsyncGenerator<readonly Bkey[]> {
   for (const name of search.types) {
     const type = Buffer.from(name)
@@ -172,7 +181,7 @@ function assertSeen(queries: QueryMachinery, of: BucketId): void {
   const { ring, isUp } = queries.cluster
   const { nVal } = settingsFor(queries, of)
   if (planCoverage(ring, nVal, queries.isCovering ?? isUp) !== undefined) return
-  // Where many nodes lack copies, all together still hold what there is.
+  // Even without a coverage plan, scanning all members finds every surviving key.
   if (!ring.members.every(isUp)) throw new RiakError('insufficient_vnodes_available')
 }
 
@@ -180,7 +189,7 @@ async function* missingIn(search: CopySearch, of: BucketId): AsyncGenerator<read
   const { self, queries } = search
   assertSeen(queries, of)
   const { ring, isUp } = queries.cluster
-  // Every node is asked, also for copies that it holds beside others: one of them may lack some, too.
+  // Scan every vnode rather than a coverage plan, because other nodes may be missing replicas too.
   for (const [partition, node] of ring.owners.entries()) {
     if (node === self || !isUp(node)) continue
     const keys = queries.folds.keys({ partition, node }, { of })

@@ -1,7 +1,6 @@
 /**
- * Brings replicas together in the background: handoff, anti-entropy and copies that are missing, with reports and settings.
- *
- * In a cluster of one node nothing runs.
+ * Runs and reports on the background processes that make replicas converge: handoff, active anti-entropy and node
+ * repair. None of them runs on a standalone node.
  *
  * Source: basho/riak_kv src/riak_kv_app.erl, riak_kv_entropy_manager.erl.
  */
@@ -35,12 +34,12 @@ export interface HealedParts {
   readonly repair: (at: Bkey) => Promise<void>
 }
 
-/** Exchanges run one at a time: a node that dies during one must not delay the others for a minute. */
+/** Exchanges run one at a time, so a short timeout keeps a failed node from delaying the rest for a minute. */
 export const repairingRead = { r: 'all', timeoutMs: 5_000 } as const
 
 /** The settings of `riak-admin transfer-limit` and `handoff`. */
 export interface HandoffSettings {
-  /** Most transfers at once. */
+  /** Maximum concurrent transfers. */
   readonly limit: number
   readonly outbound: boolean
   readonly inbound: boolean
@@ -51,7 +50,7 @@ export interface HandoffSettings {
 const change = z.object({ limit: z.int(), outbound: z.boolean(), inbound: z.boolean() }).partial()
 const settingsService = service('handoff.settings', change, z.custom<HandoffSettings>())
 const reportService = service('handoff.report', z.undefined(), z.custom<HandoffReport>())
-/** A member that does not answer the console in this time counts as down. */
+/** A member that does not reply within this time is reported as down. */
 const askMsMax = 5_000
 /** Riak's defaults, shown by a node without a cluster. */
 const settingsAlone: HandoffSettings = { limit: 2, outbound: true, inbound: true, port: 8_099 }
@@ -109,7 +108,7 @@ export class NodeHealing {
     })
   }
 
-  /** Finds data on the disk that belongs to other nodes, and begins to hand it over. */
+  /** Starts node repair, handoff and anti-entropy. */
   async start(): Promise<void> {
     await this.#missing?.start()
     this.#parts.membership.onChange(() => this.#missing?.ringChanged())
@@ -117,7 +116,7 @@ export class NodeHealing {
     await this.#entropy?.start()
   }
 
-  /** Whether this node holds no data of others and no transfer runs. */
+  /** Whether no handoff is active or pending. */
   isDrained(): boolean {
     const { active, waiting } = this.handoffReport()
     return active.length + waiting.length === 0
@@ -131,12 +130,12 @@ export class NodeHealing {
     return this.#clock.nowMs()
   }
 
-  /** The transfers of every member, under way and waiting; `undefined` for one that does not answer. */
+  /** Returns each member's active and pending transfers, or undefined for an unreachable member. */
   transfers(): Promise<ReadonlyMap<string, HandoffReport | undefined>> {
     return this.#askAll(reportService, undefined, this.handoffReport())
   }
 
-  /** Changes and returns the settings of all members, or of one, until they stop. @param change - what to set. */
+  /** Updates and returns the handoff settings of one member or all members. Changes last until a restart. */
   handoffSettings(
     change: Partial<Omit<HandoffSettings, 'port'>> = {},
     node?: string,
@@ -144,7 +143,7 @@ export class NodeHealing {
     return this.#askAll(settingsService, change, settingsAlone, node)
   }
 
-  /** @param alone - the answer of a node without a cluster. */
+  /** @param standaloneReply - returned if this node has no cluster. */
   async #askAll<Request, Reply>(
     asked: Service<Request, Reply>,
     request: Request,
@@ -162,7 +161,7 @@ export class NodeHealing {
     return new Map(await Promise.all(answers))
   }
 
-  /** The copies of an object in this node's own vnodes, without a quorum. */
+  /** Reads an object's replicas directly from the local vnodes, without a quorum. */
   async copies(
     of: BucketId,
     key: Uint8Array,
@@ -178,14 +177,14 @@ export class NodeHealing {
     )
   }
 
-  /** Partition → identity, for vnodes that have data or a place on the ring here. */
+  /** Returns the identities of the local primary and fallback vnodes, by partition. */
   vnodeIdentities(owners: readonly string[]): ReadonlyMap<number, VnodeIdentity> {
     const kept = this.handoffReport().waiting.map(({ partition }) => partition)
     const here = [...owners.keys()].filter((id) => owners[id] === this.#self || kept.includes(id))
     return new Map(here.map((id) => [id, this.#parts.actors.identity(id)]))
   }
 
-  /** The results of this node's exchanges; empty for a node alone. */
+  /** Returns this node's exchange statistics, which are empty on a standalone node. */
   entropyReport(): readonly EntropyReport[] {
     return this.#entropy?.report() ?? []
   }

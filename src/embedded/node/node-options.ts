@@ -1,4 +1,4 @@
-/** The options of a node: its ports to the world, its settings, and its cluster. */
+/** Node options: injected ports, settings and cluster configuration. */
 
 import type { Clock, Random, Disk, Log, TlsIdentity } from '../../kernel/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
@@ -12,7 +12,7 @@ import type { RingCluster } from '../ring/membership.ts'
 export const riakVersion = '3.2.3'
 
 export interface NodeOptions {
-  /** In Erlang's form, e.g. `dev1@127.0.0.1`; the disk remembers the first name and refuses others. */
+  /** An Erlang node name such as `dev1@127.0.0.1`. A disk can only be reopened under its original name. */
   readonly name: string
   /** The node closes it in `stop()`. */
   readonly disk: Disk
@@ -23,19 +23,19 @@ export interface NodeOptions {
   readonly ringSize?: number
   /** `storage.sync`: an acknowledged write survives a power cut. Default false. */
   readonly sync?: boolean
-  /** What happens to a tombstone that all replicas hold; a number: it is removed after so many ms. Default 3,000. */
+  /** Riak's `delete_mode`. A number is the delay in ms before a tombstone is reaped. Default 3,000. */
   readonly deleteMode?: 'keep' | 'immediate' | number
-  /** Most requests at once; further ones are answered `overload`. Default 50,000, as Riak's `fsm_limit`. */
+  /** Maximum concurrent requests; further ones fail with `overload`. Default 50,000, like Riak's `fsm_limit`. */
   readonly fsmLimit?: number
-  /** Objects that were read or written stay in memory up to this size; 0: none do. Default `keptCopiesBytesMax`. */
+  /** Size of the object cache; 0 disables it. Default `objectCacheBytesDefault`. */
   readonly keptBytes?: number
-  /** Functions that jobs may name by module, beside Riak's own. */
+  /** MapReduce modules available in addition to the built-in one. */
   readonly modules?: RegisteredModules
-  /** Runs JavaScript phases; absent: `riak.javascript=off`. The node does not close it. */
+  /** Runs JavaScript phases, which are disabled if it is absent. The node does not close it. */
   readonly javascript?: JavascriptEngine
-  /** For clients that begin TLS. Absent: they cannot, and `security enable` is refused. */
+  /** The node's TLS identity. Without one, TLS is unavailable and `security enable` fails. */
   readonly tls?: () => Promise<TlsIdentity>
-  /** Absent: this node is a cluster of its own. */
+  /** If absent, the node runs standalone. */
   readonly cluster?: NodeCluster
 }
 
@@ -44,16 +44,16 @@ export interface NodeCluster {
   /** The node does not close them. */
   readonly peers: Peers
   readonly timers: ClusterTimers
-  /** Finds the address of a node that is no member. */
+  /** Resolves the address of a node that is not a member. */
   readonly directory?: RingCluster['directory']
   readonly isAlone?: RingCluster['isAlone'] | undefined
   /** Called when the cluster has removed this node: its process may end. */
   readonly onRemoved?: () => void
-  /** For tests; default: the ring that the members gossip. */
+  /** Overrides the gossiped ring in tests. */
   readonly ring?: HandoffRing
 }
 
-/** With the ring that places requests. */
+/** Node options with the ring resolved. */
 export interface OpenedOptions extends Omit<NodeOptions, 'cluster'> {
   readonly cluster: (NodeCluster & { readonly ring: HandoffRing }) | undefined
 }

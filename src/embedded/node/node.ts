@@ -1,11 +1,11 @@
 /**
- * One Riak node: wires the ring, the vnodes, the request machines and the queries together.
+ * A Riak node, assembled from the ring, the vnodes, the get and put FSMs and the coverage queries.
  *
  *     get, put, delete ──▶ quorum/ ──▶ vnode/ ──▶ disk
  *     keys, buckets, index ──▶ query/ ──▶ vnode/
  *     properties, types ──▶ ring/
  *
- * Invariant: the number and the bytes of requests under way are limited; beyond that: `overload`.
+ * The number and total size of in-flight requests are bounded. Excess requests fail with `overload`.
  *
  * Source: basho/riak_kv src/riak_kv_app.erl, riak_client.erl.
  */
@@ -61,10 +61,9 @@ import type { ObjectContent, RiakObject } from '../objects/riak-object.ts'
 
 const deleteModeDefault = 3_000
 const fsmLimitDefault = 50_000
-/** Objects that a node keeps in memory, decoded. */
 const keptCopiesBytesMax = 25_165_824
 
-/** @throws OperationError `BLOG_BAD_REQUEST` where the disk is of another node, ring size or newer program. */
+/** @throws OperationError `BLOG_BAD_REQUEST` if the disk has a different node name or ring size, or a newer format. */
 export async function openRiakNode(options: NodeOptions): Promise<EmbeddedRiakNode> {
   const { disk, name, random, cluster } = options
   const membership = await openRingManager({
@@ -86,7 +85,7 @@ export interface Replica {
   readonly isPrimary: boolean
 }
 
-/** What the listeners ask of a node. */
+/** The node interface used by the protocol listeners. */
 export type RiakNode = Omit<
   EmbeddedRiakNode,
   'bucketTypes' | 'buckets' | 'healing' | 'membership' | 'restore' | 'ring' | 'security' | 'start'
@@ -95,13 +94,13 @@ export type RiakNode = Omit<
     Buckets,
     'props' | 'resetProps' | 'setProps' | 'setTypeProps' | 'typeProps'
   >
-  /** Absent: everybody may do everything. */
+  /** If absent, all requests are allowed. */
   readonly security?: Security
 }
 
 /**
- * Its calls take and return bytes, so that none is lost to a text encoding. They fail with a `RiakError`: an Erlang term in
- * its printed form, exactly as Riak sends it.
+ * Methods take and return bytes, so that no data is lost to a text encoding. They fail with a `RiakError` containing
+ * the printed Erlang term that Riak would send.
  */
 export class EmbeddedRiakNode {
   readonly name: string
@@ -147,7 +146,7 @@ export class EmbeddedRiakNode {
     }
     const stats = new NodeStats(clock)
     this.statistics = stats
-    // Requests of one moment come over several sockets: their writes share a batch, which saves an import 5 % of its CPU time.
+    // Batch the writes from all sockets in one event loop turn. This saves 5% of an import's CPU time.
     const afterTurn = (task: () => void): void => clock.afterTurn(task)
     const backend = new VnodeBackend(disk, log, options.sync, afterTurn)
     this.vnodes = new LocalVnodes({
@@ -220,7 +219,7 @@ export class EmbeddedRiakNode {
     })
   }
 
-  /** Without a `key` the node makes one (base 62). @returns the key, and the object if asked for. */
+  /** Generates a base-62 key if none is given. @returns the key and, if requested, the object. */
   async put(
     of: BucketId,
     key: Uint8Array | undefined,
@@ -233,7 +232,7 @@ export class EmbeddedRiakNode {
     if (isConditional) await checkConditions((how) => this.get(at, at.key, how), vclock, options)
     const object = await this.write(at, { vclock, content }, options)
     const isAsked = options.returnBody === true || options.returnHead === true
-    // Riak writes to such a type without a coordinator, who would know the object: it answers without one.
+    // Riak's write-once path has no coordinator, so it never returns the object.
     if (!isAsked || this.buckets.props(of).get('write_once') === true) {
       return { key: at.key, object: undefined }
     }
@@ -243,10 +242,9 @@ export class EmbeddedRiakNode {
   }
 
   /**
-   * Changes the data type under this key, and creates it where there is none. Never repeat it blindly: an increment
-   * would count twice.
+   * Updates the CRDT at this key, creating it if necessary. It is not safe to retry: an increment would count twice.
    *
-   * @returns the key, and the object as merged from the vnodes that answered.
+   * @returns the key, and the object merged from the vnodes that replied.
    */
   async update(
     of: BucketId,
@@ -261,7 +259,7 @@ export class EmbeddedRiakNode {
     return { key: at.key, object: await this.write(at, { vclock: [], content }, how, op) }
   }
 
-  /** HTTP answers the two outcomes differently, Protocol Buffers does not. */
+  /** HTTP distinguishes the two outcomes; Protocol Buffers does not. */
   async delete(
     of: BucketId,
     key: Uint8Array,
@@ -279,7 +277,7 @@ export class EmbeddedRiakNode {
       },
       reapSoon: (how) => {
         this.options.clock.after(tombstonePauseMs, () => {
-          // Nobody waits for it. If it fails, a later read of all replicas removes the tombstone.
+          // Best effort: if this fails, a later read of all replicas reaps the tombstone.
           if (this.stopping === undefined) this.get(of, key, how).catch(() => undefined)
         })
       },
@@ -287,7 +285,7 @@ export class EmbeddedRiakNode {
     return runDelete(steps, settings, vclock, options)
   }
 
-  /** Batches, each key once; ends early by `return()`. */
+  /** Yields each key once, in batches. Call `return()` to cancel. */
   async *listKeys(of: BucketId, options: ListOptions): AsyncGenerator<readonly Uint8Array[], void> {
     const { timeoutMs = listTimeoutMsDefault } = options
     yield* this.counted('list_fsm', timeoutMs, () => listKeys(this.queries, of, options))
@@ -348,7 +346,7 @@ export class EmbeddedRiakNode {
   }
 
   private async shutDown(): Promise<void> {
-    // Other nodes stop sending requests when they hear this; those already sent are still answered.
+    // Tell other nodes to stop sending requests. In-flight requests still complete.
     await this.options.cluster?.peers.serve(false)
     if (this.underWay() > 0) {
       await new Promise<void>((resolve) => {
@@ -367,7 +365,7 @@ export class EmbeddedRiakNode {
     await this.options.disk.close()
   }
 
-  /** Runs a request with so many bytes, and counts it. @throws RiakError `overload` beyond the limits. */
+  /** Runs a request under admission control and records its statistics. @throws RiakError `overload` */
   private async admitted<T>(fsm: Fsm, bytes: number, run: () => Promise<T>): Promise<T> {
     if (this.stopping !== undefined) throw new RiakError('all_nodes_down')
     const stats = this.statistics
@@ -402,7 +400,10 @@ export class EmbeddedRiakNode {
     await this.write(at, object, { asis: true })
   }
 
-  /** Every put, update and delete. @param given - a whole object, or a client's content with its clock. */
+  /**
+   * The shared path of all puts, updates and deletes. @param input - a complete object, or client content with its
+   * vector clock.
+   */
   private write(
     at: Bkey,
     given: RiakObject | { readonly vclock: Vclock; readonly content: ObjectContent },

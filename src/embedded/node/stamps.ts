@@ -1,9 +1,10 @@
 /**
- * What a node adds to the content of a put: a date, a tag, and a key where the client gave none.
+ * Generates a put's modification time and vtag, and a key if the client gave none.
  *
- * Invariant: a tag is unique to its put, since a node never uses one microsecond twice.
+ * Vtags are unique because a node never uses the same microsecond twice.
  *
- * Source: basho/riak_kv src/riak_object.erl `update_last_modified/1`, riak_kv_util.erl `make_vtag/1`; riak_core_util.erl
+ * Source: basho/riak_kv src/riak_object.erl `update_last_modified/1`, riak_kv_util.erl `make_vtag/1`;
+ * riak_core_util.erl
  * `unique_id_62/0`.
  */
 
@@ -31,7 +32,7 @@ export function makeVtag(node: string, micros: number): string {
   return base62(hash('md5', encodeTerm(term), 'buffer'))
 }
 
-/** A key for a put without one: 160 bits. */
+/** Generates a key from 160 random bits. */
 export function makeKey(random: Uint8Array): Uint8Array {
   return Buffer.from(base62(random))
 }

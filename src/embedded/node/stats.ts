@@ -9,7 +9,7 @@
 import type { Clock } from '../../kernel/ports.ts'
 
 const slots = 60
-/** Eight buckets for each doubling: a percentile is at most 9 % off. */
+/** Eight buckets per power of two, so percentiles are accurate to within 9%. */
 const stepsPerDoubling = 8
 const buckets = 32 * stepsPerDoubling
 
@@ -30,7 +30,7 @@ interface Slot {
   readonly histogram: Uint32Array
 }
 
-/** The values of the last 60 seconds. */
+/** A histogram over a sliding 60-second window. */
 class Sliding {
   private readonly clock: Clock
   private readonly ring: Slot[] = []
@@ -62,7 +62,7 @@ class Sliding {
     return Object.values(this.ring).filter((slot) => slot.second > now - slots)
   }
 
-  /** How many in the last minute. */
+  /** The number of samples in the last minute. */
   count(): number {
     return this.recent().reduce((count, slot) => count + slot.count, 0)
   }
@@ -95,7 +95,7 @@ class Sliding {
   }
 }
 
-/** What is counted or measured, by the beginning of Riak's names for it. */
+/** The prefixes of Riak's statistic names. */
 type Measure =
   | `${'index_fsm' | Fsm}_time`
   | `${Fsm}_rejected`
@@ -109,7 +109,7 @@ type Measure =
 export type Fsm = 'node_get_fsm' | 'node_put_fsm'
 
 export class NodeStats {
-  /** Under way now. Riak calls a job a pipeline. */
+  /** In-flight operations. Riak calls a MapReduce job a pipeline. */
   readonly active: Record<Fsm | 'index_fsm' | 'list_fsm' | 'pipeline', number> = {
     index_fsm: 0,
     list_fsm: 0,

@@ -8,14 +8,14 @@ import { metaKeys } from '../objects/meta-keys.ts'
 const batchRecords = 10_000
 
 /**
- * @param lacksCopies - the node fetches from the others what is deleted. False: they are emptied, too, and the properties of
- *   single buckets go as well.
- * @returns how many records were deleted.
+ * @param needsRepair - whether the node should refetch the data from its peers. Pass false when wiping the entire
+ *   cluster, which also deletes per-bucket properties.
+ * @returns the number of records deleted.
  */
 export async function wipeDisk(disk: Disk, lacksCopies = true): Promise<number> {
   const objects = rangeUnder(Buffer.from('o'))
   const indexEntries = rangeUnder(Buffer.from('i'))
-  // First: a node that starts on a half-emptied disk must know it, too.
+  // Write the marker first, so that an interrupted wipe also triggers repair.
   const mark = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
   if (lacksCopies) await disk.write([mark], { sync: true })
   let count = 0

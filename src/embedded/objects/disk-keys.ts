@@ -21,24 +21,24 @@ export interface Bkey extends BucketId {
   readonly key: Uint8Array
 }
 
-/** `{ ...of, key }` takes ten times as long. */
+/** Ten times faster than an object spread. */
 export function bkeyOf({ type, bucket }: BucketId, key: Uint8Array): Bkey {
   return { type, bucket, key }
 }
 
-/** The same for equal keys, and for no others. */
+/** Returns a string that uniquely identifies the type, bucket and key. */
 export function bkeyName(at: Bkey): string {
   return objectKey(0, at).toString('latin1')
 }
 
-/** Bytes that an escaped string takes, its end included. */
+/** The length of an escaped string, including its terminator. */
 function escapedLength(bytes: Uint8Array): number {
   let length = bytes.length + 2
   for (const byte of bytes) if (byte === 0) length++
   return length
 }
 
-/** @returns the offset behind it. */
+/** @returns the offset after the terminator. */
 function writeEscaped(bytes: Uint8Array, into: Buffer, start: number): number {
   let at = start
   for (const byte of bytes) {
@@ -103,7 +103,7 @@ export function partitionRange(kind: 'o' | 'i', partition: number): DiskRange {
 
 export interface IndexTerm {
   readonly field: Uint8Array
-  /** For `_int` fields as `encodeIntTerm` makes it. */
+  /** Encoded with `encodeIntTerm` for `_int` fields. */
   readonly term: Uint8Array
 }
 

@@ -16,7 +16,7 @@ type Indexes = NonNullable<ObjectContent['indexes']>
 
 const intTermMax = 2n ** BigInt(8 * intTermBytesMax)
 
-/** Reads what Erlang's `list_to_integer` reads. */
+/** Parses an integer like Erlang's `list_to_integer`. */
 export function parseIntTerm(value: Uint8Array): bigint | undefined {
   const text = latin1(value)
   // 2^1008 has 304 digits: a longer text is out of range.
@@ -26,9 +26,9 @@ export function parseIntTerm(value: Uint8Array): bigint | undefined {
 }
 
 /**
- * Brings a client's index entries into their stored form.
+ * Converts a client's index entries to their stored form.
  *
- * @returns the entries, or the error terms of all invalid ones, for the answer of the precommit hook.
+ * @returns the entries, or an error term for each invalid one, as Riak's precommit hook reports them.
  */
 export function normaliseIndexes(
   indexes: Indexes,

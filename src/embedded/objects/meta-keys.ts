@@ -4,7 +4,7 @@
  *     m:node                    format number, node name                        JSON
  *     m:ring                    the ring that this node belongs to              JSON
  *     m:joining                 the ring that it asked to join                  JSON
- *     m:missing                 there while it lacks copies that it should have
+ *     m:missing                 present while the node is missing replicas
  *     m:vnode │ partition:16    vnode id, leased epoch counter                  JSON
  *     m:tree: │ partition:16    hash trees, saved when the node stopped         JSON
  *     m:type: │ name            properties of a bucket type, and their clock    JSON
@@ -21,7 +21,7 @@ import type { DiskRange } from '../../kernel/ports.ts'
 import type { BucketId } from './requests.ts'
 import { KeyReader, rangeUnder } from './disk-keys.ts'
 
-/** What this program writes; a disk with a larger number is refused. */
+/** The current disk format. Disks with a newer format are rejected. */
 export const diskFormat = 2
 
 const typePrefix = Buffer.from('m:type:')
@@ -43,7 +43,7 @@ export const metaKeys = {
   partitionOf: (key: Uint8Array): number => Buffer.from(key).readUInt16BE(key.length - 2),
   type: (name: string): Uint8Array => Buffer.concat([typePrefix, Buffer.from(name)]),
   allTypes: (): DiskRange => rangeUnder(typePrefix),
-  /** `undefined` where the key belongs to a bucket. */
+  /** Returns undefined if this is not a bucket type key. */
   typeName: (key: Uint8Array): string | undefined =>
     startsWith(key, typePrefix)
       ? Buffer.from(key.subarray(typePrefix.length)).toString()
@@ -69,7 +69,7 @@ export const metaKeys = {
     const names: unknown = jsonFrom(key.subarray(securityPrefix.length))
     return Array.isArray(names) ? names.map(String) : []
   },
-  /** Bucket types, properties, users and their rights are shared by all members. */
+  /** Whether the key is cluster metadata, which is replicated to all members. */
   isShared: (key: Uint8Array): boolean =>
     [typePrefix, propsPrefix, securityPrefix].some((prefix) => startsWith(key, prefix)),
 } as const
@@ -82,7 +82,7 @@ function startsWith(key: Uint8Array, prefix: Buffer): boolean {
   return prefix.equals(key.subarray(0, prefix.length))
 }
 
-/** @throws OperationError where a record is damaged: the node must not start with a part of its state. */
+/** @throws OperationError if the record is corrupt, so that the node does not start with partial state. */
 export function parseRecord(value: Uint8Array, what: string): unknown {
   try {
     return jsonFrom(value)

@@ -28,7 +28,7 @@ import { vclockFromTerm, vclockToTerm, dotTerm, dotFromTerm } from './vclock.ts'
 import type { ObjectValue, RiakObject } from './riak-object.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 
-/** Bytes that are no object of version 1. */
+/** Thrown for bytes that are not a valid version 1 object. */
 export class ObjectCodecError extends Error {
   override readonly name = 'ObjectCodecError'
 }
@@ -46,7 +46,7 @@ export function encodeObject({ vclock, values }: RiakObject): Buffer {
     const before = new ByteWriter(5).uint32(value.value.length + 1).uint8(rawTag)
     return [before.done(), value.value, new ByteWriter(4).uint32(metadata.length).done(), metadata]
   })
-  // Exactly as large as it must be: it may stay in memory.
+  // Allocate the exact size, because the buffer may be cached.
   return Buffer.concat([head.done(), ...parts])
 }
 
@@ -84,7 +84,7 @@ export const linkTerm = ({ bucket, key, tag }: Entry<'links'>): Term =>
 export const metaTerm = ({ key, value }: Entry<'userMeta'>): Term => tuple(key, value)
 const indexTerm = ({ field, value }: Entry<'indexes'>): Term => tuple(Buffer.from(field), value)
 
-/** @returns undefined where the bytes are no object. */
+/** @returns undefined if the bytes are not a valid object. */
 export function readableObject(bytes: Uint8Array): RiakObject | undefined {
   try {
     return decodeObject(bytes)
@@ -100,7 +100,7 @@ export function decodeObject(bytes: Uint8Array): RiakObject {
   } catch (cause) {
     if (cause instanceof ObjectCodecError) throw cause
     const isCut = cause instanceof ByteFieldsError
-    const what = isCut ? 'the object ends early' : 'a part of the object is unreadable'
+    const what = isCut ? 'the object is truncated' : 'a part of the object is unreadable'
     throw new ObjectCodecError(what, { cause })
   }
 }
@@ -111,7 +111,7 @@ function readObject(reader: ByteReader): RiakObject {
   }
   const vclock = vclockFromTerm(decodeTerm(reader.block()))
   const count = reader.uint32()
-  if (count === 0) throw new ObjectCodecError('an object without a value')
+  if (count === 0) throw new ObjectCodecError('the object has no values')
   const values: ObjectValue[] = []
   for (let n = 0; n < count; n++) values.push(readValue(reader))
   if (reader.left() > 0) throw new ObjectCodecError('bytes after the object')
@@ -120,14 +120,14 @@ function readObject(reader: ByteReader): RiakObject {
 
 function readValue(reader: ByteReader): ObjectValue {
   const tagged = reader.block()
-  if (tagged[0] !== rawTag) throw new ObjectCodecError('a value that is not a binary')
+  if (tagged[0] !== rawTag) throw new ObjectCodecError('the value is not a binary')
   const meta = new ByteReader(reader.block())
   const seconds = meta.uint32() * 1_000_000 + meta.uint32()
   const micros = meta.uint32()
   const vtag = meta.latin1(meta.uint8())
   const isTombstone = meta.uint8() === 1
   const lastModified = { seconds, micros }
-  // One object from the start: to copy it at the end takes longer than to read it.
+  // Fill in one mutable object: copying it at the end would cost more than the parsing.
   const value: Mutable = {
     value: tagged.subarray(1),
     isTombstone,

@@ -1,7 +1,5 @@
 /**
- * Types of requests and their outcomes, and the error that Riak answers with.
- *
- * Everything below the node's own interface (`node/node.ts`) uses them.
+ * Request options, results and errors, shared by all layers below `node/node.ts`.
  *
  * Source: basho/riak_kv src/riak_client.erl, riak_object.erl.
  */
@@ -34,7 +32,7 @@ type Options<Name extends string, Value> = { readonly [N in Name]?: Value | unde
 /** Options of requests that list keys or buckets. */
 export type ListOptions = Options<'timeoutMs', number>
 
-/** What gets, puts and deletes all take. */
+/** Options common to get, put and delete. */
 export type ReplicaOptions = Options<'timeoutMs' | 'nVal', number> &
   Options<'sloppyQuorum', boolean>
 
@@ -47,7 +45,7 @@ export interface NodePutOptions
     ReplicaOptions,
     Options<'w' | 'dw' | 'pw' | 'nodeConfirms', QuorumWord>,
     Options<'returnBody' | 'returnHead' | 'ifNotModified' | 'ifNoneMatch' | 'asis', boolean> {
-  /** Stores a tombstone: `deleted` of a content, which replication between clusters sends. */
+  /** Stores a tombstone. This is the content's `deleted` field, which inter-cluster replication sets. */
   readonly isDeleted?: boolean | undefined
   /** The client's context; the node decodes it. As in Riak, undecodable bytes are an internal error. */
   readonly vclock?: Uint8Array | undefined
@@ -84,7 +82,7 @@ export type NodeGetResult =
   | { readonly kind: 'deleted'; readonly object: RiakObject }
   | { readonly kind: 'notfound' }
 
-/** For a `catch`: a request that failed has no result; any other error is a fault, and thrown on. */
+/** A `catch` handler that turns a `RiakError` into undefined and rethrows anything else. */
 export function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof RiakError)) throw error
   return undefined

@@ -92,7 +92,7 @@ function compareValues(a: ObjectValue, b: ObjectValue): number {
   return Number(a.isTombstone) - Number(b.isTombstone)
 }
 
-/** Each put gets its own tag and date from the server: equal stamps and bytes are one value. */
+/** Every put has a unique vtag and timestamp, so siblings that compare equal come from the same write. */
 function isSameValue(a: ObjectValue, b: ObjectValue): boolean {
   return compareValues(a, b) === 0
 }
@@ -130,7 +130,7 @@ function mergeValues(a: RiakObject, b: RiakObject, dvvEnabled: boolean): readonl
     ...a.values.filter((value) => survives(value, b)),
     ...b.values.filter((value) => survives(value, a)),
   ]
-  // Each side may claim to have overwritten the other's values: then all stay (riak_kv #1707).
+  // If each side appears to have overwritten the other's siblings, keep them all (riak_kv #1707).
   return distinct(mergeDataValues(living.length > 0 ? living : all))
 }
 
@@ -168,7 +168,7 @@ export function equalObjects(a: RiakObject, b: RiakObject): boolean {
   return a === b || (equalVclocks(a.vclock, b.vclock) && hasSameValues(a, b))
 }
 
-/** The newest date; among equal dates a live value before a tombstone, then the order of siblings. */
+/** Returns the most recent sibling. Ties prefer a live value to a tombstone, then follow sibling order. */
 function newest(values: readonly ObjectValue[]): ObjectValue {
   const [first, ...rest] = values
   assert(first !== undefined, 'an object has a value')
@@ -187,10 +187,10 @@ export function enforceAllowMult(object: RiakObject, allowMult: boolean): RiakOb
   return { vclock: object.vclock, values: [newest(object.values)] }
 }
 
-/** Merges the replicas' objects for the answer to a client. At least one. */
+/** Merges one or more replicas into the object returned to the client. */
 export function reconcile(objects: readonly RiakObject[], rules: MergeRules): RiakObject {
   const [first] = objects
-  // Replicas with equal bytes are read as one object: most reads end here.
+  // Fast path: identical replicas are decoded to the same instance.
   if (first !== undefined && objects.every((object) => object === first)) {
     return enforceAllowMult(first, rules.allowMult)
   }
@@ -241,11 +241,11 @@ export function coordinatedPut(
 }
 
 /**
- * The object that the coordinating vnode stores for a change of a data type: the merged object, with the data
- * type changed. It is never overwritten.
+ * Returns the object that the coordinating vnode stores for a CRDT update. The stored value is merged, never
+ * overwritten.
  *
- * @param incoming - with an empty clock and an empty value of the data type, which begins it where there is none.
- * @throws {NotPresentError} where something to remove is absent and the client gave no context.
+ * @param incoming - an empty vector clock and an empty CRDT, which is the initial value for a new key.
+ * @throws {NotPresentError} if a missing element is removed without a context.
  */
 export function coordinatedUpdate(
   stored: RiakObject | undefined,

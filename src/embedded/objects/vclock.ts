@@ -1,11 +1,10 @@
 /**
- * Vector clocks in Riak's form, for clients and for the disk. Pure: the time is handed in.
+ * Vector clocks in Riak's wire and disk format.
  *
  *     [ {actor, {counter, timestamp}}, … ]     as an external term, deflated for clients
  *
- * Invariants: a `Vclock` is sorted by actor, one entry an actor; counters never go back in a merge.
- * Timestamps do not count for causality; only pruning uses them.
- * Not here: how actor ids are made (`vnode/actor.ts`).
+ * Invariants: a `Vclock` has one entry per actor, sorted by actor; a merge never decreases a counter. Timestamps are
+ * used only for pruning. `vnode/actor.ts` assigns actor IDs.
  *
  * Source: basho/riak_core src/vclock.erl; Lamport 1978, Fidge 1988, Mattern 1989.
  */
@@ -33,7 +32,7 @@ export interface Dot {
   readonly timestamp: number
 }
 
-/** At most one entry an actor, ascending by actor. */
+/** At most one entry per actor, sorted by actor. */
 export type Vclock = readonly Dot[]
 
 /** Seconds from the year 0 to 1970: Erlang's calendar counts from there. */
@@ -43,7 +42,7 @@ export function gregorianSeconds(clock: Clock): number {
   return Math.floor(clock.nowMs() / 1_000) + gregorianEpochSeconds
 }
 
-/** Bytes that are no clock: `data_error` from zlib in Riak, `badarg` from the reader of terms. */
+/** An invalid vector clock. As in Riak, the message is `data_error` (zlib) or `badarg` (term decoding). */
 export class VclockError extends Error {
   override readonly name = 'VclockError'
 }
@@ -147,7 +146,7 @@ export function vclockToTerm(clock: Vclock): Term {
   return clock.map(dotTerm)
 }
 
-/** @throws {VclockError} where the term is no clock. */
+/** @throws {VclockError} if the term is not a vector clock. */
 export function vclockFromTerm(term: Term): Vclock {
   if (!isList(term)) throw new VclockError('badarg')
   return oneByActor(term.map(dotFromTerm), later)
@@ -162,10 +161,10 @@ export function dotFromTerm(term: Term): Dot {
   return { actor, counter, timestamp }
 }
 
-/** An object that stays in memory is sent many times. */
+/** Caches encodings, because a cached object's clock is sent many times. */
 const encoded = new WeakMap<Vclock, Uint8Array>()
 
-/** @returns the form for clients, which return it unread: raw deflate of the term. It must not be changed. */
+/** @returns the opaque client form, a raw deflate of the term. The buffer is shared and must not be modified. */
 export function encodeVclock(clock: Vclock): Uint8Array {
   const known = encoded.get(clock)
   if (known !== undefined) return known
@@ -180,7 +179,7 @@ export function decodeVclock(bytes: Uint8Array): Vclock {
   if (raw !== undefined) return vclockFromTerm(raw)
   let inflated: Uint8Array
   try {
-    // Small inputs can inflate without end.
+    // Bound the output to guard against decompression bombs.
     inflated = inflateRawSync(bytes, { maxOutputLength: limits.objectBytesMax })
   } catch {
     throw new VclockError('data_error')
@@ -221,13 +220,13 @@ function reverseBits(value: number, count: number): number {
   return reversed
 }
 
-/** Per byte its code, bits already in sending order. */
+/** The Huffman code of each byte, bit-reversed for output. */
 const codes = Uint16Array.from({ length: 256 }, (_, byte) =>
   byte < 144 ? reverseBits(0x30 + byte, 8) : reverseBits(0x190 + byte - 144, 9),
 )
 
 function deflateLiterals(bytes: Uint8Array): Uint8Array {
-  // 3 bits of header, at most 9 a byte, 7 at the end.
+  // A 3-bit header, at most 9 bits per byte, and a 7-bit end marker.
   const out = new Uint8Array(Math.ceil((10 + bytes.length * 9) / 8))
   let held = 0b011
   let heldBits = 3

@@ -1,12 +1,11 @@
 /**
- * One connection between two nodes: the handshake, frames in batches, and ticks that show that a node lives.
+ * A connection between two nodes: handshake, batched frames and heartbeats (ticks).
  *
  *     connection ──▶ challenge, hello, welcome ──▶ linked ──frames both ways──▶ closed
- *                          └ wrong cookie, other version, cut off: closed without an answer
+ *                          └ wrong cookie or version, or partitioned: closed without a reply
  *
- * Invariants: before the end of the handshake nothing else is read or kept; frames arrive in the order of
- * `send`; a peer that sends nothing for `tickMs` counts as down.
- * Not here: which nodes are linked, and the messages (`peers.ts`).
+ * Invariants: no other message is processed before the handshake completes; frames arrive in order; a peer that sends
+ * nothing for `tickMs` is considered down. `peers.ts` manages the links and their messages.
  *
  * Source: Erlang/OTP kernel src/net_kernel.erl (ticks), dist_util.erl (handshake).
  */
@@ -17,11 +16,10 @@ import { equalBytes, noBytes } from '../../kernel/bytes.ts'
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 
-/** The largest message: an object of the largest size, and some fields. */
+/** Large enough for a maximum-size object plus its envelope. */
 const peerFrameBytesMax = 67_108_864
-/** Messages that wait to be sent to one node; beyond this the node counts as gone. */
+/** Send buffer limit. The link is closed if it is exceeded. */
 const peerWaitingBytesMax = 268_435_456
-/** Time for the handshake of three messages. */
 const peerGreetingMsMax = 5_000
 
 export const linkCodes = { challenge: 1, introduction: 2, tick: 3, call: 4, answer: 5 } as const
@@ -32,17 +30,17 @@ export interface LinkOwner {
   readonly cookie: Uint8Array
   readonly clock: Clock
   readonly tickMs: number
-  /** Delays each frame by so much, in both directions. */
+  /** Injected latency per frame, in both directions. */
   readonly lagMs: number
-  /** The laboratory has cut the connection to this node. */
+  /** Whether an injected network partition blocks this node. */
   isCut(node: string): boolean
   onLinked(link: PeerLink, node: string): void
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void
-  /** @param why - undefined where either side closed it in order. */
+  /** @param reason - undefined for a clean close by either side. */
   onClosed(link: PeerLink, why: string | undefined): void
 }
 
-/** So many ticks are sent within `tickMs`. */
+/** The number of heartbeats sent per `tickMs`. */
 const ticksPerSilence = 4
 const handshakeBytesMax = 4_096
 
@@ -62,7 +60,7 @@ export class PeerLink {
   #isClosed = false
   #heardMs: number
   #ticking: Timer
-  /** With a lag: when the last delayed incoming frame is due. */
+  /** When the last frame delayed by injected latency is due. */
   #lastDueMs = 0
 
   /** @param nonce - fresh random bytes. */
@@ -73,7 +71,7 @@ export class PeerLink {
     this.#nonce = nonce
     this.#heardMs = owner.clock.monotonicMs()
     this.#ticking = owner.clock.after(peerGreetingMsMax, () => {
-      this.close('did not introduce itself')
+      this.close('handshake timed out')
     })
     connection.onClose(() => this.close())
     connection.onDrain(() => {
@@ -100,7 +98,7 @@ export class PeerLink {
     this.close()
   }
 
-  /** Closes at once; unsent frames are lost. Idempotent. */
+  /** Closes immediately and discards unsent frames. Idempotent. */
   close(why?: string): void {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -118,7 +116,7 @@ export class PeerLink {
     this.#waiting.push(head, body)
     this.#waitingBytes += 5 + body.length
     if (this.#waitingBytes > peerWaitingBytesMax) {
-      this.close('takes messages too slowly')
+      this.close('send buffer limit exceeded')
       return
     }
     if (this.#isFlushAsked || this.#isFull) return
@@ -146,12 +144,13 @@ export class PeerLink {
       const event = this.#decoder.next()
       if (event.kind === 'more') {
         const isKnown = this.node !== undefined
-        // Checked last: the first messages may arrive in one piece with the handshake.
-        if (!isKnown && this.#decoder.heldBytes > handshakeBytesMax) this.close('says too much')
+        // Checked last, because the first messages may arrive in the same chunk as the handshake.
+        if (!isKnown && this.#decoder.heldBytes > handshakeBytesMax)
+          this.close('handshake too large')
         return
       }
       if (event.kind !== 'frame') {
-        this.close('sent what is no message')
+        this.close('invalid frame')
         return
       }
       const { code, body } = event
@@ -167,7 +166,7 @@ export class PeerLink {
       if (this.node === undefined) this.#greet(code, body)
       else this.#owner.onFrame(this, this.node, code, body)
     } catch (error) {
-      this.close(`sent nonsense: ${String(error)}`)
+      this.close(`invalid message: ${String(error)}`)
     }
   }
 
@@ -176,7 +175,7 @@ export class PeerLink {
     if (this.#side === 'caller' && code === linkCodes.challenge && this.#challenge === noBytes) {
       const challenge = readChallenge(body)
       if (challenge === undefined) {
-        this.close('is of another version')
+        this.close('protocol version mismatch')
         return
       }
       this.#challenge = challenge
@@ -191,8 +190,8 @@ export class PeerLink {
         : undefined
     const isKnown =
       this.#side === 'listener' || equalBytes(greeting?.nonce ?? noBytes, this.#challenge)
-    if (greeting === undefined || !isKnown) this.close('has another cookie')
-    else if (greeting.name === self) this.close('has the name of this node')
+    if (greeting === undefined || !isKnown) this.close('cookie mismatch')
+    else if (greeting.name === self) this.close('duplicate node name')
     else if (this.#owner.isCut(greeting.name)) this.close()
     else this.#linked(greeting.name, greeting.nonce)
   }
@@ -209,7 +208,7 @@ export class PeerLink {
     this.#owner.onLinked(this, node)
   }
 
-  /** In order, even after the lag was reduced. */
+  /** Delays a task, preserving order even if the latency has since been reduced. */
   #later(dueMs: number, task: () => void): void {
     const { clock } = this.#owner
     const atMs = Math.max(dueMs, this.#lastDueMs)
@@ -224,7 +223,7 @@ export class PeerLink {
     const { clock, tickMs } = this.#owner
     return clock.after(tickMs / ticksPerSilence, () => {
       if (clock.monotonicMs() - this.#heardMs >= tickMs) {
-        this.close('is silent')
+        this.close('heartbeat timed out')
         return
       }
       this.send(linkCodes.tick, noBytes)
@@ -246,13 +245,12 @@ export class PeerLink {
  * Source: Erlang/OTP "Distribution Protocol", §13.2 (challenge and digest); RFC 2104.
  */
 
-/** Nodes of another version are refused: their messages mean something else. */
+/** Peers with a different protocol version are rejected. */
 const protocolVersion = 2
 export const nonceBytes = 32
 
 export type Side = 'caller' | 'listener'
 
-/** @param theirs - the other side's nonce; @param own - this side's. */
 function macOf(
   cookie: Uint8Array,
   side: Side,
@@ -272,7 +270,7 @@ export function writeChallenge(nonce: Uint8Array): Uint8Array {
   return new ByteWriter().uint8(protocolVersion).block(nonce).done()
 }
 
-/** @returns undefined where the body is no challenge, or one of another version. */
+/** @returns undefined if the challenge is invalid or has a different protocol version. */
 export function readChallenge(body: Uint8Array): Uint8Array | undefined {
   const reader = new ByteReader(body)
   if (reader.uint8() !== protocolVersion) return undefined
@@ -285,7 +283,7 @@ export interface Introduction {
   readonly name: string
 }
 
-/** `hello` and `welcome` have one form: the sender's nonce and name, and the proof. */
+/** Encodes a `hello` or `welcome`: the sender's nonce, name and MAC. */
 export function writeIntroduction(
   cookie: Uint8Array,
   side: Side,
@@ -296,7 +294,7 @@ export function writeIntroduction(
   return new ByteWriter().block(nonce).text(name).block(mac).done()
 }
 
-/** @returns undefined where the proof is wrong. */
+/** @returns undefined if the MAC is invalid. */
 export function readIntroduction(
   cookie: Uint8Array,
   side: Side,

@@ -1,18 +1,17 @@
 /**
- * Messages between the nodes of a cluster, with the guarantees of Erlang's distribution: they arrive in order, or
- * are lost with the link.
+ * Messaging between cluster nodes, with the guarantees of Erlang distribution: messages arrive in order, or are lost
+ * when the link closes.
  *
- *     send ───▶ the other node's `answer`         nobody waits
- *     call ───▶ the other node's `answer` ──▶     one reply, or an error
+ *     send ───▶ remote handler         fire and forget
+ *     call ───▶ remote handler ──▶     one reply, or an error
  *
  *     setMembers ──▶ connect to each that has no link, repeatedly ──▶ link ─┐
  *     listener ──▶ nodes that know the cookie ──────────────────────────────┴▶ up ──▶ send, call
  *
- * Messages are values, copied as `node:v8` copies them: bytes, maps and large integers stay what they are.
+ * Messages are serialised with `node:v8`, which preserves bytes, maps and bigints.
  *
- * Invariants: messages come only from nodes that know the cluster's cookie; a node is up exactly while there is a link to
- * it, whichever side opened it; a call ends once: by its answer, its timeout, or the end of its link.
- * Not here: bytes and ticks (`peer-link.ts`), the content of messages.
+ * Invariants: only nodes that know the cluster's cookie can send messages; a node is up while at least one link to it
+ * is open; a call settles exactly once, on reply, timeout or disconnect. See `peer-link.ts` for framing and heartbeats.
  *
  * Source: Erlang/OTP kernel, net_kernel(3), "Distribution Protocol" and gen_server.erl `call/3`.
  */
@@ -32,9 +31,8 @@ import type {
 import { Listeners } from '../../kernel/async.ts'
 import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
 
-/** Connections from other nodes. */
+/** Inbound connections beyond this limit are closed. */
 const peerConnectionsMax = 256
-/** Time to open a connection to another node. */
 const peerConnectMsMax = 5_000
 
 export interface PeerAddress {
@@ -42,12 +40,12 @@ export interface PeerAddress {
   readonly port: number
 }
 
-/** What one node asks of another. */
+/** A remote procedure that nodes call on each other. */
 export interface Service<Request, Reply = void> {
   readonly name: string
-  /** A request that does not fit it is refused. */
+  /** Requests that fail this schema are rejected. */
   readonly request: z.ZodType<Request>
-  /** Only names the type: a reply comes from the same program. */
+  /** Used only for its type. Replies come from the same code and are not validated. */
   readonly reply?: z.ZodType<Reply>
 }
 
@@ -83,14 +81,14 @@ export interface PeerCodec {
 export interface PeerOptions {
   /** The node's name. */
   readonly self: string
-  /** Known to the nodes of the cluster, and to nobody else. */
+  /** The cluster's shared secret. */
   readonly cookie: Uint8Array
   readonly network: PeerNetwork
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
   readonly host: string
-  /** 0: any free one. */
+  /** 0 picks a free port. */
   readonly port: number
   /** `ClusterTimers.tickMs` and `.redialMs`. */
   readonly timers: { readonly tickMs: number; readonly redialMs: number }
@@ -110,15 +108,15 @@ const serveService = service(
   'peers.serve',
   z.object({ isServing: z.boolean(), isPartial: z.boolean() }),
 )
-/** A node that does not answer in this time will soon count as down. */
+/** A node that does not reply within this time will soon be considered down anyway. */
 const serveMsMax = 2_000
 
-/** The id of a message whose sender does not wait. */
+/** The ID of messages that expect no reply. */
 const unanswered = 0
-/** The first attempt to reach a member follows at once, later ones after longer and longer waits. */
+/** Reconnects use linear backoff, from no delay up to `redialMs` in this many steps. */
 const redialSteps = 10
 
-/** @throws OperationError `BLOG_UNAVAILABLE` where the port is taken. */
+/** @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
 export async function openPeers(options: PeerOptions): Promise<Peers> {
   const hub = new Peers(options)
   await hub.listen()
@@ -137,12 +135,12 @@ export class Peers implements LinkOwner {
   #isClosed = false
   #known: ReadonlyMap<string, PeerAddress> = new Map()
   #cutNodes: ReadonlySet<string> = new Set()
-  /** All links, also those in their handshake. */
+  /** All links, including those still in the handshake. */
   readonly #open = new Set<PeerLink>()
   readonly #linked = new Map<string, PeerLink[]>()
   readonly #serving = new Set<string>()
   #isServing = false
-  /** Nodes that lack copies. */
+  /** Nodes that are missing replicas. */
   readonly #partial = new Set<string>()
   #isPartial = false
   readonly #redials = new Map<string, Timer>()
@@ -187,7 +185,7 @@ export class Peers implements LinkOwner {
   setMembers(nodes: ReadonlyMap<string, PeerAddress>): void {
     const before = this.#known
     this.#known = new Map([...nodes].filter(([node]) => node !== this.self))
-    // Only members that were removed: a node that never was one may be asking to join.
+    // Disconnect only removed members. A node that was never a member may be trying to join.
     for (const node of before.keys()) {
       if (this.#known.has(node)) continue
       for (const link of [...(this.#linked.get(node) ?? [])]) link.close()
@@ -199,38 +197,38 @@ export class Peers implements LinkOwner {
     }
   }
 
-  /** Whether there is a link to the node. This node itself: always. */
+  /** Whether there is a link to the node. Always true for this node. */
   isUp(node: string): boolean {
     return node === this.self || this.#linked.has(node)
   }
 
-  /** Whether the node's vnodes take requests: it is up and has said so. This node itself: always. */
+  /** Whether the node is up and has announced that it accepts requests. Always true for this node. */
   isServing(node: string): boolean {
     return node === this.self || (this.#serving.has(node) && this.isUp(node))
   }
 
-  /** Whether index queries may ask the node: it serves, and has said that it has its copies. */
+  /** Whether the node can take part in coverage queries: it is serving and has all its replicas. */
   isCovering(node: string): boolean {
     const isPartial = node === this.self ? this.#isPartial : this.#partial.has(node)
     return this.isServing(node) && !isPartial
   }
 
-  /** Tells the others whether index queries may ask this node. Default: yes. */
+  /** Announces whether this node takes part in coverage queries. It does by default. */
   cover(isCovering: boolean): void {
     if (this.#isPartial === !isCovering) return
     this.#isPartial = !isCovering
     for (const [node, links] of this.#linked) void this.#tellServing(node, links)
   }
 
-  /** Tells the others whether this node takes requests. @returns when each has answered, or is down. */
+  /** Announces whether this node accepts requests. Resolves when every peer has replied or failed. */
   async serve(isServing: boolean): Promise<void> {
     this.#isServing = isServing
     await Promise.all([...this.#linked].map(([node, links]) => this.#tellServing(node, links)))
   }
 
   /**
-   * Tells it on every link, since messages on one do not wait for those on another. Nodes that are no members are
-   * told "no", even if their own ring has this node (riak_core_node_watcher tells its own ring).
+   * Sends the status on every link, because messages are not ordered across links. Non-members are told that this node
+   * is not serving, even if their ring includes it, as in riak_core_node_watcher.
    */
   async #tellServing(node: string, links: readonly PeerLink[]): Promise<void> {
     const isServing = this.#isServing && this.#known.has(node)
@@ -239,14 +237,14 @@ export class Peers implements LinkOwner {
     await Promise.allSettled(told)
   }
 
-  /** @returns false where there is no link: the message is lost, as in Erlang. */
+  /** @returns false if there is no link. The message is then dropped, as in Erlang. */
   send<Request>(to: string, { name }: Service<Request>, request: NoInfer<Request>): boolean {
     const link = this.#linked.get(to)?.[0]
     link?.send(linkCodes.call, this.#codec.serialize([unanswered, name, request]))
     return link !== undefined
   }
 
-  /** The caller gets the message of an error. */
+  /** Registers the handler for a service. If it throws, the caller receives the error message. */
   answer<Request, Reply>(
     service: Service<Request, Reply>,
     on: (from: string, request: Request) => NoInfer<Reply> | Promise<NoInfer<Reply>>,
@@ -288,7 +286,7 @@ export class Peers implements LinkOwner {
     }
   }
 
-  /** For the laboratory: closes the links to these nodes and opens none until `heal`. */
+  /** Fault injection: partitions this node from the given nodes until `heal`. */
   cut(nodes: readonly string[]): void {
     this.#cutNodes = new Set([...this.#cutNodes, ...nodes])
     for (const node of nodes) for (const link of [...(this.#linked.get(node) ?? [])]) link.close()
@@ -300,12 +298,12 @@ export class Peers implements LinkOwner {
     for (const node of this.#known.keys()) this.#dialSoon(node, 0)
   }
 
-  /** For the laboratory: delays every message to and from this node. */
+  /** Fault injection: delays every message to and from this node. */
   lag(ms: number): void {
     this.lagMs = ms
   }
 
-  /** The faults that the laboratory has set. */
+  /** Returns the currently injected faults. */
   faults(): { readonly cut: readonly string[]; readonly lagMs: number } {
     return { cut: [...this.#cutNodes].toSorted(), lagMs: this.lagMs }
   }
@@ -359,7 +357,7 @@ export class Peers implements LinkOwner {
     }
     const { node } = link
     if (why !== undefined) {
-      this.#options.log.write('warn', 'a link between nodes was closed', { node, why })
+      this.#options.log.write('warn', 'peer link closed', { node, why })
     }
     if (node === undefined) return
     const left = (this.#linked.get(node) ?? []).filter((other) => other !== link)
@@ -430,7 +428,7 @@ export class Peers implements LinkOwner {
     })
   }
 
-  /** Removes a call that is over, so that it ends only once. */
+  /** Removes a pending call, so that it settles only once. */
   #end(id: number): Question | undefined {
     const question = this.#questions.get(id)
     question?.timer.cancel()
@@ -439,15 +437,15 @@ export class Peers implements LinkOwner {
   }
 
   async #answerTo(from: string, service: string, request: unknown): Promise<unknown> {
-    const answer = this.#answerers.get(service)
-    if (answer === undefined) throw new PeerError(this.self, `undef ${service}`)
+    const handler = this.#answerers.get(service)
+    if (handler === undefined) throw new PeerError(this.self, `undef ${service}`)
     try {
-      return await answer(from, request)
+      return await handler(from, request)
     } catch (error) {
       if (error instanceof PeerError || error instanceof StoreError) {
         throw new PeerError(this.self, error.message)
       }
-      this.#options.log.write('error', 'a question of another node failed', { service, error })
+      this.#options.log.write('error', 'request from a peer failed', { service, error })
       throw new PeerError(this.self, error instanceof Error ? error.message : String(error))
     }
   }

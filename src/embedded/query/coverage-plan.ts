@@ -20,7 +20,7 @@ export interface CoveredVnode {
 
 export type CoveragePlan = readonly CoveredVnode[] | undefined
 
-/** Plans by N and the nodes that are up: every query needs one, and making it takes as long as the query. */
+/** Caches plans by N and the set of live nodes, since computing one takes as long as a query. */
 const knownPlans = new WeakMap<Ring, Map<string, CoveragePlan>>()
 const plansMax = 100
 

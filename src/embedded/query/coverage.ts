@@ -1,10 +1,10 @@
 /**
- * Reading a whole bucket: each vnode of a coverage plan in its own order, each key from one vnode only.
+ * Coverage queries: lists keys and buckets by folding over the vnodes of a coverage plan.
  *
  *     plan ──▶ fold of vnode ──▶ is the key's first primary this vnode's? ──▶ batch ──▶ client
  *
- * Invariants: every key once, also after the bucket's N was changed on live data; at most one batch is read
- * ahead of the consumer.
+ * Invariants: each key is returned once, even after the bucket's N has changed; at most one batch is read ahead of the
+ * consumer.
  *
  * Source: basho/riak_kv src/riak_kv_keys_fsm.erl, riak_kv_buckets_fsm.erl, riak_kv_coverage_filter.erl.
  */
@@ -23,11 +23,11 @@ export interface QueryMachinery {
   readonly cluster: Cluster
   readonly folds: VnodeFolds
   readonly clock: Clock
-  /** Whether a node is up and has all its copies. Default: every node that is up. */
+  /** Whether a node is up and has all its replicas. Defaults to `cluster.isUp`. */
   readonly isCovering?: IsUp | undefined
 }
 
-/** Keys in a batch: some kilobytes. */
+/** Keys per batch, which comes to a few kilobytes. */
 export const batchSize = 100
 
 /** Riak's default for listings, 5 minutes. */
@@ -38,7 +38,7 @@ export class Deadline {
   private readonly clock: Clock
   private readonly endsAtMs: number
 
-  /** @param timeoutMs - 0 or absent: never. */
+  /** @param timeoutMs - 0 or undefined disables the timeout. */
   constructor(clock: Clock, timeoutMs: number | undefined) {
     this.clock = clock
     this.endsAtMs =
@@ -51,14 +51,16 @@ export class Deadline {
   }
 }
 
-/** Passes the batches on, and ends in time. @param timeoutMs - 0 or absent: never. @throws RiakError `timeout`. */
+/**
+ * Applies an overall timeout to a stream. @param timeoutMs - 0 or undefined disables it. @throws RiakError `timeout`.
+ */
 export async function* endedInTime<T, R>(
   clock: Clock,
   timeoutMs: number | undefined,
   batches: AsyncGenerator<T, R, undefined>,
 ): AsyncGenerator<T, R, undefined> {
   if (timeoutMs === undefined || timeoutMs === 0) return yield* batches
-  // Set anew for each batch: a race with one long promise would keep every batch in memory until its end.
+  // Replaced for each batch. Racing against one long-lived promise would retain every batch until it settled.
   let giveUp = (): void => undefined
   let isLate = false
   const timer = clock.after(timeoutMs, () => {
@@ -84,14 +86,14 @@ export async function* endedInTime<T, R>(
   }
 }
 
-/** @throws RiakError where the type is unknown. */
+/** @throws RiakError if the bucket type is unknown. */
 export function settingsFor(machinery: QueryMachinery, of: BucketId): BucketSettings {
   const settings = machinery.cluster.buckets.settings(of)
   if (settings === undefined) throw noSuchType(of.type)
   return settings
 }
 
-/** @throws RiakError where no node that has all its copies holds some partition. */
+/** @throws RiakError if the available nodes do not cover every partition. */
 export function coverageFor(machinery: QueryMachinery, n: number): readonly CoveredVnode[] {
   const { ring, isUp } = machinery.cluster
   const { isCovering = isUp } = machinery
@@ -111,7 +113,7 @@ export function isCovered(
   return (key) => covered.firsts.has(firstPrimary(hashKey(of, key, settings.keyFun), size))
 }
 
-/** Every key of a bucket, once, in no order. Includes tombstones that are not removed yet. */
+/** Lists each key in a bucket once, unordered. Includes tombstones that have not been reaped. */
 export async function* listKeys(
   machinery: QueryMachinery,
   of: BucketId,
@@ -133,7 +135,7 @@ export async function* listKeys(
   }
 }
 
-/** No batch is empty. */
+/** Groups items into non-empty batches. */
 export async function* inBatches<T>(
   items: AsyncIterable<T>,
   size: number,
@@ -149,7 +151,7 @@ export async function* inBatches<T>(
   if (batch.length > 0) yield batch
 }
 
-/** Every bucket of a type that holds a key, once. Asks all live vnodes: no bucket is missed, whatever its N. */
+/** Lists each non-empty bucket of a type once. It queries all live vnodes, because buckets may differ in N. */
 export async function* listBuckets(
   machinery: QueryMachinery,
   type: Uint8Array,

@@ -42,12 +42,12 @@ import {
 import type { CoveredVnode } from './coverage-plan.ts'
 import { InvalidQueryError, termFilter, type TermFilter } from './term-filter.ts'
 
-/** A continuation that no node made: an internal error in Riak. */
+/** An invalid continuation, which Riak reports as an internal error. */
 export class ContinuationError extends Error {
   override readonly name = 'ContinuationError'
 }
 
-/** So often a query checks its deadline, even if nothing matches. */
+/** The deadline is checked at this interval even if nothing matches. */
 const entriesBetweenChecks = 200
 
 type Kind = 'key' | 'bucket' | 'bin' | 'int'
@@ -60,7 +60,7 @@ interface Plan {
   readonly from: Uint8Array
   readonly to: Uint8Array
   readonly after: FoldedTerm | undefined
-  /** undefined: every term is wanted. */
+  /** Undefined if the query has no term filter. */
   readonly accepts: TermFilter | undefined
 }
 
@@ -116,7 +116,7 @@ function readContinuation(
   const text = latin1(continuation)
   const bytes = Buffer.from(text, 'base64')
   try {
-    if (bytes.toString('base64') !== text) throw new TermError('no base64')
+    if (bytes.toString('base64') !== text) throw new TermError('invalid base64')
     const last = decodeTerm(bytes)
     if (last instanceof Uint8Array) return { term: storedTerm(kind, exact, exact), key: last }
     const [term, key] = elementsOf(last)
@@ -160,7 +160,7 @@ async function* matches(
   }
 }
 
-/** In batches: starting the pattern costs more than testing a term. */
+/** Filters in batches, because starting a time-limited match costs more than testing one term. */
 async function* accepted(
   found: AsyncIterable<FoldedTerm>,
   accepts: TermFilter,
@@ -187,7 +187,7 @@ function toResult(plan: Plan, returnTerms: boolean, entry: FoldedTerm): NodeInde
   return { term, key: entry.key }
 }
 
-/** @returns the continuation, where the page is full. */
+/** @returns a continuation if the page is full. */
 export async function* runIndexQuery(
   machinery: QueryMachinery,
   query: NodeIndexQuery,
@@ -256,7 +256,7 @@ export async function* mergeSorted<T>(
   }
 }
 
-/** Only the last one has a continuation, where the page is full. */
+/** Only the last batch of a full page has a continuation. */
 export interface IndexBatch {
   readonly results: readonly NodeIndexResult[]
   readonly continuation?: Uint8Array

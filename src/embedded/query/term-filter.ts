@@ -1,11 +1,10 @@
 /**
  * `term_regex`: runs a client's pattern within a time limit, so that it cannot block the node.
  *
- * `node:vm` stops a pattern in the middle of its backtracking; the clock adds up the time of the whole query.
+ * `node:vm` can interrupt catastrophic backtracking. One batch runs for at most `turnMsMax`, and a query spends at most
+ * `queryMsMax` matching in total.
  *
- * Invariants: one turn of the event loop ends after `turnMsMax`, whatever the pattern and terms are; a
- * query spends at most `queryMsMax` in its pattern.
- * Not here: PCRE. Patterns are JavaScript's, on bytes, as `re` without `unicode` is.
+ * Patterns use JavaScript syntax rather than PCRE. They match bytes, like Erlang's `re` without `unicode`.
  *
  * Source: basho/riak_kv src/riak_index.erl; Erlang stdlib `re` ("match_limit": PCRE gives up as well).
  */
@@ -15,21 +14,21 @@ import { latin1 } from '../../kernel/bytes.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 
-/** A query that is refused before anything is read; HTTP shows it after `Invalid query: `. */
+/** A query rejected before any data is read. HTTP prefixes the message with `Invalid query: `. */
 export class InvalidQueryError extends RiakError {}
 
-/** @returns whether each term matches. @throws InvalidQueryError where finding out takes too long. */
+/** @returns whether each term matches. @throws InvalidQueryError if matching times out. */
 export type TermFilter = (terms: readonly Uint8Array[]) => readonly boolean[]
 
-/** No person writes a longer pattern. */
+/** Far longer than any realistic pattern. */
 const charsMax = 1_000
-/** For one call. A simple pattern takes much less, but a busy machine may pause the process meanwhile. */
+/** Time limit per batch. It is generous because a busy machine may suspend the process. */
 const turnMsMax = 250
 const queryMsMax = 1_000
 
-/** The context holds only the work in hand: patterns and terms are data, no client's text runs as a program. */
+/** The VM context holds only the current callback. Client input is never evaluated as code. */
 const bench: { work: () => unknown } = { work: () => undefined }
-/** Made for the first pattern: it takes as long as a tenth of a page. */
+/** Created lazily, because it takes about a tenth of the time of a page request. */
 let context: Context | undefined
 const atWork = new Script('work()')
 
@@ -44,7 +43,7 @@ function runWithin<T>(ms: number, work: () => T): T {
   }
 }
 
-/** @throws InvalidQueryError where the text is no pattern. */
+/** @throws InvalidQueryError if the pattern is invalid. */
 export function termFilter(text: string, clock: Clock): TermFilter {
   if (text.length > charsMax) {
     throw new InvalidQueryError('Invalid term regular expression: too long')

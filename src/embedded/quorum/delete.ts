@@ -1,10 +1,9 @@
 /**
- * A delete: a put of a tombstone over what is there, then a read of all replicas, which reaps the
- * tombstone if every primary holds it.
+ * A delete writes a tombstone, then reads all replicas, which reaps the tombstone if every primary has it.
  *
  *     clock given? ─no─▶ get (r, pr) ─▶ clock ─▶ put tombstone (w, pw, dw) ─▶ reply ─2 ms▶ get R=all
  *
- * Invariant: a delete covers only what its clock has seen; what was written beside it survives.
+ * Invariant: a delete removes only the values its vector clock has seen. Concurrent writes survive.
  *
  * Source: basho/riak_kv src/riak_kv_delete.erl.
  */
@@ -25,17 +24,17 @@ export const tombstonePauseMs = 2
 export interface DeleteSteps {
   get(options: NodeGetOptions): Promise<NodeGetResult>
   putTombstone(vclock: Vclock, options: NodePutOptions): Promise<void>
-  /** Starts a read of all replicas later; nobody waits for it. */
+  /** Schedules a background read of all replicas. */
   reapSoon(options: NodeGetOptions): void
 }
 
 /**
- * `rw` stands for `r` and `w` where the request does not name them, but not for `r` beside a
- * `w`. A quorum that is too large is refused only when it is used: not where nothing is found to delete.
+ * `rw` is the default for `w`, and also for `r` unless `w` is given. An oversized quorum is rejected only when it is
+ * used, so not if there is nothing to delete.
  *
- * @param vclock - the client's clock, decoded; absent: the clock of what a read finds.
- * @returns `notfound` where there was nothing to delete: no tombstone is written then.
- * @throws RiakError in Riak's words.
+ * @param vclock - the client's decoded vector clock. If absent, the object is read first.
+ * @returns `notfound` if there was nothing to delete, in which case no tombstone is written.
+ * @throws RiakError
  */
 export async function runDelete(
   steps: DeleteSteps,

@@ -1,14 +1,10 @@
 /**
- * Read quorum arithmetic: counts vnode answers, says when the client can be answered, with which object, and
- * what to repair afterwards.
+ * Read quorum logic: counts vnode replies and decides when to respond, with which object, and whether to read-repair or
+ * reap afterwards.
  *
- * Pure: no clock, no socket. `get-fsm.ts` feeds answers in and acts on the verdict.
+ * It does no I/O. `get-fsm.ts` handles messages and timeouts, and `objects/riak-object.ts` does the merging.
  *
- *     get-fsm ──answer──▶ get-core ──verdict──▶ get-fsm ──reply──▶ client
- *                                  ──final action──▶ repair │ reap │ nothing
- *
- * Invariant: a verdict that has left `pending` never changes by later answers.
- * Not here: timeouts and messages (`get-fsm.ts`), merging (`objects/riak-object.ts`).
+ * Invariant: later replies never change an outcome that is no longer `pending`.
  *
  * Source: basho/riak_kv src/riak_kv_get_core.erl.
  */
@@ -58,11 +54,11 @@ export type FinalAction =
   | { readonly kind: 'reap'; readonly object: RiakObject }
 
 interface Counts {
-  /** Answers that count for the quorum: objects, and `notfound` with `notfound_ok`. */
+  /** Replies that count towards the quorum: objects, and `notfound` with `notfound_ok`. */
   readonly ok: number
   readonly primaryOk: number
   readonly nodes: number
-  /** `notfound` answers that do not count. */
+  /** `notfound` replies that do not count. */
   readonly notFound: number
   readonly failed: number
 }
@@ -83,7 +79,7 @@ function isMet(quorum: ReadQuorum, counts: Counts): boolean {
   return counts.nodes >= quorum.nodeConfirms
 }
 
-/** After this many answers without a value the quorum can no longer be met. */
+/** The number of unsuccessful replies after which the read stops waiting. */
 export function failThreshold(quorum: ReadQuorum): number {
   const threshold = quorum.n - Math.max(quorum.r, quorum.pr) + 1
   const majority = Math.floor(quorum.n / 2) + 1
@@ -101,7 +97,7 @@ function toResult(object: RiakObject | undefined): NodeGetResult {
   return { kind: isDeleted(object) ? 'deleted' : 'found', object }
 }
 
-/** Judges the answers received so far. @param answers - in order of arrival, at most one a vnode, at least one. */
+/** Evaluates the replies so far. @param replies - non-empty, in arrival order, at most one per vnode. */
 export function judgeRead(quorum: ReadQuorum, answers: readonly VnodeAnswer[]): ReadVerdict {
   const counts = countAnswers(quorum, answers)
   if (isMet(quorum, counts)) {
@@ -122,7 +118,7 @@ function judgeUnmet(
   }
   const merged = mergeAnswers(answers, quorum.rules)
   const isLive = merged !== undefined && !isDeleted(merged)
-  // Every answer so far is `notfound`: that is the answer, whatever the quorum.
+  // With no live value and no failure, the result is `notfound` whatever the quorum.
   if (!isLive && counts.failed === 0 && counts.notFound > 0) {
     return { kind: 'answer', result: toResult(merged) }
   }
@@ -137,13 +133,13 @@ function judgeUnmet(
 }
 
 function isStale(held: RiakObject, merged: RiakObject): boolean {
-  // Most copies are one object.
+  // Fast path: identical replicas are the same instance.
   if (held === merged) return false
   // Clocks that were pruned differently can become equal over different siblings; Riak leaves those, too.
   return dominates(merged.vclock, held.vclock) || !hasSameValues(merged, held)
 }
 
-/** What to do once every vnode has answered, or time is up. */
+/** Decides what to do once all vnodes have replied or the request has timed out. */
 export function finalAction(quorum: ReadQuorum, answers: readonly VnodeAnswer[]): FinalAction {
   const merged = mergeAnswers(answers, quorum.rules)
   if (merged === undefined) return { kind: 'none' }

@@ -1,12 +1,11 @@
 /**
- * A read: asks all N vnodes at once, answers as soon as the quorum is met, and afterwards repairs stale
- * replicas, or removes a tombstone that all of them hold.
+ * The get FSM queries all N vnodes concurrently and responds as soon as the quorum is met. It then read-repairs stale
+ * replicas, or reaps a tombstone that all of them hold.
  *
- *     checks ──▶ ask N ──▶ answers… ──▶ reply ──▶ late answers… ──▶ repair │ reap
+ *     validate ──▶ query N ──▶ replies… ──▶ respond ──▶ late replies… ──▶ repair │ reap
  *
- * Invariants: the promise ends exactly once, by the timeout at the latest; a read that failed repairs
- * nothing (3.x repairs from fetched objects only).
- * Not here: the arithmetic (`get-core.ts`).
+ * Invariants: the promise settles exactly once, by the timeout at the latest; a failed read repairs nothing (Riak 3.x
+ * repairs only from fetched objects). The quorum logic is in `get-core.ts`.
  *
  * Source: basho/riak_kv src/riak_kv_get_fsm.erl.
  */
@@ -27,7 +26,7 @@ export interface GetMachinery {
   readonly onRepair: (stale: number) => void
 }
 
-/** @throws RiakError in Riak's words. */
+/** @throws RiakError */
 export function runGet(
   machinery: GetMachinery,
   at: Bkey,
@@ -39,9 +38,9 @@ export function runGet(
   const { preflist, settings, n } = placed
   return new Promise((resolve, reject) => {
     const answers: VnodeAnswer[] = []
-    let state: 'waiting' | 'answered' | 'done' = 'waiting'
+    let state: 'waiting' | 'responded' | 'done' = 'waiting'
     const { timeoutMs = timeoutMsDefault } = options
-    // A timeout of 0 ends before the first answer.
+    // A timeout of 0 expires before the first reply.
     if (timeoutMs <= 0) throw new RiakError('timeout')
     const timer = clock.after(timeoutMs, () => (state === 'waiting' ? fail('timeout') : finish()))
 
@@ -51,7 +50,7 @@ export function runGet(
       reject(new RiakError(text))
     }
     const finish = (): void => {
-      if (state !== 'answered') return
+      if (state !== 'responded') return
       state = 'done'
       timer.cancel()
       const action = finalAction(quorum, answers)
@@ -61,7 +60,7 @@ export function runGet(
         const put = { at, object, settings, startedAt: gregorianSeconds(clock), isRepair: true }
         for (const vnode of stale) transport.put(vnode, put, () => undefined)
       }
-      // With a smaller `n_val` some replicas were not asked: they may hold something else.
+      // With a reduced `n_val`, the replicas that were not queried may hold something else.
       if (action.kind === 'reap' && n === settings.nVal && preflist.length === n) {
         for (const vnode of preflist) transport.reap(vnode, at, action.object)
       }
@@ -73,7 +72,7 @@ export function runGet(
       const verdict = state === 'waiting' ? judgeRead(quorum, answers) : undefined
       if (verdict?.kind === 'error') fail(verdict.text)
       if (verdict?.kind === 'answer') {
-        state = 'answered'
+        state = 'responded'
         resolve(verdict.result)
       }
       if (answers.length === preflist.length) finish()

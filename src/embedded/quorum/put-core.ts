@@ -1,13 +1,9 @@
 /**
- * Write quorum arithmetic: counts vnode answers and says when the client can be answered.
+ * Write quorum logic: counts vnode replies and decides when to respond. It does no I/O; `put-fsm.ts` handles messages
+ * and timeouts.
  *
- * Pure: no clock, no socket. `put-fsm.ts` feeds answers in and acts on the verdict.
- *
- *     put-fsm ──event──▶ put-core ──verdict──▶ put-fsm ──reply──▶ client
- *
- * Invariant: a verdict that has left `pending` never changes by later events.
- * A missed quorum undoes nothing: vnodes that stored the write keep it.
- * Not here: merging returned objects (`objects/riak-object.ts`), timeouts (`put-fsm.ts`).
+ * Invariant: later events never change an outcome that is no longer `pending`. A write that misses its quorum is not
+ * rolled back.
  *
  * Source: basho/riak_kv src/riak_kv_put_core.erl `enough/1`, `response/1`.
  */

@@ -1,15 +1,14 @@
 /**
- * A write: a coordinating vnode adds its event to the clock and stores it, then the other N−1 store the result.
+ * The put FSM. A coordinating vnode increments the vector clock and stores the object, then the other N−1 vnodes store
+ * the result.
  *
- *     checks ──▶ coordinator (+ vnodes of its node, one batch) ──stored──▶ the other vnodes
- *                  │    └─ refused: the put fails     └─ w, dw, pw, nodes: reply
- *                  └─ could not store it, or on another node and silent for 3 s: another node is asked
+ *     validate ──▶ coordinator (+ vnodes on its node, one batch) ──stored──▶ the other vnodes
+ *                    │    └─ rejected: the put fails     └─ w, dw, pw, node_confirms met: respond
+ *                    └─ disk failure, overload, or no reply in 3 s: another node coordinates
  *
- * Invariants: the promise ends exactly once, by the timeout at the latest. No vnode of another node
- * receives a write before the coordinator has it on disk. A failed put is not rolled back. A coordinator that
- * did not answer may still have stored the value: then it exists twice, as siblings. A change of a data
- * type is therefore sent to one coordinator only.
- * Not here: the arithmetic (`put-core.ts`), the merge (`objects/riak-object.ts`).
+ * Invariants: the promise settles exactly once, by the timeout at the latest. No other node receives a write before the
+ * coordinator has it on disk. A failed put is not rolled back. A coordinator that timed out may still have stored the
+ * value, which creates a duplicate sibling, so CRDT updates never fail over. The quorum logic is in `put-core.ts`.
  *
  * Source: basho/riak_kv src/riak_kv_put_fsm.erl.
  */
@@ -34,9 +33,9 @@ export interface PutMachinery {
   readonly cluster: Cluster
   readonly transport: VnodeTransport
   readonly clock: Clock
-  /** This node's name: it coordinates where it has a vnode of the list. */
+  /** This node's name. It coordinates if it has a vnode in the preflist. */
   readonly node: string
-  /** How long a coordinator on another node may be silent, ms. */
+  /** How long to wait for a remote coordinator before failing over. */
   readonly coordinatorMs?: number | undefined
 }
 
@@ -44,11 +43,11 @@ export interface PutMachinery {
 const coordinatorMsDefault = 3_000
 
 /**
- * @param makeObject - makes an object of the client's clock and its one value; called after the checks, as
- * the precommit hooks are in Riak; its errors are answered to the client.
- * @param dataOp - a change of a data type; the object's one value is then an empty one.
- * @returns the object as the vnodes that answered hold it.
- * @throws RiakError in Riak's words.
+ * @param makeObject - builds the object from the client's vector clock and value. It runs after validation, like Riak's
+ *   precommit hooks, and its errors are returned to the client.
+ * @param dataOp - a CRDT update, in which case the object's value is an empty CRDT.
+ * @returns the object merged from the vnodes that replied.
+ * @throws RiakError
  */
 export function runPut(
   machinery: PutMachinery,
@@ -72,7 +71,7 @@ export function runPut(
   return new Promise((resolve, reject) => {
     let events: VnodeEvent[] = []
     let isDone = false
-    // With a timeout of 0 the value is stored and the client is answered `timeout`; below 0 nothing begins.
+    // A timeout of 0 stores the value but returns `timeout`. A negative timeout stores nothing.
     const { timeoutMs = timeoutMsDefault } = options
     const timer = timeoutMs > 0 ? clock.after(timeoutMs, () => fail('timeout')) : undefined
 
@@ -102,11 +101,11 @@ export function runPut(
     const spread = (to: readonly PreflistEntry[], put: VnodePut): void => {
       for (const vnode of to) transport.put(vnode, put, add)
     }
-    /** @param silent - nodes that did not answer. */
+    /** @param excluded - nodes that have already failed as coordinator. */
     const coordinate = (silent: readonly string[]): void => {
       const preflist = placed.preflist.filter((entry) => !silent.includes(entry.node))
       const coordinator = preflist.find((entry) => entry.node === node) ?? preflist[0]
-      // `checkWrite` has refused an empty list; if every node was silent, only the timeout remains.
+      // `checkWrite` rejects an empty preflist, so every node has been tried. Wait for the timeout.
       if (coordinator === undefined) return
       const others = placed.preflist.filter((entry) => entry !== coordinator)
       const otherReplicasOnNode = others.filter((entry) => entry.node === coordinator.node)
@@ -120,7 +119,7 @@ export function runPut(
       const mayBeSilent = coordinator.node !== node && dataOp === undefined
       const patience = mayBeSilent ? clock.after(coordinatorMs, passOn) : undefined
       transport.coordinate(coordinator, otherReplicasOnNode, given, (from, event) => {
-        // Late answers of a coordinator that was replaced.
+        // Ignore late replies from a replaced coordinator.
         if (isGivenUp) return
         patience?.cancel()
         const isCoordinator = from.partition === coordinator.partition
@@ -148,7 +147,10 @@ export function runPut(
   })
 }
 
-/** The failure is the node's and another one may store the put. Not for data types: an increment might count twice. */
+/**
+ * Whether the failure is specific to the node, so that another may coordinate. CRDT updates are excluded because an
+ * increment could count twice.
+ */
 function mayPassOn(put: VnodePut, reason: string): boolean {
   return put.dataOp === undefined && /^(?:disk_failure|overload)\b/.test(reason)
 }
@@ -175,7 +177,7 @@ export async function checkConditions(
     if (!equalVclocks(found.object.vclock, vclock)) throw new RiakError('modified')
   }
   if (options.ifNoneMatch === true) {
-    // Any failure of the read counts as "nothing there", timeouts included.
+    // Any read failure, including a timeout, counts as not found.
     const found = await get(how).catch(() => undefined)
     if (found?.kind === 'found') throw new RiakError('match_found')
   }

@@ -1,8 +1,6 @@
 /**
- * The first steps of every get and put: the bucket's settings, the key's preference list, and the checks that
- * fail before any vnode is asked.
- *
- * Pure; the ring and who is up are handed in.
+ * The first steps of every get and put: resolves the bucket's settings and the key's preflist, and validates the
+ * quorums before any vnode is contacted.
  *
  * Source: basho/riak_kv src/riak_kv_get_fsm.erl `validate_quorum/7`, riak_kv_put_fsm.erl `validate_options/1`.
  */
@@ -43,7 +41,7 @@ export interface Cluster {
 
 export interface Placement {
   readonly settings: BucketSettings
-  /** Replicas asked for, ≤ the bucket's N. */
+  /** The request's `n_val`, at most the bucket's N. */
   readonly n: number
   readonly preflist: readonly PreflistEntry[]
 }
@@ -91,7 +89,7 @@ export function checkRead(placed: Placement, options: NodeGetOptions): ReadQuoru
   }
 }
 
-/** @throws RiakError in Riak's order: words, N, primaries, vnodes, hooks. */
+/** @throws RiakError in Riak's order: symbolic quorum values, N, primaries, vnodes, hooks. */
 export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuorum {
   const { settings, n, preflist } = placed
   const pw = resolveQuorum('pw', options.pw, settings, n)
@@ -107,7 +105,7 @@ export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuo
   if (preflist.length < needed) {
     throw new RiakError(`{insufficient_vnodes,${preflist.length},need,${needed}}`)
   }
-  // Replication and backups store what was accepted before.
+  // Replication and restores bypass hooks, since their objects were accepted before.
   if (settings.putFailure !== undefined && options.asis !== true) {
     throw new RiakError(settings.putFailure)
   }
@@ -120,7 +118,10 @@ export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuo
  * Source: basho/riak_kv src/riak_kv_util.erl `expand_rw_value/4`.
  */
 
-/** @param asked - absent or `default`: the property of the bucket. @throws RiakError for an unknown word. */
+/**
+ * @param requested - undefined or `default` selects the bucket property. @throws RiakError for an unknown symbolic
+ *   value.
+ */
 export function resolveQuorum(
   name: QuorumName,
   asked: QuorumWord | undefined,

@@ -1,11 +1,10 @@
 /**
- * Bucket properties: Riak's names with plain values, their defaults, and which values each may hold. Pure.
+ * Bucket properties: names, defaults and validation.
  *
- *     default type ◀── bucket of the default type       overrides of a bucket beat its type;
- *     typed        ◀── type ◀── bucket of that type     a typed bucket never sees the default type
+ * A bucket's own properties override those of its type. Typed buckets do not inherit from the default type.
  *
- * Invariant: a map that passed `validateProps` resolves to `BucketSettings` without a further check.
- * Not here: the life of a type (`bucket-types.ts`), where properties are kept (`buckets.ts`).
+ * Invariant: a map that passes `validateProps` resolves to `BucketSettings` without further checks. See
+ * `bucket-types.ts` for the type lifecycle and `buckets.ts` for storage.
  *
  * Source: basho/riak_core src/riak_core_bucket_props.erl, riak_kv src/riak_kv_bucket.erl.
  */
@@ -16,7 +15,7 @@ import { atom, tuple, type Term } from '../terms/external-term.ts'
 import type { PruneLimits } from '../objects/vclock.ts'
 import { toBytes } from '../../kernel/bytes.ts'
 
-/** A quorum word, number, boolean, text, {module,function} pair or list of hooks. */
+/** A number, boolean, string, {module,function} pair or list of hooks. */
 export type PropValue =
   | number
   | boolean
@@ -27,7 +26,7 @@ export type PropValue =
 /** In the order in which Riak shows them. */
 export type BucketPropsMap = ReadonlyMap<string, PropValue>
 
-/** One refused property, and why. */
+/** A validation error for one property. */
 export interface PropError {
   readonly property: string
   /** An atom of Riak (`not_integer`, `not_boolean`, `not_valid_quorum`) or a whole sentence. */
@@ -42,20 +41,20 @@ export interface BucketSettings {
   readonly dvvEnabled: boolean
   readonly notFoundOk: boolean
   readonly basicQuorum: boolean
-  /** `r`, `w`, `dw`, `rw`, `pr`, `pw`, `node_confirms`: a word or a number. */
+  /** Symbolic or numeric values of `r`, `w`, `dw`, `rw`, `pr`, `pw` and `node_confirms`. */
   readonly quorums: Readonly<Record<QuorumName, string | number>>
   readonly prune: PruneLimits
   readonly keyFun: KeyFun
-  /** Why every request fails: strong consistency is not running. */
+  /** The error for all requests, set if the bucket requires strong consistency, which is unsupported. */
   readonly requestFailure: string | undefined
-  /** Why every put fails: a precommit hook is in a module that this node does not have. */
+  /** The error for all puts, set if the bucket has a precommit hook, which this node cannot load. */
   readonly putFailure: string | undefined
 }
 
 /** What is hashed to place an object: bucket and key, or the bucket alone. */
 export type KeyFun = 'chash_std_keyfun' | 'chash_bucketonly_keyfun'
 
-/** In the order in which HTTP names wrong ones. */
+/** In the order in which HTTP reports invalid values. */
 export const quorumNames = ['r', 'w', 'dw', 'rw', 'pw', 'node_confirms', 'pr'] as const
 export type QuorumName = (typeof quorumNames)[number]
 
@@ -94,7 +93,7 @@ export const defaultTypeProps: BucketPropsMap = sortedProps([
   ['write_once', false],
 ])
 
-/** A new type shows its properties backwards until it is first updated. */
+/** Riak lists a new type's properties in reverse order until its first update. */
 export const newTypeProps: BucketPropsMap = new Map(
   [...sortedProps([...shared, ['allow_mult', true], ['dvv_enabled', true]])].reverse(),
 )
@@ -132,7 +131,7 @@ function unsupported(datatype: PropValue): string {
   return `${text} not supported for bucket datatype property`
 }
 
-/** Refuses a change of properties that are fixed once the type exists. */
+/** Rejects changes to properties that are immutable once the type is active. */
 function checkFixed(name: string, value: PropValue, before: BucketPropsMap): string | undefined {
   const old = before.get(name)
   if (name === 'datatype' && value !== old) return unsupported(value)
@@ -163,12 +162,12 @@ function* checkTogether(props: BucketPropsMap): Generator<PropError> {
 }
 
 /**
- * Checks the properties of one change.
+ * Validates a change of properties.
  *
- * @param phase - `create` while a type is not active, `update` afterwards and for buckets: then
- * `datatype`, `write_once` and `consistent` are fixed.
- * @param before - the properties that they override, defaults included.
- * @returns the accepted ones, converted to their types; or every refusal, in the client's order.
+ * @param phase - `create` for an inactive type; `update` for active types and buckets, where `datatype`, `write_once`
+ *   and `consistent` are immutable.
+ * @param before - the current properties, including defaults.
+ * @returns the coerced properties, or all errors in the client's order.
  */
 export function validateProps(
   phase: 'create' | 'update',
@@ -194,14 +193,14 @@ export function validateProps(
   return errors.length > 0 ? { kind: 'invalid', errors } : { kind: 'valid', props: accepted }
 }
 
-/** Riak's atoms for a value of the wrong kind, and what riak-admin says for them. */
+/** Maps Riak's validation atoms to riak-admin's messages. */
 const demands = new Map([
   ['not_integer', 'must be an integer'],
   ['not_boolean', 'should be "true" or "false"'],
   ['not_valid_quorum', 'must be an integer or (one|quorum|all)'],
 ])
 
-/** As Protocol Buffers clients read it: `[{n_val,not_integer}]`. */
+/** Formats errors for Protocol Buffers: `[{n_val,not_integer}]`. */
 export function printPropErrors(errors: readonly PropError[]): string {
   const term = (reason: string): Term => (demands.has(reason) ? atom(reason) : [...toBytes(reason)])
   return printTerm(errors.map(({ property, reason }) => tuple(atom(property), term(reason))))
@@ -242,7 +241,7 @@ export function settingsOf(props: BucketPropsMap): BucketSettings {
   const keyFun = props.get('chash_keyfun')
   const isBucketOnly =
     typeof keyFun === 'object' && 'fun' in keyFun && keyFun.fun === 'chash_bucketonly_keyfun'
-  // Written without a read: one value stays, whatever was there.
+  // Write-once puts skip the read, so they replace any existing value.
   const isWriteOnce = props.get('write_once') === true
   return {
     nVal: number('n_val', 3),

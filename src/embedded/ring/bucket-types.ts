@@ -30,12 +30,14 @@ export type BucketTypeStatus =
 
 export type BucketTypeChange =
   | { readonly kind: 'done' }
-  /** In Riak's words, e.g. `n_val` and `not_integer`. */
+  /** Riak's validation errors, such as `not_integer` for `n_val`. */
   | { readonly kind: 'invalid'; readonly errors: readonly PropError[] }
   /** An atom: `already_active`, `undefined`, `not_active`, `default_type`, `bad_name`. */
   | { readonly kind: 'refused'; readonly reason: string }
 
-/** Makes active types with these properties, or changes them. @throws Error that names the one that was refused. */
+/**
+ * Creates and activates the types, or updates them if they are active. @throws Error naming the type that was rejected.
+ */
 export async function ensureBucketTypes(
   types: BucketTypes,
   wanted: ReadonlyMap<string, BucketPropsMap>,
@@ -73,7 +75,7 @@ export class BucketTypes {
   private readonly metadata: ClusterMetadata
   private readonly claimant: () => string
   private readonly types = new Map<string, BucketPropsMap>()
-  /** Changes run one after another, so that none overwrites what another just read. */
+  /** Serialises changes to prevent lost updates. */
   private readonly inTurn = atATime(1)
 
   /** @param claimant - returns the cluster's claimant: a new type stores its name. */
@@ -96,7 +98,7 @@ export class BucketTypes {
     return [{ type: 'default', active: true }, ...types]
   }
 
-  /** Asks every member whether it has the type, as long as it is not active. */
+  /** For an inactive type, this checks whether it has propagated to every member. */
   async status(type: string): Promise<BucketTypeStatus> {
     const active = this.activeProps(type)
     if (active !== undefined) return { kind: 'active', props: active }

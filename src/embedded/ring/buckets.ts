@@ -25,7 +25,7 @@ import { isDefaultType } from './preflist.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
 import { atATime } from '../../kernel/async.ts'
 
-/** Properties that were refused: a text for Protocol Buffers, and each refusal for HTTP's JSON. */
+/** Invalid bucket properties. Protocol Buffers uses the message, and HTTP the individual errors. */
 export class BucketPropsError extends RiakError {
   readonly errors: readonly PropError[]
 
@@ -56,7 +56,7 @@ export class Buckets {
     metadata.onChange((keys) => this.refresh(keys))
   }
 
-  /** @returns `undefined` where the type is unknown or not active. */
+  /** @returns undefined if the type is unknown or inactive. */
   settings(of: BucketId): BucketSettings | undefined {
     const typeName = utf8(of.type)
     const id = this.overrides.size > 0 ? idOf(of) : ''
@@ -71,7 +71,7 @@ export class Buckets {
     return settings
   }
 
-  /** @throws RiakError for an unknown type, in the words of a bucket request. */
+  /** @throws RiakError if the type is unknown. */
   props(of: BucketId): BucketPropsMap {
     const typeName = utf8(of.type)
     const props = this.types.activeProps(typeName)
@@ -82,7 +82,7 @@ export class Buckets {
     return sortedProps(new Map([...props, ...override, name]))
   }
 
-  /** @throws BucketPropsError that names every refused property. */
+  /** @throws BucketPropsError listing every invalid property. */
   setProps(of: BucketId, props: BucketPropsMap): Promise<void> {
     return this.inTurn(async () => {
       const checked = validateProps('update', this.props(of), props)
@@ -128,13 +128,13 @@ export class Buckets {
   }
 }
 
-/** The answer of bucket and listing requests. */
+/** The unknown-type error for bucket and listing requests. */
 export function noSuchType(type: Uint8Array): RiakError {
   const name = isDefaultType(type) ? 'default' : utf8(type)
   return new RiakError(`No bucket-type named '${name}'`)
 }
 
-/** The answer of bucket type requests. */
+/** The unknown-type error for bucket type requests. */
 function invalidType(type: Uint8Array): RiakError {
   return new RiakError(`Invalid bucket type: <<"${utf8(type)}">>`)
 }

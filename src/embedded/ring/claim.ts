@@ -1,16 +1,16 @@
 /**
- * Claim: which member owns which partition, and what moves when members come or go.
+ * The claim algorithm: assigns partitions to members when the membership changes.
  *
  * Pure, and deterministic: the same ring and members give the same owners on every node.
  *
  *     a b c d a b c d a b c d …        e joins:   a b c d e b c d a e c d a b …
  *     └─────┘ no owner twice                      it takes its share, a little from each
  *
- * Invariants: no member owns two partitions more than another; an optimal ring stays unchanged. Any N=3
- * partitions in a row lie on different members, and from five members on any four (`target_n_val` 4): with one
- * member down the fallback is then a fourth member. For four members that holds only when the whole ring is
- * divided anew: on a join it would move three quarters of the data.
- * Three members cannot share a power of two evenly: two preference lists at the ring's end repeat a member.
+ * Invariants: partition counts differ by at most one, and an optimal ring is left unchanged. Any three consecutive
+ * partitions have distinct owners. With five or more members any four do (`target_n_val` 4), so the fallback for a
+ * failed member is a fourth node. With four members that holds only after a full rebalance, which on a join would move
+ * three quarters of the data. Three members cannot divide a power of two evenly, so two preflists at the end of the
+ * ring repeat a member.
  *
  * Source: basho/riak_core src/riak_core_claim.erl (what must hold; the search is our own).
  */
@@ -27,7 +27,7 @@ const placeWeight = 10
 const moveWeight = 4
 /** The search ends after this many swaps without an improvement. */
 const patience = 200
-/** A swapped partition stays for this many steps, so that the search does not go in circles. */
+/** Tabu search: a swapped partition is frozen for this many steps to avoid cycles. */
 const restSteps = 9
 /** Misplaced partitions that are tried in each step; the best swap is taken. */
 const triedAtOnce = 4
@@ -36,10 +36,10 @@ const triedAtOnce = 4
 export type Places = ReadonlyMap<string, string>
 
 /**
- * Divides a ring that holds no data yet.
+ * Assigns the partitions of an empty ring.
  *
- * Gives the result of four members that the fifth and all later ones joined. From such a ring a member can
- * also leave without moving much data, which equal rounds do not allow.
+ * It starts with four members and simulates the others joining one by one. Unlike plain round-robin, this lets a member
+ * leave later without moving much data.
  */
 export function divided(size: number, members: readonly string[]): string[] {
   let owners = inRounds(size, members.slice(0, targetN))
@@ -53,8 +53,8 @@ export function divided(size: number, members: readonly string[]): string[] {
 }
 
 /**
- * Assigns partitions in rounds of all members. If they do not come out even, some rounds leave one member out,
- * spread as far apart as possible; with up to three members the last round is short.
+ * Assigns partitions round-robin. If they do not divide evenly, evenly spaced rounds skip one member. With three or
+ * fewer members the last round is short instead.
  */
 function inRounds(size: number, members: readonly string[]): string[] {
   const count = members.length
@@ -79,10 +79,10 @@ export interface Claim {
   readonly places?: Places
 }
 
-/** @returns the owners after members came or went; as few partitions as possible move. */
+/** @returns the owners after a membership change, moving as few partitions as possible. */
 export function claim(of: Claim): readonly string[] {
   const { owners, members, away = [] } = of
-  assert(members.length > 0, 'somebody may own the ring')
+  assert(members.length > 0, 'at least one member must be able to own partitions')
   const now = new Assignment(of)
   if (away.length > 0) {
     now.even()
@@ -148,7 +148,7 @@ class Assignment {
   /** The cost of two partitions of the same member, indexed by their distance. */
   private readonly weights: readonly number[]
   private readonly owned = new Map<string, number>()
-  /** How many partitions each member is to own; those who own most now get the remainder. */
+  /** Each member's target partition count. The remainder goes to those that currently own the most. */
   private readonly share: ReadonlyMap<string, number>
 
   constructor({ owners: before, members, away = [], places = new Map() }: Claim) {
@@ -191,7 +191,7 @@ class Assignment {
     return this.owners.reduce((sum, owner, id) => sum + ruleCost(this.costOf(id, owner)), 0)
   }
 
-  /** Takes partitions from members that left or own too much, always where it costs least. */
+  /** Greedily moves partitions away from members that have left or exceed their share. */
   even(): void {
     for (;;) {
       const best = this.bestHandover()
@@ -318,7 +318,7 @@ class Assignment {
   }
 }
 
-/** The part of a cost that breaks a rule, without what is merely preferable. */
+/** Returns the part of a cost that comes from hard constraints, ignoring preferences. */
 function ruleCost(cost: number): number {
   return cost - (cost % placeWeight)
 }

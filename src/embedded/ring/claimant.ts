@@ -55,11 +55,11 @@ export interface Transition {
 export interface Plan {
   /** In order of the members' names. */
   readonly changes: readonly (readonly [node: string, change: Change])[]
-  /** The steps after the commit; each begins when the transfers of the one before are over. */
+  /** The transitions after the commit. Each starts when the previous one's transfers have completed. */
   readonly transitions: readonly Transition[]
 }
 
-/** A longer plan would never end. */
+/** Bounds the simulation in case a plan does not converge. */
 const transitionsMax = 16
 
 /** @returns why the change is not possible, or undefined. */
@@ -142,10 +142,10 @@ export function isSamePlan(a: RingState, b: RingState): boolean {
 }
 
 /**
- * Does what the ring needs next, if that is `self`'s task: choose a new claimant, install finished transfers,
- * begin new ones, remove members that have left.
+ * Performs the next claimant step if `self` is responsible: takes over as claimant, installs completed transfers,
+ * starts new ones and removes exiting members.
  *
- * @returns the same object where there is nothing to do.
+ * @returns the same object if there is nothing to do.
  */
 function nextRing(state: RingState, self: string): RingState {
   const claimed = withClaimant(state, self)
@@ -163,7 +163,7 @@ export function advanceRing(state: RingState, self: string): RingState {
   return next === state ? state : changedBy(next, self)
 }
 
-/** The claimant; where it is down or gone, the first member takes over. */
+/** Returns the current claimant, or the first eligible member if it is down or removed. */
 function claimantOf(state: RingState): string {
   const able = membersOf(state, 'valid', 'leaving')
   return able.includes(state.claimant) ? state.claimant : (able[0] ?? state.claimant)

@@ -1,13 +1,12 @@
 /**
- * Cluster metadata: bucket types, the properties of buckets, users and their rights, the same on every member.
+ * Cluster metadata, replicated to every member: bucket types, bucket properties, users and grants.
  *
- *     put ──▶ disk ──▶ every member that is up ──▶ answered
- *     a link stands, or gossip is due:
- *       a ──"what I have, by hash"──▶ b ──"what you lack; send me these"──▶ a ──▶ b
+ *     put ──▶ disk ──▶ broadcast to the live members ──▶ acknowledged
+ *     on connect, and on each gossip round: exchange hashes, then the entries that differ
  *
- * Invariants: an acknowledged change survives a restart; a member that was unreachable gets it from the next
- * member it has a link with, in whatever order they restart. Memory never holds what the disk does not.
- * Not here: how two changes are merged (`metadata-entry.ts`), what properties mean (`bucket-props.ts`).
+ * Invariants: an acknowledged change survives a restart; an unreachable member catches up from the next member it
+ * connects to, in any restart order; an entry is written to disk before it becomes visible. See `metadata-entry.ts` for
+ * conflict resolution.
  *
  * Source: basho/riak_core src/riak_core_metadata_manager.erl, riak_core_metadata_exchange_fsm.erl.
  */
@@ -30,15 +29,18 @@ import {
 import { atATime, Listeners } from '../../kernel/async.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
-/** More than a healthy member needs to write a record, less than an operator would wait. */
+/** Long enough for a healthy member to write a record, and short enough for an operator to wait. */
 const tellMs = 2_000
-/** No member may write another's own records. */
+/** Prevents a member from writing another node's private records. */
 const sharedName = z.string().refine((name) => metaKeys.isShared(toBytes(name)))
 const entriesService = service(
   'metadata.entries',
   z.array(z.tuple([sharedName, metadataEntrySchema]).readonly()).readonly(),
 )
-/** `isAll`: the hashes name every entry that the sender has. The reply has what the sender lacks, and names what is wanted. */
+/**
+ * `isAll` means that the hashes cover all of the sender's entries. The reply contains the differing entries and the
+ * keys that the receiver needs.
+ */
 const hashesService = service(
   'metadata.hashes',
   z.object({ hashes: z.map(sharedName, z.string()), isAll: z.boolean() }),
@@ -62,16 +64,16 @@ export class ClusterMetadata {
   private readonly entries = new Map<string, MetadataEntry>()
   private readonly listeners = new Listeners<[keys: readonly Uint8Array[]]>()
   private sharers: MetadataSharers | undefined
-  /** Changes run one after another, so that none overwrites what another just read. */
+  /** Serialises changes to prevent lost updates. */
   private readonly inTurn = atATime(1)
 
-  /** @param node - its name. */
+  /** @param node - this node's name. */
   constructor(disk: Disk, random: Random, node: string) {
     this.disk = disk
     this.actor = `${node}/${Buffer.from(random.bytes(4)).toString('hex')}`
   }
 
-  /** Reads the disk; must come first. */
+  /** Loads the entries from disk. Must be called first. */
   async load(): Promise<void> {
     for (const range of [metaKeys.allTypes(), metaKeys.allProps(), metaKeys.allSecurity()]) {
       for await (const [key, value] of this.disk.scan(range)) {
@@ -99,7 +101,7 @@ export class ClusterMetadata {
     this.listeners.add(listener)
   }
 
-  /** Resolves when this disk and every member that is up have it. @param props - `undefined` removes the old ones. */
+  /** Resolves once this node and all live members have stored the entry. @param props - undefined deletes it. */
   async put(key: Uint8Array, props: BucketPropsMap | undefined): Promise<void> {
     const name = latin1(key)
     const told = await this.inTurn(async () => {
@@ -110,7 +112,7 @@ export class ClusterMetadata {
     await this.tell(told)
   }
 
-  /** Whether every other member has the same entry for `key`; a member that does not answer counts as no. */
+  /** Whether every other member has the same entry for `key`. False if any member does not reply. */
   async isEverywhere(key: Uint8Array): Promise<boolean> {
     const { sharers } = this
     if (sharers === undefined) return true
@@ -123,7 +125,7 @@ export class ClusterMetadata {
     return same.every((answer) => answer.status === 'fulfilled' && answer.value)
   }
 
-  /** From here on changes are sent to the other members, and theirs are accepted. */
+  /** Starts replicating changes to and from the other members. */
   share(sharers: MetadataSharers): void {
     this.sharers = sharers
     const { peers } = sharers
@@ -149,7 +151,7 @@ export class ClusterMetadata {
     })
   }
 
-  /** Makes this node's metadata and that of `node` equal; does nothing where it cannot be reached. */
+  /** Synchronises metadata with `node`, unless it is unreachable. */
   async exchange(node: string): Promise<void> {
     const { sharers } = this
     if (sharers === undefined || !sharers.others().includes(node)) return
@@ -160,7 +162,7 @@ export class ClusterMetadata {
       if (wanted.length === 0) return
       await sharers.peers.call(node, entriesService, this.named(wanted), tellMs)
     } catch {
-      // The link closed: the next link, or the next gossip, begins anew.
+      // The link closed. The next connection or gossip round retries.
     }
   }
 

@@ -19,9 +19,9 @@ export interface ClusterTimers {
   readonly claimantTickMs: number
   /** How often a node looks for data to hand over. */
   readonly handoffTickMs: number
-  /** A fallback gives its data back after this long without a write (`vnode_inactivity_timeout`). */
+  /** A fallback vnode starts hinted handoff after this long without a write (`vnode_inactivity_timeout`). */
   readonly vnodeInactivityMs: number
-  /** Most transfers at once, in each direction. */
+  /** Maximum concurrent transfers in each direction. */
   readonly handoffConcurrency: number
   /** How often two vnodes compare their hash trees. */
   readonly exchangeTickMs: number
@@ -48,7 +48,7 @@ export const riakTimers: ClusterTimers = {
   coordinatorMs: 3_000,
 }
 
-/** Short enough to watch. */
+/** Timers short enough to watch a cluster recover interactively. */
 export const laboratoryTimers: ClusterTimers = {
   tickMs: 2_000,
   redialMs: 500,

@@ -20,16 +20,16 @@ export interface RingManagerOptions {
   readonly log: Log
   /** Default 64; fixed when the disk is first opened. */
   readonly ringSize?: number | undefined
-  /** Absent: the node stays a cluster of one. */
+  /** If absent, the node runs standalone. */
   readonly cluster?: RingCluster | undefined
 }
 
 export interface RingCluster {
   readonly peers: Peers
   readonly timers: Pick<ClusterTimers, 'gossipMs' | 'claimantTickMs'>
-  /** Finds the address of a node that is no member. */
+  /** Resolves the address of a node that is not a member. */
   readonly directory?: ((name: string) => Promise<PeerAddress | undefined>) | undefined
-  /** True: an empty disk starts a new cluster, as in Riak. Default: the node takes its old place again. */
+  /** If true, an empty disk starts a new cluster, as in Riak. By default the node rejoins its former cluster. */
   readonly isAlone?: boolean | undefined
   /** Called when the cluster has removed this node: it has a new ring of its own, and its process may end. */
   readonly onRemoved?: (() => void) | undefined
@@ -52,7 +52,7 @@ export interface JoinRequest {
 }
 
 const address = z.object({ host: z.string(), port: z.int().nonnegative() })
-/** The reply is the ring with the node as a joining member; none where it cannot join. */
+/** Replies with the ring listing the node as joining, or undefined if it cannot join. */
 export const joinService: Service<JoinRequest, RingState | undefined> = service(
   'ring-join',
   z.object({ node: z.string(), address, ringSize: z.int() }),
@@ -74,23 +74,21 @@ export type DownAnswer = 'done' | 'is-up' | 'not-member' | 'only-member'
 
 /** The claimant cannot be reached. */
 export class ClaimantAwayError extends Error {
-  override readonly name = 'ClaimantAwayError'
+  override readonly name = 'ClaimantUnreachableError'
 }
 
 /*
- * Asks all members about the ring: who answers, and whether they name the same owners.
- *
- * A node alone agrees with itself.
+ * Polls all members to find out which are reachable and whether they agree on ring ownership.
  *
  * Source: basho/riak_core src/riak_core_status.erl `ringready/0`, `ring_status/0`.
  */
 
 export interface RingSurvey {
-  /** Members that do not answer, ascending. */
+  /** Unreachable members, sorted by name. */
   readonly down: readonly string[]
-  /** As the claimant reports it; `undefined` where it does not answer. */
+  /** Ring readiness according to the claimant, or undefined if it is unreachable. */
   readonly isReady: boolean | undefined
-  /** The first two members that name different owners. */
+  /** The first two members that disagree on ownership. */
   readonly differing: readonly [string, string] | undefined
 }
 

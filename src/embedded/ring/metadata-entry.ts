@@ -1,10 +1,9 @@
 /**
- * One replicated record of the cluster's metadata: the properties of a bucket type or of a bucket, with the
- * clock of its changes. Pure.
+ * A replicated cluster metadata record: the properties of a bucket or bucket type, with a version vector.
  *
- *     dev1 sets n_val=2  ──┐            values  [dev1#a 4: n_val=2] [dev2#7 1: r=1]   changed apart
- *     dev2 sets r=1      ──┴─ merged ─▶ clock   {dev1#a: 4, dev2#7: 1}
- *                                       settled  n_val=2, r=1                          property by property
+ *     dev1 sets n_val=2  ──┐            values    [dev1#a 4: n_val=2] [dev2#7 1: r=1]   concurrent
+ *     dev2 sets r=1      ──┴─ merged ─▶ clock     {dev1#a: 4, dev2#7: 1}
+ *                                       resolved  n_val=2, r=1                          per property
  *
  * Invariants: merging is commutative, associative and idempotent, so that every member ends with the same
  * entry; no dot is used twice. Where two changes differ, the safer value wins: siblings rather than loss, more
@@ -22,7 +21,7 @@ import { sortedProps, type BucketPropsMap, type PropValue } from './bucket-props
 export interface MetadataValue {
   readonly actor: string
   readonly count: number
-  /** `undefined`: removed. */
+  /** Undefined for a deletion. */
   readonly props: BucketPropsMap | undefined
 }
 
@@ -60,7 +59,7 @@ export function mergeEntries(a: MetadataEntry, b: MetadataEntry): MetadataEntry 
   }
 }
 
-/** The properties that requests use, merged from all values. @returns `undefined` where they were removed. */
+/** Resolves concurrent values into one set of properties. @returns undefined if the entry was deleted. */
 export function settled({ values }: MetadataEntry): BucketPropsMap | undefined {
   const live = values.flatMap(({ props }) => (props === undefined ? [] : [props]))
   const [only] = live
@@ -71,9 +70,9 @@ export function settled({ values }: MetadataEntry): BucketPropsMap | undefined {
   })
 }
 
-/** True where either side says so. */
+/** Flags whose conflicts resolve by logical OR. */
 const either = new Set(['active', 'allow_mult', 'dvv_enabled', 'notfound_ok'])
-/** True only where both sides say so. */
+/** Flags whose conflicts resolve by logical AND. */
 const both = new Set(['basic_quorum', 'last_write_wins'])
 const hooks = new Set(['precommit', 'postcommit'])
 const syncs: readonly PropValue[] = ['backend', 'one', 'all']
@@ -96,7 +95,7 @@ function union(all: readonly PropValue[]): PropValue {
   return [...byText].toSorted(([a], [b]) => compareText(a, b)).map(([, hook]) => hook)
 }
 
-/** In Erlang's order of terms, as far as properties need it: numbers before words. */
+/** Compares in Erlang term order, in which numbers sort before atoms. */
 function isAfter(a: PropValue, b: PropValue): boolean {
   if (typeof a === 'number' && typeof b === 'number') return a > b
   if (typeof a === 'number' || typeof b === 'number') return typeof b === 'number'
@@ -136,7 +135,7 @@ export function entryFromJson(json: unknown): MetadataEntry | undefined {
 }
 
 const sentProps = z.union([z.map(z.string(), propSchema), z.undefined()])
-/** As another member sends it. */
+/** Validates an entry received from another member. */
 export const metadataEntrySchema: z.ZodType<MetadataEntry> = z.object({
   clock: z.map(z.string(), z.int()),
   values: z.array(z.object({ actor: z.string(), count: z.int(), props: sentProps })),

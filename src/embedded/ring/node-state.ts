@@ -21,7 +21,7 @@ const ringSizeDefault = 64
 
 export interface NodeIdentity {
   readonly name: string
-  /** The address for the other nodes. */
+  /** The address that other nodes connect to. */
   readonly address: MemberAddress
   /** Default 64; must be the one that the disk was first opened with. */
   readonly ringSize?: number | undefined
@@ -31,7 +31,7 @@ export interface NodeIdentity {
 
 export interface NodeState {
   readonly ring: RingState
-  /** The cluster that it asked to join, as last received. */
+  /** The latest ring received from the cluster that this node has asked to join. */
   readonly joining: RingState | undefined
 }
 
@@ -40,9 +40,9 @@ function refuse(message: string): OperationError {
 }
 
 /**
- * Reads the ring from the disk; on an empty disk makes one that this node owns alone.
+ * Loads the ring from disk, or creates a single-node ring on an empty disk.
  *
- * @throws OperationError `BLOG_BAD_REQUEST` where name, size or format differ.
+ * @throws OperationError `BLOG_BAD_REQUEST` if the node name, ring size or format does not match.
  */
 export async function loadNodeState(
   disk: Disk,
@@ -56,7 +56,7 @@ export async function loadNodeState(
   const stored = await disk.get(metaKeys.node())
   if (stored === undefined) {
     const blank = ringOfOne(random, identity, ringSize ?? ringSizeDefault)
-    // A ring without any change gives way to the ring of a cluster that knows this node.
+    // A ring that has never changed is replaced by that of any cluster that lists this node.
     const ring = identity.isAlone === true ? changedBy(blank, name) : blank
     await disk.write([nodeRecord(name), ringRecord(ring)], { sync: true })
     return { ring, joining: undefined }
@@ -69,7 +69,7 @@ export async function loadNodeState(
   const size = ring.owners.length
   if (ringSize !== undefined && ringSize !== size) {
     throw refuse(
-      `the data has a ring of ${size} partitions, not ${ringSize}: that is fixed for good`,
+      `the data has a ring of ${size} partitions, not ${ringSize}: the ring size cannot be changed`,
     )
   }
   return { ring, joining: await readRing(disk, metaKeys.joining()) }
@@ -89,7 +89,7 @@ export function ringRecord(ring: RingState): DiskChange {
   return { kind: 'put', key: metaKeys.ring(), value: encodeRing(ring) }
 }
 
-/** @param ring - `undefined`: the node no longer asks to join. */
+/** @param ring - undefined clears the pending join. */
 export function joiningRecord(ring: RingState | undefined): DiskChange {
   const key = metaKeys.joining()
   return ring === undefined ? { kind: 'del', key } : { kind: 'put', key, value: encodeRing(ring) }
@@ -132,7 +132,7 @@ function damaged(what: string): OperationError {
   return new OperationError('BLOG_UNREADABLE_VALUE', `the disk's ${what} is damaged`)
 }
 
-/** Upgrades format 1 to 2 in one write, so that a crash leaves either format whole. */
+/** Upgrades format 1 to 2 in a single atomic write. */
 async function upgrade(
   disk: Disk,
   random: Random,

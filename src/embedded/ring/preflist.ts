@@ -1,7 +1,7 @@
 /**
- * From a key to its place on the ring, and to its preference list: the vnodes that hold it, in order.
+ * Consistent hashing: maps a key to its partition and its preflist, the ordered list of vnodes that store it.
  *
- * Pure; who is up is handed in. The hash is part of the storage format: another hash would put every key elsewhere.
+ * The hash is part of the storage format, since changing it would relocate every key.
  *
  *     SHA-1 of 131, {Bucket, Key}              default type: the type is not hashed
  *     SHA-1 of 131, {{Type, Bucket}, Key}      other types
@@ -50,7 +50,7 @@ export function ringIndex(partition: number, ringSize: number): bigint {
   return BigInt(partition) * (2n ** 160n / BigInt(ringSize))
 }
 
-/** A vnode: the partition it answers for, and the node it lives on. */
+/** Identifies a vnode by its partition and node. */
 export interface VnodeRef {
   readonly partition: number
   readonly node: string
@@ -80,7 +80,7 @@ function at(ring: Ring, id: number): VnodeRef {
   return { partition, node: ring.owners[partition] ?? ring.claimant }
 }
 
-/** The primaries that are up, then one fallback for each that is down, as far as nodes are up. */
+/** Returns the live primaries, followed by a fallback for each one that is down, if available. */
 export function activePreflist(
   ring: Ring,
   first: number,

@@ -1,9 +1,9 @@
 /**
- * A ring state as bytes: on the disk and between members. Pure.
+ * Serialises the ring state for storage and gossip. Node names are listed once and referenced by index.
  *
- *     { names: [dev1, dev2], owners: [0,1,0,1,…], clock: [3,1], … }     JSON; names once, then by place
+ *     { names: [dev1, dev2], owners: [0,1,0,1,…], clock: [3,1], … }
  *
- * Invariant: bytes that are not a whole ring decode to `undefined`.
+ * Anything other than a complete, valid ring decodes to `undefined`.
  *
  * Source: basho/riak_core src/riak_core_ring_manager.erl (ring files); RFC 8259.
  */
@@ -84,7 +84,7 @@ export function decodeRing(bytes: Uint8Array): RingState | undefined {
   if (data === undefined) return undefined
   const { names, transfers } = data
   let isWhole = isRingSize(data.owners.length)
-  /** `otherwise` only keeps the types right: a ring that lacks something is not returned. */
+  /** `fallback` only satisfies the type checker: an incomplete ring is never returned. */
   const needed = <T>(value: T | undefined, otherwise: T): T => {
     isWhole &&= value !== undefined
     return value ?? otherwise

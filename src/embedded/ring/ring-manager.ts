@@ -1,16 +1,16 @@
 /**
  * One node's copy of the cluster's ring: stores it, gossips it, and merges what other members send.
  *
- *     gossip ──▶ reconcile ──▶ duties ──▶ disk ──▶ gossip to the members
- *                                           └───▶ listeners: requests, handoff
+ *     gossip ──▶ reconcile ──▶ claimant step ──▶ disk ──▶ gossip to the members
+ *                                                  └───▶ listeners: requests, handoff
  *
- *     join     own ring ─────────── still serves requests ──────┐ committed ──▶ the cluster's ring
- *              the cluster's ring ── kept for the console ──────┘ cleared ────▶ the own ring stays
+ * A joining node serves requests from its own ring, and shows the cluster's ring in `riak-admin`. It switches when the
+ * join is committed, or keeps its own ring if the join is cleared.
  *
- * Invariants: changes run one after another; each is on the disk before it is gossiped. A ring of another
- * cluster changes nothing. A member that was marked down returns with the ring of the other members; where
- * two sides marked each other down, the larger side's ring stands. A removed member starts a new ring, alone.
- * Not here: who owns what (`claimant.ts`), staged changes (`staged-changes.ts`), moving the data (`handoff/`).
+ * Invariants: changes are serialised, and written to disk before they are gossiped. Rings from other clusters are
+ * ignored. A member that was marked down adopts the other members' ring when it returns. If both sides of a partition
+ * marked each other down, the larger side wins. A removed member starts a new single-node ring. See also `claimant.ts`,
+ * `staged-changes.ts` and `handoff/`.
  *
  * Source: basho/riak_core src/riak_core_ring_manager.erl, riak_core_gossip.erl, riak_core.erl
  * (`standard_join/4`, `down/1`).
@@ -62,7 +62,7 @@ import {
 import { makeRing, type Ring } from './ring.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
 
-/** A member that does not answer an operator's command in this time counts as unreachable. */
+/** Timeout for peer calls made on behalf of an admin command. */
 const askMsMax = 10_000
 /** How long a plan waits until every member has seen the changes that were just staged. */
 const convergeMsMax = 5_000
@@ -93,17 +93,17 @@ export class RingManager {
   readonly onChange: Listeners['add'] = this.#listeners.add
   #own: RingState
   #joining: RingState | undefined
-  /** `#own` in the form that requests use. */
+  /** `#local` in the form that requests use. */
   #ring: Ring
   #tail: Promise<unknown> = Promise.resolve()
   readonly #timers = new Map<string, Timer>()
   #isStopped = false
-  /** Partitions that their new owners have completely; reported together in one change. */
+  /** Completed transfers, batched into one ring change. */
   readonly #arrived = new Set<number>()
-  /** Who gets the ring at the end of this turn. */
+  /** The recipients of the gossip scheduled for the end of this event loop turn. */
   #gossipTo: 'claimant' | 'all' | undefined
   #isDrained: () => boolean = () => true
-  /** Members that were found at another address than the ring has. */
+  /** Discovered member addresses, which override those in the ring. */
   readonly #elsewhere = new Map<string, PeerAddress>()
 
   constructor(options: RingManagerOptions, state: NodeState, metadata: ClusterMetadata) {
@@ -150,7 +150,7 @@ export class RingManager {
     })
   }
 
-  /** The owners now; a new object after every change. */
+  /** Returns the current ownership. The object is replaced on every change. */
   ring(): Ring {
     return this.#ring
   }
@@ -160,7 +160,7 @@ export class RingManager {
     return this.#joining ?? this.#own
   }
 
-  /** Asks all members who answers, and whether they name the same owners. */
+  /** Polls all members for reachability and agreement on ownership. */
   survey(): Promise<RingSurvey> {
     return surveyRing(this.state(), this.self, this.#options.cluster?.peers)
   }
@@ -177,7 +177,7 @@ export class RingManager {
     )
   }
 
-  /** The receiver has the whole partition: the claimant may make it the owner. */
+  /** Marks a transfer as complete, so that the claimant can change the owner. */
   transferred(partition: number): void {
     this.#arrived.add(partition)
     if (this.#arrived.size > 1) return
@@ -195,12 +195,12 @@ export class RingManager {
     })
   }
 
-  /** A leaving node exits when `isDrained` says that it holds no data for others. Default: at once. */
+  /** Delays a leaving node's exit until `isDrained` returns true. By default there is no delay. */
   leaveWhen(isDrained: () => boolean): void {
     this.#isDrained = isDrained
   }
 
-  /** Asks to join the cluster that `toward` is in. @param toward - a name or an address. */
+  /** Stages a join to the cluster of `target`, a node name or address. */
   async join(toward: string | PeerAddress): Promise<JoinAnswer> {
     const { cluster } = this.#options
     if (toward === this.self) return 'self-join'
@@ -215,7 +215,7 @@ export class RingManager {
     if (ring === undefined) return 'different-ring-sizes'
     if (node === this.self) return 'self-join'
     await this.#inTurn(() => this.#heardOfCluster(ring))
-    // A later question for a plan goes to the claimant, so wait for its link.
+    // A subsequent plan request goes to the claimant, so wait for a link to it.
     await this.#until(() => cluster.peers.isUp(this.state().claimant))
     return 'done'
   }
@@ -231,13 +231,13 @@ export class RingManager {
     return 'done'
   }
 
-  /** Sends a request (stage, plan, commit, clear) to the claimant, wherever it is. @throws ClaimantAwayError */
+  /** Routes a stage, plan, commit or clear request to the claimant. @throws ClaimantUnreachableError */
   async ask(request: ClaimantRequest): Promise<ClaimantAnswer> {
     const { claimant } = this.state()
     if (claimant === this.self) return this.#staged.answer(request)
     const { peers } = this.#options.cluster ?? {}
     const answer = await peers?.call(claimant, claimantService, request, askMsMax).catch(nothing)
-    if (answer === undefined) throw new ClaimantAwayError(`${claimant} does not answer`)
+    if (answer === undefined) throw new ClaimantAwayError(`${claimant} is unreachable`)
     return answer
   }
 
@@ -260,12 +260,12 @@ export class RingManager {
       if (!this.#isStopped) await work()
     })
     this.#tail = run.catch((error: unknown) => {
-      this.#options.log.write('error', 'a change of the ring failed', { error })
+      this.#options.log.write('error', 'ring update failed', { error })
     })
     return run
   }
 
-  /** Changes the own ring and does what follows from the change. */
+  /** Applies a change to the local ring, followed by any claimant step. */
   #change(next: (ring: RingState) => RingState): Promise<void> {
     return this.#inTurn(async () => {
       const changed = advanceRing(next(this.#own), this.self)
@@ -283,7 +283,7 @@ export class RingManager {
     if (!isOwned || !isLed) this.#ring = ringFor(ring)
     if (before.claimant === this.self && ring.claimant !== this.self) this.#staged.reset()
     if (gossipTo === 'all') this.#knowMembers()
-    // Everybody has seen the ring: the claimant must learn that first, to go on.
+    // The claimant is the first to learn that all members have seen the ring, and broadcasts that.
     const isNewlyReady = ring.claimant === this.self && isReady(ring) && !isReady(before)
     this.#tellSoon(isNewlyReady ? 'all' : gossipTo)
     this.#listeners.tell()
@@ -362,7 +362,7 @@ export class RingManager {
 
   async #heard(from: string, kind: GossipKind, ring: RingState | undefined): Promise<void> {
     if (ring === undefined) {
-      this.#options.log.write('warn', 'gossip that is no ring was refused', { from })
+      this.#options.log.write('warn', 'ignored gossip containing an invalid ring', { from })
       return
     }
 
@@ -383,20 +383,20 @@ export class RingManager {
     await this.#keep(next, change === 'seen' && next === state ? 'claimant' : 'all')
   }
 
-  /** Another cluster lists this node as a member, and this node's disk is new: it takes its place there again. */
+  /** Rejoins another cluster if it lists this node as an owner and this node's disk is new. */
   async #heardOfOther(from: string, ring: RingState): Promise<void> {
     const isBlank = this.#own.clock.size === 1 && this.#own.clock.get(this.self) === 1
     const status = statusOf(ring, this.self)
     if (isBlank && status !== 'invalid' && ring.owners.includes(this.self)) {
       const { log } = this.#options
-      log.write('info', 'this node has its place in its cluster again', { from })
+      log.write('info', 'node rejoined its cluster', { from })
       await this.#keep(rejoined(ring, this.#own, this.self), 'all')
       return
     }
-    this.#options.log.write('debug', 'a ring of another cluster was refused', { from })
+    this.#options.log.write('debug', 'ignored a ring from another cluster', { from })
   }
 
-  /** The others marked this node down; if it did the same to them, the larger side's ring stands. */
+  /** Rejoins after being marked down. If both sides marked each other down, the larger side's ring wins. */
   async #cameBack(from: string, ring: RingState): Promise<void> {
     if (statusOf(ring, this.self) !== 'down') return
     if (kindFor(statusOf(this.#own, from)) !== 'ring' && isLargerSide(this.#own, ring)) return
@@ -409,9 +409,9 @@ export class RingManager {
     const { disk, random, cluster, log } = this.#options
     const address = cluster?.peers.address ?? { host: '127.0.0.1', port: 0 }
     const blank = ringOfOne(random, { name: this.self, address }, this.#own.owners.length)
-    // A ring without any change would give way to that of another member who was removed, and has not heard of it.
+    // An unchanged ring would be replaced by gossip from another removed member that does not know of the removal yet.
     const fresh = changedBy(blank, this.self)
-    log.write('info', 'this node is no member any more', { from })
+    log.write('info', 'node was removed from the cluster', { from })
     await disk.write([ringRecord(fresh)], { sync: true })
     await this.#keep(fresh, 'all')
     cluster?.onRemoved?.()
@@ -427,7 +427,7 @@ export class RingManager {
     if (latest === before && !isJoined && !isCleared) return
     this.#joining = isJoined || isCleared ? undefined : latest
     const joined = isJoined ? changedBy(ring, this.self) : undefined
-    // In one write: a node that stopped between two would have left one cluster without being in the other.
+    // Write both records atomically, or a crash could leave the node in neither cluster.
     const records = joined === undefined ? [] : [ringRecord(joined)]
     await this.#options.disk.write([joiningRecord(this.#joining), ...records], { sync: true })
     if (joined !== undefined) {
@@ -439,7 +439,7 @@ export class RingManager {
     this.#listeners.tell()
   }
 
-  /** Answers a node that asks to join. */
+  /** Handles a join request. */
   async #admit(wish: JoinRequest): Promise<RingState | undefined> {
     const { cluster } = this.#options
 
@@ -459,7 +459,7 @@ export class RingManager {
     return isReady(this.#own) && awaitedMembers(this.#own).every((name) => this.#isUp(name))
   }
 
-  /** @returns false where the condition does not become true in time. */
+  /** @returns false on timeout. */
   async #until(holds: () => boolean): Promise<boolean> {
     const { clock } = this.#options
     const lastMs = clock.monotonicMs() + convergeMsMax

@@ -1,12 +1,10 @@
 /**
- * The ring as members gossip it: the members, the owner of each partition, transfers, and who has seen the
- * latest change.
+ * The gossiped ring state: members, partition owners, transfers, and which members have seen the latest change. States
+ * are immutable.
  *
- * Pure. A state never changes in place.
- *
- *     clock     changes by each member               tells whether one state is newer, or both changed apart
- *     version   which claimant changed ownership     decides whose owners stand
- *     seen      each member's clock, as received     all equal: the ring is ready
+ *     clock     changes by each member               orders states and detects concurrent changes
+ *     version   ownership changes by each claimant   decides whose ownership wins
+ *     seen      each member's last known clock       the ring is ready when all are equal
  *
  * Invariants: every partition has one owner; a member's status has its own clock, so that changes of two
  * members never conflict; `reconcile` gives the same owners on both sides.
@@ -18,7 +16,7 @@
 import { assert } from '../../kernel/errors.ts'
 import { compareText } from '../../kernel/text.ts'
 
-/** `invalid`: it was a member; the entry stays so that old gossip does not bring it back. */
+/** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */
 export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' | 'invalid'
 
 /** Where the other nodes reach a member. */
@@ -59,7 +57,7 @@ export interface RingState {
   readonly seen: ReadonlyMap<string, RingClock>
 }
 
-/** A cluster of one. @param size - how many partitions it has. */
+/** Creates a single-node ring with `size` partitions. */
 export function freshState(
   node: string,
   address: MemberAddress,
@@ -95,7 +93,7 @@ export function partitionsOf(state: RingState, node: string): number[] {
   return [...state.owners.keys()].filter((partition) => state.owners[partition] === node)
 }
 
-/** Counts one more change by `node`, which has seen it. */
+/** Increments the ring clock for `node` and marks the state as seen by it. */
 export function changedBy(state: RingState, node: string): RingState {
   return seenBy({ ...state, clock: tickClock(state.clock, node) }, node)
 }
@@ -105,7 +103,7 @@ function seenBy(state: RingState, node: string): RingState {
   return { ...state, seen: sorted([...state.seen, [node, seen]]) }
 }
 
-/** Changes one member; count the change by `changedBy`. @param by - the node that makes it: the actor in the clock. */
+/** Updates one member. Follow it with `recordRingChange`. @param actor - the node making the change. */
 export function withMember(
   state: RingState,
   by: string,
@@ -129,7 +127,7 @@ export function awaitedMembers(state: RingState): string[] {
   return membersOf(state, 'valid', 'leaving', 'exiting')
 }
 
-/** Every such member has seen this state. */
+/** Whether all awaited members have seen this state. */
 export function isReady(state: RingState): boolean {
   return awaitedMembers(state).every((name) => {
     const seen = state.seen.get(name)
@@ -149,7 +147,7 @@ export function futureState(state: RingState): RingState {
 
 export interface Reconciled {
   readonly state: RingState
-  /** `seen`: only the clocks of who has seen it changed. */
+  /** `seen` means that only the `seen` clocks changed. */
   readonly change: 'none' | 'seen' | 'ring'
 }
 
@@ -170,7 +168,7 @@ export function reconcile(mine: RingState, theirs: RingState, self: string): Rec
   return { state: { ...mine, seen }, change: 'seen' }
 }
 
-/** The ring with `self` as a member again, after it was down or lost its disk. @param own - the ring that it had. */
+/** Restores `self` as a member after it was down or lost its disk. @param local - its previous ring. */
 export function rejoined(ring: RingState, own: RingState, self: string): RingState {
   const isKnown = own.cluster === ring.cluster
   const clock = isKnown ? mergeClocks(own.clock, ring.clock) : ring.clock
@@ -188,7 +186,7 @@ export function isLargerSide(a: RingState, b: RingState): boolean {
   return left === right ? a.claimant < b.claimant : left > right
 }
 
-/** Merges two rings that changed apart: the owners from one side, each member by its own clock. */
+/** Merges concurrent rings, taking ownership from one side and merging each member by its own clock. */
 function settle(a: RingState, b: RingState): RingState {
   const members = mergeMembers(a, b)
   const [base, other] = hasNewerOwners(a, b, members) ? [a, b] : [b, a]
@@ -206,7 +204,7 @@ function settle(a: RingState, b: RingState): RingState {
   return { ...base, members, transfers }
 }
 
-/** Chooses whose owners stand: the newer version, then a claimant that is still a member, then the smaller name. */
+/** Chooses whose ownership wins: the newer version, then a claimant that is still a member, then the smaller name. */
 function hasNewerOwners(a: RingState, b: RingState, members: ReadonlyMap<string, Member>): boolean {
   const isNewer = descendsClock(a.version, b.version)
   const isOlder = descendsClock(b.version, a.version)
@@ -215,11 +213,11 @@ function hasNewerOwners(a: RingState, b: RingState, members: ReadonlyMap<string,
     (members.get(claimant)?.status ?? 'invalid') !== 'invalid'
   if (isMember(a) !== isMember(b)) return isMember(a)
   if (a.claimant !== b.claimant) return a.claimant < b.claimant
-  // One claimant never makes two rings of one version; should it happen, all members still decide alike.
+  // A claimant should never produce two rings with the same version. If it does, break the tie deterministically.
   return JSON.stringify([a.owners, a.transfers]) <= JSON.stringify([b.owners, b.transfers])
 }
 
-/** Where two changes of one member are concurrent, the first of these wins. */
+/** When status changes are concurrent, the earliest in this list wins. */
 const firmest: readonly MemberStatus[] = [
   'invalid',
   'down',
@@ -237,7 +235,7 @@ export function mergeMembers(a: RingState, b: RingState): ReadonlyMap<string, Me
       const one = a.members.get(name)
       const two = b.members.get(name)
       const member = one === undefined || two === undefined ? (one ?? two) : mergeMember(one, two)
-      assert(member !== undefined, 'a name comes from one of the two')
+      assert(member !== undefined, 'a merged member must exist in one of the rings')
       return [name, member]
     }),
   )

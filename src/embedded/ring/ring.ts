@@ -29,7 +29,7 @@ export function isRingSize(size: number): boolean {
   return Number.isInteger(size) && size >= 8 && size <= ringSizeMax && (size & (size - 1)) === 0
 }
 
-/** @param members - default: all owners. @throws {AssertionError} where an invariant does not hold. */
+/** @param members - defaults to all owners. @throws {AssertionError} if an invariant is violated. */
 export function makeRing(
   owners: readonly string[],
   claimant: string,

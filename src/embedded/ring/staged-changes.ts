@@ -4,7 +4,7 @@
  *     any node ──request──▶ the claimant ──▶ staged, planned ──commit──▶ the ring
  *
  * Invariants: only the plan that was last shown is committed, and only while every member that is not down has
- * seen the ring and is reachable: a claimant that was cut off commits nothing. Staged changes are lost with
+ * seen the ring and is reachable: a claimant that is partitioned commits nothing. Staged changes are lost with
  * the claimant, as in Riak; joins are part of the ring.
  *
  * Source: basho/riak_core src/riak_core_claimant.erl.
@@ -36,11 +36,11 @@ export type ClaimantAnswer =
 
 export type ClaimantRefusal = StageRefusal | 'not-ready' | 'nothing-planned' | 'plan-changed'
 
-/** What the claimant may read and change of the ring. */
+/** The claimant's access to the ring. */
 export interface RingKeeper {
   readonly self: string
   ring(): RingState
-  /** @returns whether every member sees the same ring within a moment. */
+  /** Waits briefly for all members to agree on the ring. @returns false on timeout. */
   converged(): Promise<boolean>
   change(next: (ring: RingState) => RingState): Promise<void>
 }
@@ -58,7 +58,7 @@ export class StagedChanges {
     this.#keeper = keeper
   }
 
-  /** Another node became claimant: drops what was staged here. */
+  /** Discards the staged changes and the plan. */
   reset(): void {
     this.#staged = new Map()
     this.#planned = undefined

@@ -1,22 +1,22 @@
 /**
- * Who may do what: users, groups and grants as Riak reads them. Pure.
+ * Authorisation: evaluates the grants of users and groups as Riak does.
  *
  *     user ──▶ its groups ──▶ their groups … ──▶ `all`      each with grants: permissions on any, a type, or a bucket
  *
  * Source: basho/riak_core src/riak_core_security.erl `accumulate_grants/4`, `match_grant/2`.
  */
 
-/** A bucket type, or one bucket in it. `undefined` in a grant: everything. */
+/** A bucket type or a single bucket. A grant without a scope applies to everything. */
 export interface Scope {
   readonly type: string
   readonly bucket?: string
 }
 
-/** What a request needs. */
+/** A permission that a request requires. */
 export interface Permission {
   /** Such as `riak_kv.get`. */
   readonly name: string
-  /** Absent: it must have been granted on any. */
+  /** If absent, the permission must be granted on `any`. */
   readonly on?: Scope
 }
 
@@ -35,14 +35,16 @@ export const permissions: readonly string[] = [
   ...core.split(' ').map((name) => `riak_core.${name}`),
 ]
 
-/** The grants of a role and all its groups, direct or not. @param groupsOf - of a role; missing ones are left out. */
+/**
+ * Returns a role's direct and inherited grants. @param getGroups - returns the existing groups that a role belongs to.
+ */
 export function grantsOf(
   role: string,
   grants: readonly Grant[],
   groupsOf: (role: string) => readonly string[],
 ): readonly Grant[] {
   const roles = new Set(['group/all', role])
-  // The set grows while it is walked.
+  // Iteration also visits the roles added along the way.
   for (const each of roles) for (const group of groupsOf(each)) roles.add(`group/${group}`)
   return grants.filter((grant) => roles.has(grant.role))
 }
@@ -57,7 +59,7 @@ function covers(granted: Scope | undefined, on: Scope | undefined): boolean {
   return granted.bucket === undefined || granted.bucket === on.bucket
 }
 
-/** In Riak's words. */
+/** Formats Riak's error message. */
 export function refusal(user: string, { name, on }: Permission): string {
   const place = on === undefined ? 'any' : [on.type, on.bucket ?? []].flat().join('/')
   return `Permission denied: User '${user}' does not have '${name}' on ${place}`

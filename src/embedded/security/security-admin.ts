@@ -14,15 +14,15 @@ import {
 import { permissions, type Scope } from './rights.ts'
 import type { Security } from './security.ts'
 
-/** Riak's word for each refusal, and a sentence for people. */
+/** The message for each error reason. */
 export const refusalWords = {
   duplicate_roles: "Ambiguous names need to be prefixed with 'user/' or 'group/'",
   illegal_name_char: 'Illegal character(s) in name',
   invalid_cidr:
-    'A network is written with its mask, such as 10.0.0.0/8, 127.0.0.1/32 or ::1/128, not',
+    'Expected a network in CIDR notation, such as 10.0.0.0/8, 127.0.0.1/32 or ::1/128, not',
   no_certificate:
-    "Clients cannot begin TLS with this node, so that nobody could sign in. A node of 'ringpost riak start --bare' or '--in-memory' can have users.",
-  pam: 'pam asks the system of a real node who its users are. An embedded node knows the sources password, certificate and trust.',
+    "This node has no TLS certificate, so clients could not authenticate. To use security, run 'ringpost riak start --bare' or '--in-memory'.",
+  pam: 'The pam source is not supported. An embedded node supports password, certificate and trust.',
   reserved_name: 'This name is reserved for system use',
   role_exists: 'This name is already in use',
   unknown_group: 'Group not recognized',
@@ -34,13 +34,13 @@ export const refusalWords = {
   unknown_users: 'User(s) not recognized',
 } as const
 
-/** Why nothing was changed: Riak's word for it, and the names that it is about. */
+/** The reason a command was rejected, and the names involved. */
 export interface Refusal {
   readonly reason: keyof typeof refusalWords
   readonly names?: readonly string[]
 }
 
-/** Empty: it was done. */
+/** Empty on success. */
 export type Refusals = readonly Refusal[]
 
 type Kind = 'group' | 'user'
@@ -48,7 +48,7 @@ type Options = Role['options']
 
 const done: Refusals = []
 const reserved = new Set(['all', 'on', 'to', 'from', 'any'])
-/** Riak's list, and `/`, which ends the kind in `user/ann`. */
+/** The characters Riak forbids, plus `/`, the separator in `user/ann`. */
 const illegal = /[\u0000-,/:-?\u007f-\u00bf]/
 
 export class SecurityAdmin {
@@ -117,7 +117,7 @@ export class SecurityAdmin {
     return done
   }
 
-  /** Its grants and sources go, too: a later user of the same name does not inherit them. */
+  /** Also deletes the role's grants and sources, so that a later role with the same name does not inherit them. */
   async delete(kind: Kind, given: string): Promise<Refusals> {
     if (given === 'all') return refused('reserved_name')
     const name = given.toLowerCase()
@@ -165,7 +165,7 @@ export class SecurityAdmin {
     return done
   }
 
-  /** As in Riak, a source that is not there is no error. */
+  /** As in Riak, deleting a nonexistent source succeeds. */
   async deleteSource(names: readonly string[], network: string): Promise<Refusals> {
     const cidr = parseCidr(network)
     if (cidr === undefined) return refused('invalid_cidr', network)
@@ -215,7 +215,7 @@ export class SecurityAdmin {
     return done
   }
 
-  /** @returns `user/NAME` and `group/NAME`, as far as they exist. */
+  /** @returns whichever of `user/NAME` and `group/NAME` exist. */
   rolesNamed(given: string): readonly string[] {
     const [, prefix, name = ''] = /^(?:(user|group)\/)?(.*)$/s.exec(given.toLowerCase()) ?? []
     const kinds = (['user', 'group'] as const).filter((kind) => (prefix ?? kind) === kind)

@@ -1,5 +1,5 @@
 /**
- * What the cluster's metadata says about users, as one value: their passwords, networks, groups and grants.
+ * The security configuration read from cluster metadata: users, groups, sources and grants.
  *
  *     record: ["user","ann"]  ["group","writers"]  ["source","ann","10.0.0.0/8"]  ["grant","user","ann","default","shop"]
  */
@@ -17,20 +17,19 @@ export interface Role {
   readonly name: string
   readonly groups: readonly string[]
   readonly password?: PasswordHash
-  /** Kept and shown, without a meaning. */
+  /** Stored and displayed, but otherwise unused. */
   readonly options: readonly (readonly [name: string, value: string])[]
 }
 
 export interface Source {
-  /** `all`: every user. */
+  /** A user name, or `all`. */
   readonly user: string
   readonly cidr: Cidr
-  /** `trust`, `password`, `certificate`; with any other nobody signs in. */
+  /** `trust`, `password` or `certificate`. Any other method denies authentication. */
   readonly method: string
   readonly options: Role['options']
 }
 
-/** Everything that the metadata says. */
 export interface SecurityState {
   readonly isEnabled: boolean
   readonly ciphers: string | undefined
@@ -86,7 +85,7 @@ export function stateOf(metadata: ClusterMetadata): SecurityState {
   return { isEnabled, ciphers, users, groups, sources: sources.toSorted(bySpecificity), grants }
 }
 
-/** The smaller network first; in one network a user's own source before that of all. */
+/** Sorts the most specific network first, then user-specific sources before `all`. */
 function bySpecificity(a: Source, b: Source): number {
   return b.cidr.bits - a.cidr.bits || Number(a.user === 'all') - Number(b.user === 'all')
 }
@@ -123,15 +122,15 @@ function pairsOf(value: PropValue | undefined): Role['options'] {
   })
 }
 
-// Networks as `riak admin security add-source` has them: `10.0.0.0/8`, `::1/128`.
+// CIDR networks, as used by `riak admin security add-source`: `10.0.0.0/8`, `::1/128`.
 
 interface Cidr {
-  /** Without the bits behind the mask: 4 or 16 bytes. */
+  /** The address with its host bits cleared: 4 or 16 bytes. */
   readonly network: Uint8Array
   readonly bits: number
 }
 
-/** @returns undefined if it is no network. */
+/** @returns undefined if the text is not valid CIDR notation. */
 export function parseCidr(text: string): Cidr | undefined {
   const [, address = '', mask = ''] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? []
   const bytes = ipBytes(address)
@@ -148,7 +147,7 @@ export function printCidr({ network, bits }: Cidr): string {
   return `${new URL(`http://[${groups.join(':')}]`).hostname.slice(1, -1)}/${bits}`
 }
 
-/** An address of the other family is in no network. */
+/** An address never matches a network of a different IP family. */
 export function isWithin({ network, bits }: Cidr, address: string): boolean {
   const bytes = ipBytes(address.replace(/^::ffff:(?=[\d.]+$)/i, ''))
   if (bytes?.length !== network.length) return false
@@ -163,8 +162,7 @@ function masked(bytes: Uint8Array, bits: number): Uint8Array {
 }
 
 /*
- * Passwords as Riak stores them: PBKDF2 with SHA-1. Clients are compared with it, so it is not for us to choose a better
- * one.
+ * Passwords are hashed with PBKDF2-SHA1, for compatibility with Riak.
  * Source: basho/riak_core src/riak_core_pw_auth.erl.
  */
 

@@ -1,12 +1,10 @@
 /**
- * The users of a cluster: who may sign in from where, and what each may do.
+ * Authentication and authorisation. The state is stored in cluster metadata, so all nodes share it.
  *
- * Everything is kept in the cluster's metadata, so that all nodes know the same users.
+ *     authenticate ──▶ first source matching user and IP address ──▶ trust │ password │ certificate
+ *     authorise ──▶ grants of the user and its groups ──▶ allowed │ permission denied
  *
- *     sign in ──▶ the first source that fits user and address ──▶ trust │ password │ certificate ──▶ user
- *     request ──▶ grants of the user and its groups ──▶ done, or refused in Riak's words
- *
- * Not here: the commands that change it (`security-admin.ts`), TLS (`runtime/`).
+ * See `security-admin.ts` for the admin commands and `runtime/` for TLS.
  *
  * Source: basho/riak_core src/riak_core_security.erl.
  */
@@ -19,7 +17,6 @@ import type { ClusterMetadata } from '../ring/cluster-metadata.ts'
 import { isWithin, stateOf, type SecurityState, isPassword } from './security-state.ts'
 import { grantsOf, isGranted, refusal, type Permission } from './rights.ts'
 
-/** How somebody signs in. */
 export interface Credentials {
   readonly user: string
   readonly password: Uint8Array
@@ -30,7 +27,7 @@ export interface Credentials {
 
 interface SecurityOptions {
   readonly random: Random
-  /** What the node shows to clients that begin TLS; called when the first one does. Absent: they cannot. */
+  /** Provides the node's TLS identity on first use. Without it, TLS is unavailable. */
   readonly tls?: (() => Promise<TlsIdentity>) | undefined
 }
 

@@ -1,12 +1,12 @@
 /**
- * Objects and messages as bytes: big-endian numbers, and blocks with their length. Pure.
+ * Reads and writes big-endian numbers and length-prefixed blocks.
  *
  * Invariant: any bytes decode to fields or to a `ByteFieldsError`. Blocks are views into the bytes read.
  *
  * Source: Erlang/OTP "External Term Format", whose numbers and binaries have this layout.
  */
 
-/** The bytes end early. */
+/** Thrown when the input is truncated. */
 export class ByteFieldsError extends Error {
   override readonly name = 'ByteFieldsError'
 }
@@ -40,7 +40,6 @@ export class ByteWriter {
     return this
   }
 
-  /** A number with its fraction. */
   double(value: number): this {
     this.#room(8)
     this.#end = this.#bytes.writeDoubleBE(value, this.#end)
@@ -51,7 +50,7 @@ export class ByteWriter {
     return this.uint32(bytes.length).raw(bytes)
   }
 
-  /** Without their length. */
+  /** Writes bytes without a length prefix. */
   raw(bytes: ArrayLike<number>): this {
     this.#room(bytes.length)
     this.#bytes.set(bytes, this.#end)
@@ -127,7 +126,7 @@ export class ByteReader {
   /** @returns the offset of the skipped bytes. */
   private skip(length: number): number {
     const start = this.at
-    if (length > this.bytes.length - start) throw new ByteFieldsError('the message ends early')
+    if (length > this.bytes.length - start) throw new ByteFieldsError('the message is truncated')
     this.at = start + length
     return start
   }

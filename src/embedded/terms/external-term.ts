@@ -1,12 +1,11 @@
 /**
- * Erlang's external term format, as far as clocks, continuations and MapReduce jobs need it. Pure.
+ * The subset of Erlang's external term format used by vector clocks, continuations and MapReduce jobs.
  *
  *     131 | tag | …        97 byte · 98 int32 · 110/111 big · 70 float · 100/115/118/119 atom
  *                          109 binary · 104/105 tuple · 106 [] · 107 list of bytes · 108 list · 116 map
  *
- * Invariant: what `encodeTerm` writes is what `term_to_binary` of OTP 25 writes for the same term.
- * Bytes from outside are checked at every step: lengths against what is there, depth against a bound.
- * Not here: pids, references, funs, bit strings, compressed terms: they are refused.
+ * `encodeTerm` produces the same bytes as `term_to_binary` in OTP 25. The decoder checks every length and bounds the
+ * nesting depth. It rejects pids, references, funs, bit strings and compressed terms.
  *
  * Source: Erlang/OTP "External Term Format" (erts user's guide).
  */
@@ -45,12 +44,12 @@ export type Term =
   | TermMap
   | readonly Term[]
 
-/** Bytes that are not a term, or a term of a kind that is not known here. */
+/** A malformed or unsupported term. */
 export class TermError extends Error {
   override readonly name = 'TermError'
 }
 
-/** A term of a kind that is not known here, such as a pid, or one that is too deep. */
+/** A term that has an unsupported type, such as a pid, or is nested too deeply. */
 export class ForeignTermError extends TermError {}
 
 /** Reference, port, pid, export, bit string, compressed term, fun. */
@@ -58,7 +57,7 @@ const foreignTags: ReadonlySet<number> = new Set([
   77, 80, 88, 89, 90, 99, 101, 102, 103, 112, 113, 114, 117, 120,
 ])
 
-/** Deeper nesting is refused unless said otherwise: a hostile term must not exhaust the stack. */
+/** The default nesting limit, which keeps a malicious term from overflowing the stack. */
 const depthMaxDefault = 64
 const utf8 = new TextDecoder('utf-8', { fatal: true })
 
@@ -75,7 +74,7 @@ export function chars(text: string): readonly number[] {
   return [...Buffer.from(text)]
 }
 
-/** As a number where that is exact, else as bigint. */
+/** Returns a number if the value is a safe integer, otherwise the bigint. */
 export function integer(value: bigint): number | bigint {
   const narrow = Number(value)
   return Number.isSafeInteger(narrow) ? narrow : value
@@ -89,38 +88,39 @@ export function isTuple(term: Term | undefined): term is Tuple {
   return typeof term === 'object' && 'tuple' in term
 }
 
-/** None where it is no tuple. */
+/** Returns an empty array if the term is not a tuple. */
 export function tupleElements(term: Term | undefined): readonly Term[] {
   return isTuple(term) ? term.tuple : []
 }
 
-/** The elements of a tuple of two; none for any other term. */
+/** Returns the elements of a 2-tuple, or an empty array for any other term. */
 export function pairOf(term: Term | undefined): readonly [Term, Term] | readonly [] {
   const elements = tupleElements(term)
   return elements.length === 2 ? (elements as readonly [Term, Term]) : []
 }
 
-/* The term as what it must be. All of these throw a `TermError` where it is something else. */
+/* Checked accessors, which throw `TermError` if the term has a different type. */
 
-/** @param size - absent: any. */
+/** @param size - the required arity, if any. */
 export function elementsOf(term: Term | undefined, size?: number): readonly Term[] {
-  if (!isTuple(term)) throw new TermError('no tuple')
-  if (size !== undefined && term.tuple.length !== size) throw new TermError(`no tuple of ${size}`)
+  if (!isTuple(term)) throw new TermError('expected a tuple')
+  if (size !== undefined && term.tuple.length !== size)
+    throw new TermError(`expected a tuple of size ${size}`)
   return term.tuple
 }
 
 export function listOf(term: Term | undefined): readonly Term[] {
-  if (!isList(term)) throw new TermError('no list')
+  if (!isList(term)) throw new TermError('expected a list')
   return term
 }
 
 export function binaryOf(term: Term | undefined): Uint8Array {
-  if (!(term instanceof Uint8Array)) throw new TermError('no binary')
+  if (!(term instanceof Uint8Array)) throw new TermError('expected a binary')
   return term
 }
 
 export function integerOf(term: Term | undefined): bigint {
-  if (!isInteger(term)) throw new TermError('no integer')
+  if (!isInteger(term)) throw new TermError('expected an integer')
   return BigInt(term)
 }
 
@@ -180,7 +180,7 @@ function write(term: Term, to: ByteWriter): void {
   }
 }
 
-/** @param tag - for a count of one byte; the next tag has one of four. */
+/** @param tag - the tag for a one-byte count. `tag + 1` has a four-byte count. */
 function writeCount(tag: 104 | 110, count: number, to: ByteWriter): void {
   if (count < 256) to.uint8(tag).uint8(count)
   else to.uint8(tag + 1).uint32(count)
@@ -209,7 +209,8 @@ function writeAtom(name: string, to: ByteWriter): void {
 }
 
 function writeInteger(value: number | bigint, to: ByteWriter): void {
-  if (typeof value === 'number') assert(Number.isSafeInteger(value), 'a number must be whole')
+  if (typeof value === 'number')
+    assert(Number.isSafeInteger(value), 'a number must be a safe integer')
   if (value >= 0 && value <= 255) {
     to.uint8(97).uint8(Number(value))
   } else if (value >= -0x80000000 && value <= 0x7fffffff) {
@@ -232,7 +233,7 @@ export function decodeTerm(bytes: Uint8Array, depthMax: number = depthMaxDefault
     if (reader.left() > 0) throw new TermError('bytes after the term')
     return term
   } catch (error) {
-    throw error instanceof ByteFieldsError ? new TermError('the term ends early') : error
+    throw error instanceof ByteFieldsError ? new TermError('the term is truncated') : error
   }
 }
 
@@ -292,7 +293,7 @@ class TermReader extends ByteReader {
 
   private float(): Float {
     const float = this.double()
-    if (!Number.isFinite(float)) throw new TermError('no float of Erlang')
+    if (!Number.isFinite(float)) throw new TermError('the float is not finite')
     return { float }
   }
 
@@ -313,8 +314,8 @@ class TermReader extends ByteReader {
   }
 
   private elements(count: number, depth: number): Term[] {
-    // Each element takes at least a byte: a false count allocates nothing.
-    if (count > this.left()) throw new TermError('the term ends early')
+    // Each element takes at least one byte, so reject an impossible count before allocating.
+    if (count > this.left()) throw new TermError('the term is truncated')
     const elements: Term[] = []
     for (let n = 0; n < count; n++) elements.push(this.term(depth + 1))
     return elements

@@ -1,12 +1,12 @@
 /**
- * Prints a term as Erlang's `~p` does: in lines of 80 columns, and up to a limit of characters if there is one.
+ * Pretty-prints a term like Erlang's `~p`, wrapping at 80 columns, with an optional character limit.
  *
- *     {error,                      a tuple whose first element is an atom indents what follows by 4,
- *         {bad_term,               or to the comma after the atom where all fits so
+ *     {error,                      a tagged tuple aligns its elements after the tag if they fit,
+ *         {bad_term,               and otherwise indents them by 4
  *             [1,2,…
  *
- * Invariant: on one line where it fits; else every element that is not a word begins a line.
- * Not here: which parts are shown (`print-term.ts`), maps over several lines, Unicode (`~tp`).
+ * A term is printed on one line if it fits. Otherwise each compound element starts a new line. Multi-line maps and
+ * Unicode (`~tp`) are not supported. `print-term.ts` handles truncation.
  *
  * Source: Erlang/OTP stdlib io_lib_pretty.erl `pp/8`, `cind/7`.
  */
@@ -19,7 +19,7 @@ const lineChars = 80
 export interface PrettyOptions {
   /** The first column of the text, from 1: later lines are indented to it. Default 1. */
   readonly column?: number
-  /** The text may be somewhat longer. Default: no limit. */
+  /** A soft limit on the output length. Unlimited by default. */
   readonly limitChars?: number
 }
 
@@ -37,13 +37,13 @@ export function prettyTerm(term: Term, options: PrettyOptions = {}): string {
   return new Layout(piece.length, [toComma, 4].find(isGood) ?? 1, false).lay(piece, start)
 }
 
-/** What follows a tag stands behind its comma. */
+/** The indent that aligns elements after the tag's comma. */
 const toComma = Infinity
 
 /** Where a piece begins. */
 interface Position {
   readonly col: number
-  /** Brackets that close behind it, and must fit on its line. */
+  /** The number of closing brackets that follow and must fit on the same line. */
   readonly depth: number
   /** Characters on its line so far. */
   readonly width: number
@@ -52,7 +52,7 @@ interface Position {
 const newLine = (col: number): string => `\n${' '.repeat(col - 1)}`
 
 class Layout {
-  /** It came to an indentation beyond half the line. */
+  /** Set if an indent exceeded half the line width. */
   isTooWide = false
   readonly #most: number
   readonly #tagIndent: number
@@ -73,7 +73,7 @@ class Layout {
     if (!piece.isTagged || tag === undefined) return `{${this.#elements(piece, 0, inside)}}`
     const isBehind = tag.length + 2 <= this.#tagIndent
     const start = at.col + Math.min(tag.length + 2, this.#tagIndent)
-    // Erlang allows one column less behind a comma.
+    // Erlang allows one column less after a comma.
     const reach = start + Number(isBehind)
     this.isTooWide ||= this.#most + reach > lineChars && reach > lineChars / 2
     const behind = { ...at, col: at.col + tag.length + 2, width: inside.width + tag.length }
@@ -87,7 +87,7 @@ class Layout {
     return length < lineChars - col - depth && length + width + depth <= this.#most
   }
 
-  /** The elements from `from` on, each new line in the column of the first. */
+  /** Lays out the elements starting at `from`, aligned with the first. */
   #elements(group: Group, from: number, at: Position): string {
     const item = group.items[from]
     if (item === undefined) return '...'
@@ -96,14 +96,14 @@ class Layout {
     return first.text + this.#tail(group, from + 1, at.col, behind)
   }
 
-  /** The same behind other elements. @param start - the column of a new line. */
+  /** Lays out the remaining elements. @param start - the column at which new lines begin. */
   #tail(group: Group, from: number, start: number, at: Position): string {
     let text = ''
     let { col, width } = at
     for (const [n, item] of group.items.slice(from).entries()) {
       const depth = closing(group, from + n, at)
       const length = item.length + 1
-      // Where nothing closes, a comma must fit.
+      // If no bracket follows, leave room for a comma.
       if (item.kind === 'text' && this.#fits(length, { col, depth: Math.max(1, depth), width })) {
         text += `,${item.text}`
         col += length
@@ -126,7 +126,7 @@ class Layout {
     )
   }
 
-  /** `width` is a whole line where the next element must begin a new one. */
+  /** Returns a `width` of a full line to force a break before the next element. */
   #element(piece: Piece, at: Position): { readonly text: string; readonly width: number } {
     const isWord = piece.kind === 'text' && this.#fits(piece.length, at)
     return { text: this.lay(piece, at), width: isWord ? piece.length : lineChars }
@@ -146,7 +146,7 @@ class Layout {
   }
 }
 
-/** Brackets that close behind an element. */
+/** Returns the number of closing brackets after an element. */
 function closing({ items }: Group, index: number, { depth }: Position): number {
   return index + 1 < items.length ? 0 : depth + 1
 }

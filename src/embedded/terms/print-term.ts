@@ -1,10 +1,8 @@
 /**
- * Terms as Erlang prints them: on one line, and how long they are. Pure.
+ * Prints terms on one line as Erlang does, and measures their length.
  *
- * A piece knows its length on one line. Without a limit nothing is cut off. With one, the term is measured to the
- * smallest depth at which its text is longer than the limit, and what is left out is shown as `...`.
- *
- * Not here: `~p`'s line breaks after 80 columns (`pretty-term.ts`).
+ * With a character limit, the term is expanded to the smallest depth at which it exceeds the limit, and the rest is
+ * shown as `...`. `pretty-term.ts` adds line wrapping.
  *
  * Source: Erlang/OTP stdlib io_lib.erl, io_lib_pretty.erl (what `~p` prints; `{chars_limit, N}`).
  */
@@ -27,7 +25,7 @@ export function printTerm(term: Term): string {
 export type Piece = {
   /** Characters on one line. */
   readonly length: number
-  /** More of it would be shown at a greater depth. */
+  /** Whether a greater depth would show more. */
   readonly isCut: boolean
 } & (
   | { readonly kind: 'text'; readonly text: string }
@@ -50,16 +48,16 @@ export const dots: Piece = text('...', true)
 /** No limit, of characters or depth. */
 export const unlimited = -1
 
-/** A limit less what is used up; none stays none. */
+/** Subtracts from a limit, preserving `unlimited`. */
 function less(limit: number, used: number): number {
   if (limit < 0) return limit
   return Math.max(0, limit - used)
 }
 
-/** @param limitChars - may be passed by some characters; `unlimited`: everything is shown. */
+/** @param limitChars - a soft limit, or `unlimited`. */
 export function measureTerm(term: Term, limitChars: number = unlimited): Piece {
   if (limitChars < 0) return measure(term, unlimited, unlimited)
-  // Deeper in growing steps until it is too long, then back to where it just is.
+  // Exponential search, then binary search, for the smallest depth that exceeds the limit.
   let [lower, low] = [measure(term, 1, limitChars), 1]
   if (!lower.isCut || lower.length > limitChars) return lower
   let [upper, high] = [measure(term, 5, limitChars, lower), 5]
@@ -82,8 +80,8 @@ function text(of: string, isCut = false): Piece {
 }
 
 /**
- * @param depth - ≥ 1, or below 0: no limit.
- * @param before - the term at a lesser depth: what that shows of a tuple stays, whatever the limit.
+ * @param depth - at least 1, or negative for no limit.
+ * @param before - the term at a smaller depth. Tuple elements shown there are kept regardless of the limit.
  */
 function measure(term: Term, depth: number, limit: number, before?: Piece): Piece {
   if (before?.isCut === false) return before
@@ -106,10 +104,10 @@ function measure(term: Term, depth: number, limit: number, before?: Piece): Piec
   if (elements.length === 0) return text('[]')
   const charsMax = limit < 0 ? Infinity : less(limit, 2)
   const codes = depth === 1 ? undefined : printablePrefix(elements, charsMax)
-  // An improper list is shown as text only where its end is not.
+  // An improper list prints as a string only if it is truncated before its tail.
   if (codes === undefined || (tail !== undefined && codes.length < charsMax))
     return measureGroup('list', elements, tail, depth, limit)
-  // A greater depth does not make a text longer, so it does not count as cut.
+  // A greater depth would not show more of a string, so it is not marked as truncated.
   const isWhole = tail === undefined && codes.length === elements.length
   return text(quoteLatin1(codes) + (isWhole ? '' : '...'))
 }
@@ -142,7 +140,7 @@ function measureGroup(
   return { kind, isTagged, items, tail, length, isCut: parts.some((part) => part.isCut) }
 }
 
-/** @returns the characters that are shown as a string; undefined where it is no text. */
+/** @returns the characters to print as a string, or undefined if the list is not printable. */
 function printablePrefix(list: readonly Term[], charsMax: number): readonly number[] | undefined {
   const codes: number[] = []
   for (const code of list) {
@@ -153,7 +151,7 @@ function printablePrefix(list: readonly Term[], charsMax: number): readonly numb
   return codes
 }
 
-/** So many characters of a text count as one level of depth. */
+/** The number of string characters that count as one level of depth. */
 const charsPerLevel = 4
 
 function measureBinary(bytes: Uint8Array, depth: number, limit: number): Piece {
@@ -165,7 +163,7 @@ function measureBinary(bytes: Uint8Array, depth: number, limit: number): Piece {
   return text(`<<${quoteLatin1(bytes.subarray(0, shown))}${isCut ? '...' : ''}>>`, isCut)
 }
 
-/** @returns how many bytes are shown as a string; 0 where it is no text. */
+/** @returns the number of bytes to print as a string, or 0 if the binary is not printable. */
 function printableBytes(bytes: Uint8Array, depth: number, limit: number): number {
   let most = depth < 0 ? bytes.length : Math.min(charsPerLevel * depth, bytes.length)
   if (limit >= 0) most = Math.min(most, limit)
@@ -207,7 +205,7 @@ const reserved = new Set(
   ).split(' '),
 )
 
-/** The shorter of the two ways to write it, with the fewest digits that read back the same. */
+/** Prints the shortest round-trip digits in decimal or scientific notation, whichever is shorter. */
 export function printFloat(value: number): string {
   const [mantissa = '0', exponent = '0'] = Math.abs(value).toExponential().split('e')
   const digits = mantissa.replace('.', '')
@@ -230,7 +228,7 @@ export function printAtom(name: string): string {
   return plain ? name : `'${name.replace(/[\\']/g, '\\$&')}'`
 }
 
-/** A character of latin1 that a string of Erlang shows as itself, or by its escape. */
+/** Whether Erlang considers this Latin-1 character printable. */
 export function isPrintable(code: Term | undefined): code is number {
   if (typeof code !== 'number') return false
   if (code >= 32 && code <= 126) return true
@@ -249,7 +247,7 @@ const escapes: Readonly<Record<number, string>> = {
   92: '\\\\',
 }
 
-/** A text of printable latin1 characters, as a string of Erlang. */
+/** Quotes printable Latin-1 characters as an Erlang string. */
 export function quoteLatin1(codes: Iterable<number>): string {
   let text = ''
   for (const code of codes) text += escapes[code] ?? String.fromCodePoint(code)

@@ -280,7 +280,7 @@ describe('a stored object that cannot be read', () => {
     await disk.write([{ kind: 'put', key: damaged, value: bytes('rubbish') }])
     ;({ node } = await start())
     expect(texts(await node.get(posts, bytes('k'), { r: 3 }))).toEqual(['v'])
-    expect(log).toContain('a stored object cannot be read and counts as absent')
+    expect(log).toContain('stored object is corrupt and is treated as missing')
     await turns()
     expect((await disk.get(damaged))?.[0]).toBe(53)
     for (const { partition } of node.preflist(posts, bytes('k'))) {

@@ -1,8 +1,8 @@
 /**
- * Actor ids: the name under which a vnode counts its writes in the clock of a key.
+ * Actor IDs, which identify a vnode in a key's vector clock.
  *
- *     8 bytes    node hash:32 │ stamp:32             the vnode itself
- *     12 bytes   the same │ epoch:32                 the vnode, for one key whose clock does not know it
+ *     8 bytes    node hash:32 │ random:32            the vnode's base ID
+ *     12 bytes   base ID │ epoch:32                  a per-key actor epoch
  *
  * A vnode that lost its copy of a key, or whose entry was pruned from the clock, would count from 1 again. Its
  * new write would then look like an old one: acknowledged, and dropped by the other replicas (kv679). So it
@@ -56,7 +56,10 @@ export function highestActor(base: Uint8Array, clock: Vclock): HighestActor | un
   return highest
 }
 
-/** The incoming clock has more events of this vnode than the vnode's own copy: it lost data. */
+/**
+ * Whether the incoming clock has events from this vnode that its stored object lacks, which means that the vnode lost
+ * data.
+ */
 export function hasAmnesia(
   base: Uint8Array,
   stored: Vclock | undefined,
@@ -73,7 +76,7 @@ interface VnodeState {
   readonly id: Uint8Array
   /** The last epoch used. */
   counter: number
-  /** Epochs up to this one may be used: it is on the disk. */
+  /** The highest epoch covered by the lease on disk. */
   lease: number
 }
 
@@ -109,8 +112,8 @@ export class VnodeActors {
   }
 
   /**
-   * Reads or makes every vnode's state; one durable write leases epochs for all of them. Where the disk takes none, each
-   * vnode leases its own when it is written to.
+   * Loads or creates every vnode's state, and leases epochs for all of them in one durable write. If that write fails,
+   * each vnode takes out its lease on first use.
    */
   async load(ringSize: number): Promise<void> {
     const records = new Map<number, VnodeRecord>()
@@ -181,10 +184,10 @@ export class VnodeActors {
       used.add(text)
       return id
     }
-    throw new AssertionError('the random numbers are always the same')
+    throw new AssertionError('could not generate a unique vnode ID')
   }
 
-  /** One extension of a lease at a time. */
+  /** Single-flight: concurrent callers share one lease extension. */
   private extend(partition: number): Promise<void> {
     const under = this.leasing.get(partition)
     if (under !== undefined) return under

@@ -1,10 +1,8 @@
 /**
- * A vnode's storage: objects with their index entries, and ordered reading, over the `Disk` port.
+ * The vnode storage backend: objects, index entries and ordered folds on top of the `Disk` port (in memory or LevelDB).
  *
- * Memory and LevelDB are two disks under this one backend.
- *
- * Invariants: an object and its index entries change in one batch; an object that cannot be read is
- * absent, never an error (a merge or a repair covers it, under a new epoch).
+ * Invariants: an object and its index entries change atomically. A corrupt object is treated as missing, so a later
+ * merge or repair replaces it under a new epoch.
  *
  * Source: basho/riak_kv src/riak_kv_backend.erl, riak_kv_eleveldb_backend.erl.
  */
@@ -60,8 +58,8 @@ export class VnodeBackend implements VnodeFolds {
   private readonly commits: GroupCommit
 
   /**
-   * @param sync - what is written survives a power cut.
-   * @param afterTurn - for `GroupCommit`.
+   * @param sync - whether to fsync each write.
+   * @param afterTurn - see `GroupCommit`.
    */
   constructor(disk: Disk, log: Log, sync = false, afterTurn?: (task: () => void) => void) {
     this.disk = disk
@@ -69,7 +67,7 @@ export class VnodeBackend implements VnodeFolds {
     this.commits = new GroupCommit(disk, sync, afterTurn)
   }
 
-  /** Resolves when all the changes are on the disk; when it rejects, all of them may be or none. */
+  /** Resolves once the changes are on disk. If it rejects, either all or none of them were written. */
   write(changes: readonly DiskChange[]): Promise<void> {
     return this.commits.write(changes)
   }
@@ -79,7 +77,7 @@ export class VnodeBackend implements VnodeFolds {
     return this.commits.idle()
   }
 
-  /** What each partition holds of one object; equal copies are one object in memory. Rejects with the disk's errors. */
+  /** Reads one object from each partition. Identical replicas share an instance. Rejects on disk errors. */
   async readCopies(
     partitions: readonly number[],
     at: Bkey,
@@ -114,7 +112,7 @@ export class VnodeBackend implements VnodeFolds {
       return decodeObject(bytes)
     } catch (error) {
       if (!(error instanceof ObjectCodecError)) throw error
-      this.log.write('error', 'a stored object cannot be read and counts as absent', {
+      this.log.write('error', 'stored object is corrupt and is treated as missing', {
         partition,
         bucket: utf8(at.bucket),
         key: utf8(at.key),
@@ -212,8 +210,8 @@ const batchBytesMax = 4 * 1_048_576
 interface Waiting {
   readonly changes: readonly DiskChange[]
   readonly bytes: number
-  readonly landed: () => void
-  readonly failed: (error: unknown) => void
+  readonly resolve: () => void
+  readonly reject: (error: unknown) => void
 }
 
 function bytesOf(changes: readonly DiskChange[]): number {
@@ -231,17 +229,17 @@ export class GroupCommit {
   private sending: Promise<void> | undefined
   private readonly afterTurn: (task: () => void) => void
 
-  /** @param afterTurn - when a batch leaves: writers until then join it. */
+  /** @param afterTurn - schedules the flush. Writes made before it runs join the batch. */
   constructor(disk: Disk, sync: boolean, afterTurn: (task: () => void) => void = queueMicrotask) {
     this.disk = disk
     this.sync = sync
     this.afterTurn = afterTurn
   }
 
-  /** Resolves when all the changes are on the disk; when it rejects, all of them may be or none. */
+  /** Resolves once the changes are on disk. If it rejects, either all or none of them were written. */
   write(changes: readonly DiskChange[]): Promise<void> {
-    return new Promise((landed, failed) => {
-      this.waiting.push({ changes, bytes: bytesOf(changes), landed, failed })
+    return new Promise((resolve, reject) => {
+      this.waiting.push({ changes, bytes: bytesOf(changes), resolve, reject })
       this.sending ??= new Promise((onIdle) => this.sendSoon(onIdle))
     })
   }
@@ -260,9 +258,9 @@ export class GroupCommit {
     const changes = batch.flatMap((waiting) => waiting.changes)
     try {
       await this.disk.write(changes, { sync: this.sync })
-      for (const { landed } of batch) landed()
+      for (const { resolve } of batch) resolve()
     } catch (error) {
-      for (const { failed } of batch) failed(error)
+      for (const { reject } of batch) reject(error)
     }
     if (this.waiting.length > 0) this.sendSoon(onIdle)
     else {
@@ -284,19 +282,15 @@ export class GroupCommit {
 }
 
 /*
- * Copies in memory of the objects that were asked for last: they are not read and decoded again.
+ * A write-through LRU cache of decoded objects.
  *
- *     read ──▶ kept? ──▶ objects
- *                └ no ──▶ disk ──▶ kept
- *     write ──▶ on the disk ──▶ what was written takes the place of what was kept
- *
- * Invariant: nothing is kept that a restart would not show. All writes of objects go through `LocalVnodes`, which
- * reports each as soon as it has ended; what was read from the disk while another write ended is not kept.
+ * Invariant: it holds only what is on disk. All object writes go through `LocalVnodes`, which reports each one on
+ * completion. A disk read that overlaps a write is not cached.
  *
  * Source: basho/eleveldb `cache_size`: Riak leaves this to LevelDB, which keeps bytes.
  */
 
-/** `undefined`: the partition holds none. */
+/** One entry per partition, undefined if the partition lacks the object. */
 export type Copies = readonly (RiakObject | undefined)[]
 
 /** An object that was written to several partitions. */
@@ -307,17 +301,17 @@ export interface Stored {
 
 interface CacheEntry {
   readonly partitions: readonly number[]
-  /** Bytes that were written are decoded when somebody asks for them. */
+  /** Written bytes are decoded on first read. */
   copies: Copies | Uint8Array
 }
 
-/** The objects around the bytes of one value, roughly. */
+/** Approximate memory overhead per value. */
 const overheadBytes = 1_024
 
 function weightOf({ copies }: CacheEntry): number {
   if (copies instanceof Uint8Array) return copies.length + 2 * overheadBytes
   let bytes = overheadBytes
-  // Most copies are one object.
+  // Identical replicas share an instance, so count them once.
   for (const object of new Set(copies)) {
     for (const { value } of object?.values ?? []) bytes += value.length + overheadBytes
   }
@@ -326,12 +320,12 @@ function weightOf({ copies }: CacheEntry): number {
 
 export class KeptCopies {
   readonly #kept: LRUCache<string, CacheEntry>
-  /** One object must not push out all others. */
+  /** Keeps one large object from evicting all others. */
   readonly #bytesEachMax: number
-  /** Writes that have ended. */
+  /** The number of completed writes. */
   #writes = 0
 
-  /** @param bytesMax - 0: nothing is kept. */
+  /** @param bytesMax - 0 disables the cache. */
   constructor(bytesMax: number) {
     this.#bytesEachMax = Math.floor(bytesMax / 8)
     this.#kept = new LRUCache({
@@ -342,7 +336,7 @@ export class KeptCopies {
     })
   }
 
-  /** @returns undefined unless the copies of all these partitions are known. */
+  /** @returns undefined unless the replicas of all these partitions are cached. */
   get(name: string, partitions: readonly number[]): Copies | undefined {
     const kept = this.#kept.get(name)
     if (kept === undefined) return undefined
@@ -356,7 +350,7 @@ export class KeptCopies {
     return places.map((place) => copies[place])
   }
 
-  /** Call it before a read of the disk, and what it returns with what was read. */
+  /** Call this before a disk read, then pass the result to the returned callback. */
   reading(name: string, partitions: readonly number[]): (copies: Copies) => void {
     const writes = this.#writes
     return (copies) => {
@@ -368,14 +362,14 @@ export class KeptCopies {
     this.#kept.clear()
   }
 
-  /** @param stored - what is on the disk now; undefined: nothing, or that is not known. */
+  /** @param stored - the value now on disk, or undefined if it is deleted or unknown. */
   wrote(name: string, stored: Stored | undefined): void {
     this.#writes += 1
     if (stored === undefined || stored.bytes.length > this.#bytesEachMax) {
       this.#kept.delete(name)
       return
     }
-    // Not the object itself: it refers to the whole message in which it came.
+    // Cache the bytes, because the object would retain the entire message it arrived in.
     this.#kept.set(name, { partitions: stored.partitions, copies: stored.bytes })
   }
 }

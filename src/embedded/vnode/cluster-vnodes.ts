@@ -1,13 +1,9 @@
 /**
- * Every vnode of the cluster behind one port: those of this node are asked directly, others by message.
+ * Routes requests to any vnode in the cluster. Local vnodes are called directly, and remote ones with one message per
+ * node. Objects to be written are sent in their storage encoding.
  *
- *     get, put ──▶ of this node? ──yes──▶ LocalVnodes
- *                       └─no──▶ one message a node ──▶ its LocalVnodes ──▶ answers
- *
- * Objects that are to be stored travel in their stored form, which the receiver reads like bytes from its disk.
- *
- * Invariants: a request to a node without a link is lost, and so is the answer when the link closes: the caller
- * has a timer, as in Riak. A request for a partition that the ring does not have is refused.
+ * Requests and replies are lost if the link is down, so callers need their own timeout, as in Riak. Requests for a
+ * partition outside the ring are rejected.
  *
  * Source: basho/riak_core src/riak_core_vnode_master.erl `command/4`, riak_core_vnode_proxy.erl.
  */
@@ -36,7 +32,7 @@ import type {
 
 /** Only a node that hangs takes longer to read. */
 const readMsMax = 60_000
-/** A fold of another node is read in pages, which end at either size. That node keeps nothing between two. */
+/** Remote folds are paginated by entry count and size. The remote node keeps no state between pages. */
 const pageEntries = 1_000
 const pageBytes = 1_048_576
 
@@ -75,7 +71,7 @@ const putService = service(
   'vnode.put',
   z.object({ id: number, partitions, isCoordinated: flag, put }),
 )
-/** Without an event: the vnode has stored the object as it was sent. */
+/** An omitted event means that the vnode stored the object unchanged. */
 const eventService = service(
   'vnode.event',
   z.object({ id: number, partition, event: z.custom<PutEvent>().optional() }),
@@ -91,7 +87,7 @@ const termFold = z.object({
 })
 const bucketFold = z.object({ type: bytes, after: bound })
 
-/** A put at another node that still misses answers. */
+/** A remote put that is still awaiting replies. */
 interface OpenPut {
   readonly node: string
   readonly put: VnodePut
@@ -109,7 +105,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   readonly #puts = new Map<number, OpenPut>()
   #lastId = 0
 
-  /** From now on it also serves the requests of other nodes. */
+  /** Also registers the handlers that serve other nodes' requests. */
   constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ringSize: number) {
     this.#peers = peers
     this.#local = local
@@ -138,7 +134,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetAnswer<V>): void {
     const { self } = this.#peers
     const byNode = groupBy(to, ({ node }) => node)
-    // Other nodes first: they work while this node reads.
+    // Send the remote requests first, so that they overlap with the local read.
     for (const [node, vnodes] of byNode) {
       if (node === self) continue
       const request = { at, partitions: vnodes.map(({ partition }) => partition) }
@@ -168,7 +164,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
 
   coordinate(to: VnodeRef, others: readonly VnodeRef[], put: VnodePut, on: OnPutEvent): void {
     if (to.node === this.#peers.self) return this.#local.coordinate(to, others, put, on)
-    // The put machine passes on to another coordinator when this one does not confirm at once.
+    // Request a receipt, because the put FSM fails over unless the coordinator acknowledges promptly.
     this.#store(to.node, [to, ...others], { ...put, isReceiptWanted: true }, true, on)
   }
 
@@ -240,7 +236,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     return { partition, node: this.#peers.self }
   }
 
-  /** Serves a fold of this node's vnodes. @returns the same fold for those of any node. */
+  /** Exposes a local fold to peers. @returns a fold that works on a vnode of any node. */
   #paged<
     Entry extends Uint8Array | FoldedTerm,
     Fold extends { readonly after?: Entry | undefined },

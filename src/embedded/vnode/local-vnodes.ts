@@ -1,13 +1,12 @@
 /**
- * The vnodes of this node: what each does with a get, a put, a repair and the removal of a tombstone.
+ * This node's vnodes, which handle gets, puts, read repair and tombstone reaping.
  *
- *     put ──▶ lock the key ──▶ read ──▶ merge, count, prune ──▶ one batch ──▶ answer ──▶ unlock
+ *     put ──▶ lock the key ──▶ read ──▶ merge, increment, prune ──▶ one batch ──▶ reply ──▶ unlock
  *
- * Replicas with equal bytes become one object, so that merging, encoding and comparing see at once that nothing differs.
+ * Identical replicas share an instance, so merging, encoding and comparison can short-circuit.
  *
- * Invariants: a key's replicas on this node change one at a time; nothing is answered `stored` before
- * it is on the disk; what a read shows is what a restart would show (`backend.ts`).
- * Not here: quorums (`quorum/`), the merge itself (`objects/riak-object.ts`).
+ * Invariants: writes to a key's local replicas are serialised; `stored` is sent only once the object is on disk; reads
+ * return only what is on disk (`backend.ts`). See also `quorum/` and `objects/riak-object.ts`.
  *
  * Source: basho/riak_kv src/riak_kv_vnode.erl `do_put/7`, `prepare_put/3`, `do_delete/2`.
  */
@@ -58,14 +57,14 @@ export interface LocalVnodesOptions {
   readonly counters: VnodeCounters
 }
 
-/** Counted here, shown in `status`. */
+/** Counters for `riak-admin status`. */
 export interface VnodeCounters {
   onGet(): void
   /** @param postings - index entries written and removed. */
   onPut(postings: number): void
 }
 
-/** Called for every object that changed on the disk; handoff and hash trees follow the writes by it. */
+/** Called after an object changes on disk. Handoff and the hash trees use it to track writes. */
 export type OnChanged = (
   partition: number,
   at: Bkey,
@@ -76,7 +75,7 @@ export type OnChanged = (
 interface StoreStep {
   readonly kind: 'store'
   readonly object: RiakObject
-  /** Replicas that store the same share them. */
+  /** Shared between replicas that store the same object. */
   readonly bytes: Buffer
   /** What the vnode held before, and the index entries that are added and removed. */
   readonly before: RiakObject | undefined
@@ -88,12 +87,12 @@ type Step =
   | StoreStep
   /** The vnode has it already; nothing is written. */
   | { readonly kind: 'keep'; readonly object: RiakObject }
-  | { readonly kind: 'refuse'; readonly reason: string }
+  | { readonly kind: 'reject'; readonly reason: string }
 
-/** Answer of a vnode whose queue is full. */
+/** The reply from a vnode whose queue is full. */
 const overload = { kind: 'failed', reason: 'overload' } as const
 
-/** Riak's limits, as the term a client reads. */
+/** Returns Riak's error term if the object exceeds the sibling or size limit. */
 function refusal({ values }: RiakObject, { length }: Buffer): string | undefined {
   if (values.length > limits.siblingsMax) return `{too_many_siblings,${values.length}}`
   return length > limits.riakObjectBytesMax ? `{too_large,${length}}` : undefined
@@ -113,7 +112,7 @@ export class LocalVnodes implements VnodeTransport {
     this.kept = new KeptCopies(options.keptBytes)
   }
 
-  /** `onChanged` runs after each change is on the disk and before it is answered. */
+  /** `onChanged` runs after each change is on disk and before it is acknowledged. */
   watch(onChanged: OnChanged): void {
     this.watchers.add(onChanged)
   }
@@ -188,7 +187,7 @@ export class LocalVnodes implements VnodeTransport {
     const { deleteMode, clock, log } = this.options
     if (deleteMode === 'keep') return
     const remove = (): void => {
-      // After a write it is no longer the tombstone that all replicas agreed on.
+      // Skip the reap if the object has been written since the replicas agreed on the tombstone.
       this.removeUnchanged(to, at, tombstone.vclock, isDeleted).catch((error: unknown) => {
         log.write('error', 'a tombstone could not be reaped', { error })
       })
@@ -197,7 +196,7 @@ export class LocalVnodes implements VnodeTransport {
     else clock.after(deleteMode, remove)
   }
 
-  /** Finishes the requests under way and refuses new ones. */
+  /** Waits for in-flight requests, then rejects new ones. */
   async stop(): Promise<void> {
     await this.keyQueue.idle()
     this.isStopped = true
@@ -220,12 +219,12 @@ export class LocalVnodes implements VnodeTransport {
     return copies
   }
 
-  /** The next reads go to the disk, which may have lost what is in memory. */
+  /** Forces reads to go to the disk, which may have lost objects that are still cached. */
   forgetKept(): void {
     this.kept.clear()
   }
 
-  /** @param name - of the object that changes. */
+  /** @param name - the object's cache key. */
   private async write(
     name: string,
     changes: readonly DiskChange[],
@@ -234,7 +233,7 @@ export class LocalVnodes implements VnodeTransport {
     try {
       await this.options.backend.write(changes)
     } catch (error) {
-      // All of it may be on the disk, or nothing.
+      // The write may or may not have reached the disk.
       this.kept.wrote(name, undefined)
       throw error
     }
@@ -242,10 +241,10 @@ export class LocalVnodes implements VnodeTransport {
   }
 
   /**
-   * Takes the key's lock, prepares each vnode's step, writes one batch, and answers each vnode.
+   * Locks the key, prepares each vnode's step, writes them in one batch and sends the replies.
    *
-   * @param prepare - makes each vnode's step from what it holds, in the order of `vnodes`; where the
-   * coordinator refuses the put, there are no other steps.
+   * @param prepare - computes a step from each vnode's replica, in the order of `vnodes`. If the coordinator rejects
+   *   the put, its step is the only one.
    */
   private inTurn(
     vnodes: readonly VnodeRef[],
@@ -263,7 +262,7 @@ export class LocalVnodes implements VnodeTransport {
         const vnode = vnodes[n]
         if (vnode === undefined) break
         if (step.kind === 'store') this.watchers.tell(vnode.partition, at, step.before, step.object)
-        if (step.kind === 'refuse') on(vnode, { kind: 'failed', reason: step.reason })
+        if (step.kind === 'reject') on(vnode, { kind: 'failed', reason: step.reason })
         else on(vnode, { kind: 'stored', object: step.object })
         this.options.counters.onPut(step.kind === 'store' ? step.changes.length - 1 : 0)
       }
@@ -291,7 +290,7 @@ export class LocalVnodes implements VnodeTransport {
           ? coordinatedPut(stored, object, actor, startedAt, settings)
           : coordinatedUpdate(stored, object, actor, startedAt, settings, dataOp)
     } catch (error) {
-      if (error instanceof NotPresentError) return { kind: 'refuse', reason: error.text }
+      if (error instanceof NotPresentError) return { kind: 'reject', reason: error.text }
       throw error
     }
     return this.step(vnode, stored, merged, put, undefined)
@@ -347,8 +346,8 @@ export class LocalVnodes implements VnodeTransport {
     const bytes = isShared ? shared.bytes : encodeObject(object)
     const reason = put.isRepair ? undefined : refusal(object, bytes)
     if (reason !== undefined) {
-      this.options.log.write('warn', 'a put was refused by a limit', { reason })
-      return { kind: 'refuse', reason }
+      this.options.log.write('warn', 'put rejected: object limit exceeded', { reason })
+      return { kind: 'reject', reason }
     }
     const terms = isShared && shared.before === before ? shared.terms : indexChanges(before, object)
     const changes = objectChanges(vnode.partition, put.at, bytes, terms)
@@ -356,16 +355,16 @@ export class LocalVnodes implements VnodeTransport {
   }
 
   /**
-   * Removes this vnode's copy after another node has received it.
+   * Deletes this vnode's replica after handoff, unless it has changed since it was sent.
    *
-   * @param seen - the copy's clock when it was sent; undefined: unreadable. A copy that changed since stays.
+   * @param seen - the vector clock that was sent, or undefined if the object was corrupt.
    */
   async drop(to: VnodeRef, at: Bkey, seen: Vclock | undefined): Promise<void> {
     if (seen !== undefined) return this.removeUnchanged(to, at, seen, () => true)
     const name = bkeyName(at)
     await this.keyQueue.run(name, async () => {
       if (this.isStopped) return
-      // The copy on the disk is damaged; the one in memory may be whole.
+      // Bypass the cache, which may hold an intact version of the corrupt object.
       const [stored] = await this.options.backend.readCopies([this.own(to)], at)
       if (stored !== undefined) return
       await this.write(name, [{ kind: 'del', key: objectKey(to.partition, at) }])
@@ -390,7 +389,7 @@ export class LocalVnodes implements VnodeTransport {
   }
 
   private diskFailure(operation: string, error: unknown): string {
-    // The disk has logged why it takes no writes. Its owner is told by whatever client writes.
+    // The disk has already logged why it rejects writes. Pass the reason on to the client.
     if (error instanceof DiskRefusalError) return `disk_failure: ${error.message}`
     const message = error instanceof Error ? error.message : String(error)
     this.options.log.write('error', 'a vnode failed', { operation, message })
@@ -398,7 +397,7 @@ export class LocalVnodes implements VnodeTransport {
   }
 }
 
-/** What all these vnodes hold after their steps; undefined where they differ. */
+/** Returns the value that all these vnodes stored, or undefined if they differ. */
 function storedBy(vnodes: readonly VnodeRef[], steps: readonly Step[]): Stored | undefined {
   const [first] = steps
   if (first?.kind !== 'store') return undefined
@@ -418,8 +417,8 @@ function pruned(object: RiakObject, { startedAt, settings }: VnodePut): RiakObje
 }
 
 /*
- * Counts the requests that wait for each vnode, so that one vnode that hangs cannot fill the memory: after `vnodeQueueMax`
- * further ones are answered `overload`.
+ * Counts queued requests per vnode, so that a stuck vnode cannot exhaust memory. Requests beyond `vnodeQueueMax` fail
+ * with `overload`.
  * Source: basho/riak_core src/riak_core_vnode_proxy.erl (`vnode_overload_threshold`).
  */
 
@@ -427,7 +426,7 @@ function pruned(object: RiakObject, { startedAt, settings }: VnodePut): RiakObje
 export const vnodeQueueMax = 10_000
 
 export class VnodeQueues {
-  /** Partition → waiting requests; no entry where none waits. */
+  /** Queue length by partition. Empty queues have no entry. */
   readonly #waiting = new Map<number, number>()
 
   isFull(vnodes: readonly VnodeRef[]): boolean {

@@ -2,13 +2,12 @@
  * The interface between get and put requests and the vnodes: those of this node (`local-vnodes.ts`) or of the
  * whole cluster (`cluster-vnodes.ts`).
  *
- *     get-fsm ── get ──────────▶ vnodes ── an answer each
+ *     get-fsm ── get ──────────▶ vnodes ── one reply each
  *     put-fsm ── coordinate ───▶ vnode ── received, stored(object) │ failed
  *             ── put ──────────▶ vnode ── received, stored(object) │ failed
  *
- * Invariants: every request is answered, or lost with its node: the caller has a timer. A coordinated put
- * names other vnodes of the same node that store the same object. They share its batch, so that none of them
- * can hold a write that the coordinator does not.
+ * A request gets no reply if its node fails, so callers need a timeout. A coordinated put also names the other replicas
+ * on the coordinator's node. They are written in the same batch, so none can hold a write that the coordinator lacks.
  *
  * Source: basho/riak_kv src/riak_kv_vnode.erl (commands), riak_kv_put_fsm.erl (replies).
  */
@@ -23,13 +22,13 @@ import type { MergeRules, RiakObject } from '../objects/riak-object.ts'
 export type GetAnswer =
   | { readonly kind: 'object'; readonly object: RiakObject }
   | { readonly kind: 'notfound' }
-  /** A printed term as Riak words it. */
+  /** `reason` is Riak's printed error term. */
   | { readonly kind: 'failed'; readonly reason: string }
 
 export type PutEvent =
   /** The vnode has the request (w). */
   | { readonly kind: 'received' }
-  /** It is on the vnode's disk (dw); the object as it is stored now. */
+  /** The write is durable (dw). Includes the object as stored. */
   | { readonly kind: 'stored'; readonly object: RiakObject }
   | { readonly kind: 'failed'; readonly reason: string }
 
@@ -59,9 +58,9 @@ export interface VnodeRead {
 }
 
 export interface VnodeTransport {
-  /** One object from several vnodes. Each answers once; those of this node may answer before `get` returns. */
+  /** Reads one object from several vnodes. Each replies once; local ones may reply synchronously. */
   get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetAnswer<V>): void
-  /** Many objects, each from one vnode, in the order of `reads` and all in memory: for a whole range of keys. */
+  /** Reads many objects into memory, each from one vnode, in the order of `reads`. */
   getMany(reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]>
   put(to: VnodeRef, put: VnodePut, on: OnPutEvent): void
   coordinate(
@@ -102,7 +101,7 @@ export interface FoldedTerm {
   readonly key: Uint8Array
 }
 
-/** Reading a vnode in order; ends early by `return()`. */
+/** Ordered folds over a vnode. Call `return()` to cancel one. */
 export interface VnodeFolds {
   keys(vnode: VnodeRef, fold: KeyFold): AsyncIterable<Uint8Array, void>
   terms(vnode: VnodeRef, fold: TermFold): AsyncIterable<FoldedTerm, void>

@@ -134,7 +134,7 @@ describe('threads of JavaScript phases', () => {
     await settle()
     expect(asked.results).toMatchObject(failed('unavailable'))
     expect(threads.started[0]?.isTerminated).toBe(true)
-    expect(logged).toEqual(['a JavaScript engine was ended'])
+    expect(logged).toEqual(['JavaScript worker terminated'])
   })
 
   test('one that breaks is replaced: its call fails, the next runs', async () => {
