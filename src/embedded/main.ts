@@ -9,9 +9,9 @@ import { nodeVariables, readVariables } from '../terminal/variables.ts'
 import type { Host } from './commands/host.ts'
 import { addRiak, addRiakAdmin } from './commands/program.ts'
 
-function readEnvironment(over: Readonly<Record<string, string | undefined>> = {}) {
-  const given = Object.entries(over).filter(([, value]) => value !== undefined)
-  const variables = readVariables(nodeVariables, { ...process.env, ...Object.fromEntries(given) })
+function readEnvironment(overrides: Readonly<Record<string, string | undefined>> = {}) {
+  const defined = Object.entries(overrides).filter(([, value]) => value !== undefined)
+  const variables = readVariables(nodeVariables, { ...process.env, ...Object.fromEntries(defined) })
   return {
     dataFolder: resolve(variables.RINGPOST_DATA),
     pbPort: variables.RINGPOST_PB_PORT,
@@ -22,8 +22,8 @@ function readEnvironment(over: Readonly<Record<string, string | undefined>> = {}
 
 const host: Host = {
   readEnvironment,
-  open: (over, kind) => {
-    const environment = readEnvironment(over)
+  open: (overrides, kind) => {
+    const environment = readEnvironment(overrides)
     const machine = systemPorts(environment.logLevel ?? usualLogLevel(kind === 'server'))
     return Promise.resolve({ environment, machine })
   },

@@ -1,7 +1,7 @@
 /** Coordinators that die, or seem to, in the middle of a write. */
 
 import { expect, test } from 'vitest'
-import { counterIn } from '../../src/embedded/datatype/data-values.ts'
+import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
 import { SmallCluster, textsOf, type SmallClusterOptions } from '../support/small-cluster.ts'
 
 /** The first coordinator stores what it is asked to, and nobody hears of it. */
@@ -41,5 +41,5 @@ test('58 with a counter: nobody else is asked, the client is told that it cannot
   await told
   heal()
   const left = await cluster.converged('k')
-  expect(counterIn(left?.values ?? [], 'counter')).toBe(1n)
+  expect(readCounterValue(left?.values ?? [], 'counter')).toBe(1n)
 })

@@ -1,7 +1,7 @@
 /** Whole nodes that lose sight of each other, and clients that write on every side. */
 
 import { afterEach, expect, test, vi } from 'vitest'
-import { counterIn } from '../../src/embedded/datatype/data-values.ts'
+import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
@@ -51,7 +51,9 @@ test('52 Jepsen counter: cuts, kills and restarts: every acknowledged increment 
   await expectInvariants(cluster)
   for (const { node } of cluster.members) {
     const found = await node.get(labBucket, key, { r: 'all' })
-    const value = Number(counterIn(found.kind === 'found' ? found.object.values : [], 'counter'))
+    const value = Number(
+      readCounterValue(found.kind === 'found' ? found.object.values : [], 'counter'),
+    )
     expect(value).toBeGreaterThanOrEqual(acknowledged)
     expect(value).toBeLessThanOrEqual(acknowledged + doubtful)
   }

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { statusOf } from '../../src/embedded/ring/ring-state.ts'
+import { getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket, patiently } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const ownersOf = (n: number): readonly string[] => cluster.at(n).node.ring().owners
 const membershipOf = (n: number) => cluster.at(n).node.membership
-const statusAt = (n: number, name: string) => statusOf(membershipOf(n).state(), name)
+const statusAt = (n: number, name: string) => getMemberStatus(membershipOf(n).state(), name)
 
 /** The first `count` nodes are a cluster, and have the keys. */
 async function formFirst(count: number): Promise<void> {
@@ -90,20 +90,20 @@ describe('2: staged changes', () => {
     const before = ownersOf(0)
     for (const n of [3, 4]) expect(await membershipOf(n).join(a)).toBe('done')
     expect([ownersOf(0), new Set(ownersOf(3))]).toEqual([before, new Set([d])])
-    expect(await membershipOf(1).ask({ op: 'clear' })).toEqual({ kind: 'done' })
+    expect(await membershipOf(1).callClaimant({ op: 'clear' })).toEqual({ kind: 'done' })
     for (const n of [3, 4]) {
       // Alone again: it may ask anew.
       await vi.waitFor(() => expect(statusAt(n, cluster.names[n] ?? '')).toBe('valid'), patiently)
       expect(await membershipOf(n).join(b)).toBe('done')
     }
     const stage = (node: string, kind: 'replace' | 'force-replace', by: string) =>
-      membershipOf(0).ask({ op: 'stage', node, change: { kind, by } })
+      membershipOf(0).callClaimant({ op: 'stage', node, change: { kind, by } })
     expect(await stage(c, 'replace', d)).toEqual({ kind: 'done' })
     await vi.waitFor(async () => {
-      expect(await membershipOf(0).ask({ op: 'plan' })).toMatchObject({ kind: 'planned' })
+      expect(await membershipOf(0).callClaimant({ op: 'plan' })).toMatchObject({ kind: 'planned' })
     }, patiently)
     expect(await stage(b, 'force-replace', e)).toEqual({ kind: 'done' })
-    const commit = await membershipOf(0).ask({ op: 'commit' })
+    const commit = await membershipOf(0).callClaimant({ op: 'commit' })
     expect(commit).toEqual({ kind: 'refused', reason: 'plan-changed' })
     expect(ownersOf(0)).toEqual(before)
     const { transitions } = await cluster.commit(0)
@@ -129,7 +129,7 @@ describe('3: the claimant stops', () => {
     const before = ownersOf(1)
     await cluster.stop(0)
     const leave = { op: 'stage', node: d, change: { kind: 'leave' } } as const
-    await expect(membershipOf(1).ask(leave)).rejects.toThrow('a@lab does not answer')
+    await expect(membershipOf(1).callClaimant(leave)).rejects.toThrow('a@lab does not answer')
     expect([ownersOf(1), ownersOf(3)]).toEqual([before, before])
     await vi.waitFor(async () => {
       expect(await membershipOf(2).down(a)).toBe('done')
@@ -145,7 +145,7 @@ describe('3: the claimant stops', () => {
         expect(cluster.at(n).node.ring().claimant).toBe(b)
       }
     }, patiently)
-    expect(await membershipOf(0).ask(leave)).toEqual({ kind: 'done' })
+    expect(await membershipOf(0).callClaimant(leave)).toEqual({ kind: 'done' })
     await cluster.commit(0)
     await endWrites()
     await ended(3)
@@ -160,7 +160,7 @@ describe('4: a member is away while another joins', () => {
     await owned(a, b, c, d)
     await cluster.stop(2)
     expect(await membershipOf(4).join(a)).toBe('done')
-    expect(await membershipOf(0).ask({ op: 'plan' })).toEqual({
+    expect(await membershipOf(0).callClaimant({ op: 'plan' })).toEqual({
       kind: 'refused',
       reason: 'not-ready',
     })
@@ -182,7 +182,7 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await owned(a, b, c, d, e)
     const endWrites = writeAt(0, 1, 2)
     const change = async (node: string, kind: 'leave' | 'force-remove'): Promise<void> => {
-      const staged = await membershipOf(0).ask({ op: 'stage', node, change: { kind } })
+      const staged = await membershipOf(0).callClaimant({ op: 'stage', node, change: { kind } })
       expect(staged).toEqual({ kind: 'done' })
       await cluster.commit(0)
       await ended(cluster.names.indexOf(node))
@@ -204,8 +204,8 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await owned(a, b, c, d, e)
     await cluster.kill(3)
     expect(await membershipOf(0).down(d)).toBe('done')
-    await membershipOf(0).ask({ op: 'stage', node: d, change: { kind: 'force-remove' } })
-    await membershipOf(0).ask({ op: 'stage', node: e, change: { kind: 'leave' } })
+    await membershipOf(0).callClaimant({ op: 'stage', node: d, change: { kind: 'force-remove' } })
+    await membershipOf(0).callClaimant({ op: 'stage', node: e, change: { kind: 'leave' } })
     await cluster.commit(0)
     await ended(4)
     await cluster.start(4)
@@ -236,7 +236,8 @@ describe('8: members stop while they gossip', () => {
       const place = `rack-${values[round % 3]}`
       const change = { kind: 'set-location', place } as const
       const claimant = cluster.names.indexOf(changing.ring().claimant)
-      if (claimant !== away) await membershipOf(claimant).ask({ op: 'stage', node: a, change })
+      if (claimant !== away)
+        await membershipOf(claimant).callClaimant({ op: 'stage', node: a, change })
       await cluster.start(away)
     }
     await cluster.commit(0)

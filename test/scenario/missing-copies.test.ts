@@ -62,7 +62,9 @@ test('so is a node that took the place of a dead one, with a new disk', async ()
   }, patiently)
   expect(await cluster.at(5).node.membership.join(first)).toBe('done')
   const change = { kind: 'force-replace', by: cluster.names[5] ?? '' } as const
-  expect(await membership.ask({ op: 'stage', node: dead, change })).toEqual({ kind: 'done' })
+  expect(await membership.callClaimant({ op: 'stage', node: dead, change })).toEqual({
+    kind: 'done',
+  })
   await cluster.commit(0)
   await vi.waitFor(() => expect(membership.ring().owners).toContain(cluster.names[5]), patiently)
   expect(await countsUntilCovered(0, 5)).toEqual(new Set([count]))

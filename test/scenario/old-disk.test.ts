@@ -207,7 +207,7 @@ describe('a node with an old disk', () => {
     await cluster.join(0, 3)
     expect(await world.pass(10)).toEqual([])
     const change = { op: 'stage', node: cluster.names[2]!, change: { kind: 'leave' } } as const
-    await cluster.at(0).node.membership.ask(change)
+    await cluster.at(0).node.membership.callClaimant(change)
     await cluster.commit(0)
     await vi.waitFor(() => expect(cluster.removed).toEqual([cluster.names[2]]), patiently)
     // The process of a node ends when it has left.

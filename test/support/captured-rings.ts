@@ -2,7 +2,7 @@
 
 import { claimFresh } from './fresh-ring.ts'
 import type { Change, Plan, Transition } from '../../src/embedded/ring/claimant.ts'
-import { changedBy, withMember } from '../../src/embedded/ring/ring-state.ts'
+import { recordRingChange, withMember } from '../../src/embedded/ring/ring-state.ts'
 import type { MemberStatus, RingState, Transfer } from '../../src/embedded/ring/ring-state.ts'
 import { addressOf, clusterOf, seenByAll } from './ring-states.ts'
 
@@ -70,7 +70,7 @@ export function ringOf({
       place: places[id],
     })
   }
-  return seenByAll(changedBy({ ...ring, owners: now.owners, transfers }, dev(claimant)))
+  return seenByAll(recordRingChange({ ...ring, owners: now.owners, transfers }, dev(claimant)))
 }
 
 /** @param reassigned - owned by others before, at once. */

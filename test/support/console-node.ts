@@ -4,7 +4,7 @@ import type { ConsoleNode } from '../../src/embedded/console/console.ts'
 import type { Membership } from '../../src/embedded/console/cluster-changes.ts'
 import type { EntropyReport } from '../../src/embedded/entropy/entropy-manager.ts'
 import type { HandoffReport } from '../../src/embedded/handoff/handoff-manager.ts'
-import type { ClaimantAnswer } from '../../src/embedded/ring/staged-changes.ts'
+import type { ClaimantResponse } from '../../src/embedded/ring/staged-changes.ts'
 import { freshState, type RingState } from '../../src/embedded/ring/ring-state.ts'
 import type { RingSurvey } from '../../src/embedded/ring/membership.ts'
 import { ClusterMetadata } from '../../src/embedded/ring/cluster-metadata.ts'
@@ -18,7 +18,7 @@ export interface Told {
   readonly survey?: Partial<RingSurvey>
   readonly join?: Awaited<ReturnType<Membership['join']>>
   readonly down?: Awaited<ReturnType<Membership['down']>>
-  readonly ask?: ClaimantAnswer
+  readonly ask?: ClaimantResponse
   readonly transfers?: ReadonlyMap<string, HandoffReport | undefined>
   /** Whose settings are asked for. */
   readonly limits?: readonly string[]
@@ -48,7 +48,7 @@ export function consoleNode(
       survey: async () => ({ down: [], isReady: true, differing: undefined, ...told.survey }),
       join: async () => told.join ?? 'done',
       down: async () => told.down ?? 'done',
-      ask: async () => told.ask ?? { kind: 'done' },
+      callClaimant: async () => told.ask ?? { kind: 'done' },
     },
     healing: {
       nowMs: () => Date.parse('2026-11-23T08:25:00Z'),

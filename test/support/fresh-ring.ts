@@ -1,7 +1,7 @@
-import { divided } from '../../src/embedded/ring/claim.ts'
+import { initialClaim } from '../../src/embedded/ring/claim.ts'
 import { makeRing, type Ring } from '../../src/embedded/ring/ring.ts'
 
 /** A ring that holds no data yet; its claimant is the first member. */
 export function claimFresh(size: number, members: readonly string[]): Ring {
-  return makeRing(divided(size, members), members[0]!)
+  return makeRing(initialClaim(size, members), members[0]!)
 }

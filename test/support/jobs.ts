@@ -49,7 +49,7 @@ export async function failureOf(node: RiakNode, job: JobInJson): Promise<JobFail
 /** What a client reads of a failed phase, as JSON. */
 export function toldOf(failure: JobFailure): Readonly<Record<string, unknown>> {
   if (failure.kind !== 'phase') throw new Error(`the job failed otherwise: ${failure.kind}`)
-  return JSON.parse(writeJson(failure.told)) as Record<string, unknown>
+  return JSON.parse(writeJson(failure.details)) as Record<string, unknown>
 }
 
 export const erlang = (module: string, name: string, more: object = {}) => ({

@@ -234,10 +234,10 @@ export class LabCluster {
     const { membership } = this.at(n).node
     let plan: Plan | undefined
     await vi.waitFor(async () => {
-      const answer = await membership.ask({ op: 'plan' })
+      const answer = await membership.callClaimant({ op: 'plan' })
       if (answer.kind !== 'planned') throw new Error('not planned')
       plan = answer.plan
-      expect(await membership.ask({ op: 'commit' })).toEqual({ kind: 'done' })
+      expect(await membership.callClaimant({ op: 'commit' })).toEqual({ kind: 'done' })
     }, patiently)
     if (plan === undefined) throw new Error('not planned')
     return plan

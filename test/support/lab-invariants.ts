@@ -4,7 +4,7 @@ import { expect, vi } from 'vitest'
 
 import { descends, type Dot } from '../../src/embedded/objects/vclock.ts'
 import { indexKey } from '../../src/embedded/objects/disk-keys.ts'
-import { indexTermsOf } from '../../src/embedded/objects/index-entries.ts'
+import { collectIndexTerms } from '../../src/embedded/objects/index-entries.ts'
 import { decodeObject } from '../../src/embedded/objects/object-codec.ts'
 import { isDeleted } from '../../src/embedded/objects/riak-object.ts'
 import type { ObjectValue, RiakObject } from '../../src/embedded/objects/riak-object.ts'
@@ -193,7 +193,7 @@ async function expectReaped(cluster: LabCluster): Promise<void> {
 /** Index entries are those of the objects beside them. */
 export async function expectIndexes(node: string, disk: LabDisk): Promise<void> {
   const expected = (await disk.objects()).flatMap(({ partition, at, bytes }) =>
-    [...indexTermsOf(decodeObject(bytes)).values()].map((term) =>
+    [...collectIndexTerms(decodeObject(bytes)).values()].map((term) =>
       indexKey(partition, at, term).toString('hex'),
     ),
   )

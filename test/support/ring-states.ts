@@ -2,9 +2,9 @@
 
 import { claim } from '../../src/embedded/ring/claim.ts'
 import {
-  changedBy,
+  recordRingChange,
   freshState,
-  membersOf,
+  ringMembers,
   reconcile,
   withMember,
 } from '../../src/embedded/ring/ring-state.ts'
@@ -24,7 +24,7 @@ export function clusterOf(count: number, size = 64): RingState {
   for (const [id, name] of names.entries()) {
     state = withMember(state, first, name, { status: 'valid', address: addressOf(id + 1) })
   }
-  return seenByAll(changedBy({ ...state, owners: claim({ owners, members: names }) }, first))
+  return seenByAll(recordRingChange({ ...state, owners: claim({ owners, members: names }) }, first))
 }
 
 export function devs(count: number): string[] {
@@ -33,5 +33,5 @@ export function devs(count: number): string[] {
 
 /** As after enough gossip. */
 export function seenByAll(state: RingState): RingState {
-  return membersOf(state).reduce((ring, name) => reconcile(ring, ring, name).state, state)
+  return ringMembers(state).reduce((ring, name) => reconcile(ring, ring, name).state, state)
 }

@@ -4,7 +4,7 @@ import { onTestFinished } from 'vitest'
 import { laboratoryTimers } from '../../src/embedded/ring/cluster-timers.ts'
 import type { Peers } from '../../src/embedded/peers/peers.ts'
 import { openRingManager, type RingManager } from '../../src/embedded/ring/ring-manager.ts'
-import { isReady, membersOf, statusOf } from '../../src/embedded/ring/ring-state.ts'
+import { isReady, ringMembers, getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 import { peerWorld, type PeerWorld } from './peer-world.ts'
@@ -75,8 +75,8 @@ export class RingWorld {
     const nodes = await this.start(count)
     const [first, ...others] = nodes
     for (const { ring } of others) await this.soon(ring.join(first!.name))
-    await this.soon(first!.ring.ask({ op: 'plan' }))
-    await this.soon(first!.ring.ask({ op: 'commit' }))
+    await this.soon(first!.ring.callClaimant({ op: 'plan' }))
+    await this.soon(first!.ring.callClaimant({ op: 'commit' }))
     await this.settled(nodes)
     return nodes
   }
@@ -88,10 +88,12 @@ export class RingWorld {
       () =>
         nodes.every(({ ring }) => {
           const state = ring.state()
-          const isAlike = membersOf(state).join() === names.join()
+          const isAlike = ringMembers(state).join() === names.join()
           const isQuiet =
             state.transfers.length === 0 && ring.ring().owners.join() === state.owners.join()
-          return isAlike && isQuiet && names.every((name) => statusOf(state, name) === 'valid')
+          return (
+            isAlike && isQuiet && names.every((name) => getMemberStatus(state, name) === 'valid')
+          )
         }) && nodes.some(({ ring }) => isReady(ring.state())),
     )
   }

@@ -5,14 +5,14 @@
  */
 
 import { expect } from 'vitest'
-import { counterIn, type DataOp } from '../../src/embedded/datatype/data-values.ts'
+import { readCounterValue, type DataOp } from '../../src/embedded/datatype/data-values.ts'
 import { emptyData } from '../../src/embedded/datatype/data-type.ts'
 import type { Buckets } from '../../src/embedded/ring/buckets.ts'
 import type { PropValue } from '../../src/embedded/ring/bucket-props.ts'
 import { claimFresh } from './fresh-ring.ts'
 import { runGet } from '../../src/embedded/quorum/get-fsm.ts'
 import { runPut } from '../../src/embedded/quorum/put-fsm.ts'
-import { place } from '../../src/embedded/quorum/request.ts'
+import { resolvePlacement } from '../../src/embedded/quorum/request.ts'
 import type { PreflistEntry, VnodeRef } from '../../src/embedded/ring/preflist.ts'
 import type {
   NodeGetOptions,
@@ -218,7 +218,7 @@ export class SmallCluster {
   }
 
   preflist(key: string): readonly PreflistEntry[] {
-    return place(this.cluster, this.at(key), {}).preflist
+    return resolvePlacement(this.cluster, this.at(key), {}).preflist
   }
 
   /** @param by - the node that receives the request. */
@@ -261,7 +261,7 @@ export class SmallCluster {
     options: NodePutOptions & { readonly by?: string } = {},
   ): Promise<bigint> {
     const op = { form: 'counter', by: BigInt(amount) } as const
-    return counterIn((await this.update(key, op, options)).values, 'counter')
+    return readCounterValue((await this.update(key, op, options)).values, 'counter')
   }
 
   /** Change a data type. */
@@ -387,7 +387,7 @@ export class SmallCluster {
 
   /** What one vnode holds, past every quorum. */
   async stored(to: VnodeRef, key: string): Promise<RiakObject | undefined> {
-    const copies = await this.host(to.node).backend.readCopies([to.partition], this.at(key))
+    const copies = await this.host(to.node).backend.readReplicas([to.partition], this.at(key))
     return copies[0]
   }
 

@@ -8,7 +8,7 @@
  */
 
 import { failed, plain, usage, type ConsoleAnswer } from '../console/answer.ts'
-import { futureState, isReady, membersOf, statusOf } from '../ring/ring-state.ts'
+import { futureState, isReady, ringMembers, getMemberStatus } from '../ring/ring-state.ts'
 import type { OwnCommand } from '../console/control-listener.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import type { Peers } from '../peers/peers.ts'
@@ -115,7 +115,7 @@ function doneOrFailed(answer: string): ConsoleAnswer {
 /** Plans and commits all staged changes. @returns `done`, or the reason why not. */
 async function commitAll(node: EmbeddedRiakNode): Promise<string> {
   for (const op of ['plan', 'commit'] as const) {
-    const answer = await node.membership.ask({ op })
+    const answer = await node.membership.callClaimant({ op })
     if (answer.kind === 'refused') return answer.reason
   }
   return 'done'
@@ -147,9 +147,9 @@ function reportOf(node: EmbeddedRiakNode, peers: Peers): NodeReport {
     name: node.name,
     claimant: state.claimant,
     isReady: isReady(state),
-    members: membersOf(state).map((name) => ({
+    members: ringMembers(state).map((name) => ({
       name,
-      status: statusOf(state, name),
+      status: getMemberStatus(state, name),
       partitions: owned(state.owners, name),
       next: owned(owners, name),
       isUp: peers.isServing(name),

@@ -6,10 +6,10 @@
 
 import { groupBy } from '../../kernel/group-by.ts'
 import { printAtom } from '../terms/print-term.ts'
-import type { ClaimantRefusal, StagedChange } from '../ring/staged-changes.ts'
-import { ClaimantAwayError } from '../ring/membership.ts'
+import type { ClaimantError, StagedChange } from '../ring/staged-changes.ts'
+import { ClaimantUnreachableError } from '../ring/membership.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
-import { statusOf, futureState, type RingState } from '../ring/ring-state.ts'
+import { getMemberStatus, futureState, type RingState } from '../ring/ring-state.ts'
 import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
 import { invalid, type CliqueOptions } from './clique.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -18,7 +18,10 @@ import { columns, memberTable, rule, titled } from './table.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /** The part of the membership that the console uses. */
-export type Membership = Pick<RingManager, 'self' | 'state' | 'survey' | 'join' | 'down' | 'ask'>
+export type Membership = Pick<
+  RingManager,
+  'self' | 'state' | 'survey' | 'join' | 'down' | 'callClaimant'
+>
 
 const wrongly = (words: string): ConsoleAnswer => usage(`Usage: riak-admin ${words}`)
 const notMember = (name: string): ConsoleAnswer =>
@@ -95,7 +98,7 @@ export async function location(
 ): Promise<ConsoleAnswer> {
   const [place] = words
   if (place === undefined) return invalid(...helpTexts.location)
-  if (statusOf(membership.state(), node) === 'invalid') return invalid('Invalid node name')
+  if (getMemberStatus(membership.state(), node) === 'invalid') return invalid('Invalid node name')
   return stage(membership, node, { kind: 'set-location', place })
 }
 
@@ -129,16 +132,16 @@ async function stage(
 ): Promise<ConsoleAnswer> {
   const name = printAtom(node)
   try {
-    const answer = await membership.ask({ op: 'stage', node, change })
+    const answer = await membership.callClaimant({ op: 'stage', node, change })
     if (answer.kind !== 'refused') return ok(...succeeded(name, change))
     return refused(answer.reason, name, change)
   } catch (error) {
-    if (!(error instanceof ClaimantAwayError)) throw error
+    if (!(error instanceof ClaimantUnreachableError)) throw error
     return failed([`${lost[change.kind]}: ${error.message}`])
   }
 }
 
-function refused(reason: ClaimantRefusal, name: string, change: StagedChange): ConsoleAnswer {
+function refused(reason: ClaimantError, name: string, change: StagedChange): ConsoleAnswer {
   const by = 'by' in change ? printAtom(change.by) : ''
   switch (reason) {
     case 'not-member':
@@ -174,17 +177,17 @@ async function settle(
   op: 'plan' | 'commit' | 'clear',
 ): Promise<ConsoleAnswer> {
   try {
-    const answer = await membership.ask({ op })
+    const answer = await membership.callClaimant({ op })
     if (answer.kind === 'planned') return printPlan(answer.plan)
     if (answer.kind === 'refused') return unsettled(answer.reason, op)
     return ok(op === 'commit' ? 'Cluster changes committed' : 'Cleared staged cluster changes')
   } catch (error) {
-    if (!(error instanceof ClaimantAwayError)) throw error
+    if (!(error instanceof ClaimantUnreachableError)) throw error
     return failed([`Cannot ${op} cluster changes: ${error.message}`])
   }
 }
 
-function unsettled(reason: ClaimantRefusal, op: string): ConsoleAnswer {
+function unsettled(reason: ClaimantError, op: string): ConsoleAnswer {
   if (reason === 'nothing-planned') {
     return ok("You must verify the plan with 'riak-admin cluster plan' before committing")
   }

@@ -10,7 +10,7 @@ import { printAtom } from '../terms/print-term.ts'
 import type { EntropyReport } from '../entropy/entropy-manager.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { RiakError } from '../objects/requests.ts'
-import { membersOf, partitionsOf, type RingState } from '../ring/ring-state.ts'
+import { ringMembers, ownedPartitions, type RingState } from '../ring/ring-state.ts'
 import type { VnodeIdentity } from '../vnode/actor.ts'
 import { failed, ok, plain, usage, type ConsoleAnswer } from './answer.ts'
 import { bucketType } from './bucket-type.ts'
@@ -98,7 +98,7 @@ const reports: ReadonlyMap<string, (node: ConsoleNode) => CommandResult> = new M
     },
     'aae-status': ({ name, membership, healing }) => {
       const ring = membership.state()
-      const own = partitionsOf(ring, name)
+      const own = ownedPartitions(ring, name)
       return aaeStatus(own, healing.entropyReport(), ring.owners.length, healing.nowMs())
     },
     'ensemble-status': async ({ membership }) =>
@@ -127,7 +127,7 @@ async function cluster(
   const options = readOptions(args)
   const { node = membership.self } = options
   const ring = membership.state()
-  const isStranger = !membersOf(ring).includes(node)
+  const isStranger = !ringMembers(ring).includes(node)
   switch (verb.replaceAll('_', '-')) {
     case 'status':
       return clusterStatus(ring, await membership.survey(), options)
@@ -158,7 +158,7 @@ function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleAnswer {
   if (size === undefined) return usage(...helpTexts.resize)
   if (size === 'abort') return failed(['Failed: ring is not resizing or resize has completed'])
   if (!/^\d+$/.test(size)) return ok('Failed: Ring size must be an integer.')
-  if (membersOf(ring).length < 2) return failed(['Failed: cannot resize single node'])
+  if (ringMembers(ring).length < 2) return failed(['Failed: cannot resize single node'])
   const { length } = ring.owners
   if (Number(size) === length) return failed([`Failed: current ring size is already ${length}`])
   return failed(resizeAdvice)
@@ -197,7 +197,7 @@ async function waitForService(
 ): Promise<ConsoleAnswer> {
   const [service, target = membership.self] = args
   if (service === undefined || args.length > 2) return usage(...helpTexts.waitForService)
-  const isMember = membersOf(membership.state()).includes(target)
+  const isMember = ringMembers(membership.state()).includes(target)
   const isUp = target === membership.self || !(await membership.survey()).down.includes(target)
   const there = isMember && isUp ? services : []
   if (there.includes(service)) return plain(`${service} is up`)

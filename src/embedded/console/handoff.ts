@@ -6,7 +6,7 @@
 import type { HandoffReport } from '../handoff/handoff-manager.ts'
 import type { HandoffKind } from '../handoff/handoff.ts'
 import type { HandoffSettings } from '../node/node-healing.ts'
-import { membersOf, type RingState } from '../ring/ring-state.ts'
+import { ringMembers, type RingState } from '../ring/ring-state.ts'
 import { ok, type ConsoleAnswer } from './answer.ts'
 import { invalid, printReport, type CliqueOptions, type Report, type Row } from './clique.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
@@ -34,8 +34,8 @@ export async function handoff(
   const [verb = '', direction = '', ...more] = options.words
   const { node, isAll } = options
   if (node !== undefined && isAll) return invalid("Can't specify both --all and --node flags")
-  if (node !== undefined && !membersOf(ring).includes(node)) return invalid('Invalid node name')
-  const nodes = isAll ? membersOf(ring) : [node ?? self]
+  if (node !== undefined && !ringMembers(ring).includes(node)) return invalid('Invalid node name')
+  const nodes = isAll ? ringMembers(ring) : [node ?? self]
   switch (verb) {
     case 'summary':
       return summary(await admin.transfers(), ring, options)

@@ -10,8 +10,8 @@ import { printAtom } from '../terms/print-term.ts'
 import { ringIndex } from '../ring/preflist.ts'
 import {
   futureState,
-  membersOf,
-  partitionsOf,
+  ringMembers,
+  ownedPartitions,
   type RingState,
   type Transfer,
 } from '../ring/ring-state.ts'
@@ -36,7 +36,7 @@ export function ringReady(ring: RingState, { down, differing }: RingSurvey): Con
     const [one, other] = differing.map(printAtom)
     return failed([`FALSE Node ${one} and ${other} list different partition owners`])
   }
-  return ok(nodeList('TRUE All nodes agree on the ring ', membersOf(ring)))
+  return ok(nodeList('TRUE All nodes agree on the ring ', ringMembers(ring)))
 }
 
 export function memberStatus(ring: RingState): ConsoleAnswer {
@@ -138,7 +138,7 @@ export function partitions(
       ? [{ type, index: '--', id: '--' }]
       : ids.map((id) => ({ type, index: ringIndex(id, size), id }))
   const rows = [
-    ...rowsOf('primary', partitionsOf(ring, node)),
+    ...rowsOf('primary', ownedPartitions(ring, node)),
     ...rowsOf('secondary', held),
     ...rowsOf('stopped', []),
   ]
@@ -150,7 +150,11 @@ export function partitionCount(ring: RingState, { node, format }: CliqueOptions)
   if (node === undefined) {
     return printReport([{ text: `Cluster-wide partition-count: ${size}` }], format)
   }
-  const row = { node, partitions: partitionsOf(ring, node).length, pct: share(ring.owners, node) }
+  const row = {
+    node,
+    partitions: ownedPartitions(ring, node).length,
+    pct: share(ring.owners, node),
+  }
   return printReport([{ rows: [row] }], format)
 }
 

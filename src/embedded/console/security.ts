@@ -9,10 +9,10 @@
 
 import { getCiphers } from 'node:tls'
 import {
-  type Refusals,
+  type SecurityErrors,
   type SecurityAdmin,
-  type Refusal,
-  refusalWords,
+  type SecurityError,
+  securityErrorMessages,
 } from '../security/security-admin.ts'
 import { type Role, type Source, printCidr } from '../security/security-state.ts'
 import { chars, atom, tuple, type Term } from '../terms/external-term.ts'
@@ -20,7 +20,7 @@ import { printTerm } from '../terms/print-term.ts'
 import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
 import { securityCommands, securityUsageOf } from './usage.ts'
 import { compareText, unique } from '../../kernel/text.ts'
-import { grantsOf, type Grant } from '../security/rights.ts'
+import { effectiveGrants, type Grant } from '../security/permissions.ts'
 import { table, wrapNames, type Column } from './table.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
@@ -91,7 +91,7 @@ const statusOf = ({ state }: SecurityAdmin): string => (state.isEnabled ? 'Enabl
 
 const listed = (names: string): readonly string[] => names.split(',').filter((name) => name !== '')
 
-function answerTo(refusals: Refusals, ...lines: readonly string[]): ConsoleAnswer {
+function answerTo(refusals: SecurityErrors, ...lines: readonly string[]): ConsoleAnswer {
   if (refusals.length === 0) return ok(...lines)
   const told = refusalLines(refusals)
   return failed(told.slice(0, -1), told.at(-1))
@@ -184,7 +184,7 @@ async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promis
  */
 
 /** A line for each refusal, and the last one for all. */
-function refusalLines(refusals: Refusals): readonly string[] {
+function refusalLines(refusals: SecurityErrors): readonly string[] {
   const terms = refusals.map(termOf)
   const [first] = terms
   const all =
@@ -194,11 +194,11 @@ function refusalLines(refusals: Refusals): readonly string[] {
   return [...refusals.map(sentenceOf), printTerm(all)]
 }
 
-function sentenceOf({ reason, names }: Refusal): string {
-  return refusalWords[reason] + (names === undefined ? '' : `: ${names.join(', ')}`)
+function sentenceOf({ reason, names }: SecurityError): string {
+  return securityErrorMessages[reason] + (names === undefined ? '' : `: ${names.join(', ')}`)
 }
 
-function termOf({ reason, names = [] }: Refusal): Term {
+function termOf({ reason, names = [] }: SecurityError): Term {
   const [name = ''] = names
   if (names.length === 0) return atom(reason)
   if (reason === 'unknown_permission' || reason === 'invalid_cidr') {
@@ -271,7 +271,7 @@ const grantColumns: readonly Column[] = [
 
 /** Three tables: what comes from groups, what the role has itself, and both together. */
 function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
-  const grants = grantsOf(role, admin.state.grants, (each) => admin.groupsOf(each))
+  const grants = effectiveGrants(role, admin.state.grants, (each) => admin.groupsOf(each))
   const placed = ({ on, permissions }: Grant): readonly string[] => [
     on?.type ?? '*',
     on?.bucket ?? '*',

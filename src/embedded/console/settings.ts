@@ -6,7 +6,7 @@
  * Source: basho/clique src/clique_config.erl.
  */
 
-import { membersOf, type RingState } from '../ring/ring-state.ts'
+import { ringMembers, type RingState } from '../ring/ring-state.ts'
 import { usage, type ConsoleAnswer } from './answer.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
 import { type HandoffAdmin, settingsRow } from './handoff.ts'
@@ -40,7 +40,7 @@ export async function configuration(
 ): Promise<ConsoleAnswer> {
   const { words, node = self, isAll, format } = options
   if (words.length === 0) return usage(`Usage: riak-admin ${verb} <variable>${example[verb]}`)
-  if (!membersOf(ring).includes(node)) return invalid('Invalid node name')
+  if (!ringMembers(ring).includes(node)) return invalid('Invalid node name')
   const keys = words.map((word) => word.replace(/=.*$/s, ''))
   const unknown = keys.filter((key) => !(key in described))
   if (unknown.length > 0) return invalid(`Invalid config keys: ${unknown.join(' ')} `)

@@ -5,8 +5,8 @@
 import { compareText } from '../../kernel/text.ts'
 import {
   futureState,
-  membersOf,
-  statusOf,
+  ringMembers,
+  getMemberStatus,
   type MemberStatus,
   type RingState,
 } from '../ring/ring-state.ts'
@@ -91,8 +91,8 @@ export function share(owners: readonly string[], member: string): string {
 
 /** As Riak sorts them: by status, so that joining and leaving members come first, then by name. */
 export function byStatus(ring: RingState): readonly (readonly [string, MemberStatus])[] {
-  return membersOf(ring)
-    .map((name) => [name, statusOf(ring, name)] as const)
+  return ringMembers(ring)
+    .map((name) => [name, getMemberStatus(ring, name)] as const)
     .toSorted(([a, one], [b, two]) => compareText(one, two) || compareText(a, b))
 }
 

@@ -17,10 +17,10 @@ import {
   TermError,
   encodeTerm,
   type Term,
-  listOf,
-  elementsOf,
-  binaryOf,
-  integerOf,
+  expectList,
+  expectTuple,
+  expectBinary,
+  expectInteger,
 } from '../terms/external-term.ts'
 import { counterFrom, mergeCounters, type CounterEntry, type PnCounter } from './pn-counter.ts'
 import { readTerm } from './stored-terms.ts'
@@ -60,23 +60,23 @@ export function encodeCounter(form: CounterForm, counter: PnCounter): Buffer {
     .done()
 }
 
-function encodeSums(counter: PnCounter, sumOf: (entry: CounterEntry) => bigint): Buffer {
-  const present = counter.filter((entry) => sumOf(entry) > 0n)
-  const term = present.map((entry) => ({ tuple: [entry.actor, sumOf(entry)] }))
+function encodeSums(counter: PnCounter, getSum: (entry: CounterEntry) => bigint): Buffer {
+  const present = counter.filter((entry) => getSum(entry) > 0n)
+  const term = present.map((entry) => ({ tuple: [entry.actor, getSum(entry)] }))
   return Buffer.concat([Buffer.of(sumTag, 1), encodeTerm(term)])
 }
 
 /** @param bytes - the bytes after the module name. @throws {TermError} */
 export function readCounter(bytes: Buffer): PnCounter {
-  const isNow = bytes[0] === counterTag && bytes[1] === 2
-  return isNow ? readEntries(bytes.subarray(2), 3) : readOldCounter(bytes)
+  const isCurrentVersion = bytes[0] === counterTag && bytes[1] === 2
+  return isCurrentVersion ? readEntries(bytes.subarray(2), 3) : readLegacyCounter(bytes)
 }
 
 /**
  * Reads the legacy format, which stores increments and decrements separately, like version 1 of the typed form. @throws
  * {TermError}
  */
-export function readOldCounter(bytes: Buffer): PnCounter {
+export function readLegacyCounter(bytes: Buffer): PnCounter {
   if (bytes[0] !== counterTag || bytes[1] !== 1) throw new TermError('expected a counter')
   const upsEnd = 6 + bytes.readUInt32BE(2)
   const downsEnd = upsEnd + 4 + bytes.readUInt32BE(upsEnd)
@@ -96,15 +96,15 @@ function readSums(bytes: Buffer): PnCounter {
 
 /** @param arity - 2: actor and up; 3: actor, up and down. */
 function readEntries(bytes: Buffer, arity: 2 | 3): PnCounter {
-  const entries = listOf(readTerm(bytes)).map((entry) => {
-    const [actor, up, down = 0] = elementsOf(entry, arity)
-    return { actor: binaryOf(actor), up: readSum(up), down: readSum(down) }
+  const entries = expectList(readTerm(bytes)).map((entry) => {
+    const [actor, up, down = 0] = expectTuple(entry, arity)
+    return { actor: expectBinary(actor), up: readSum(up), down: readSum(down) }
   })
   return counterFrom(entries)
 }
 
 function readSum(term: Term | undefined): bigint {
-  const sum = integerOf(term)
+  const sum = expectInteger(term)
   if (sum < 0n) throw new TermError('expected a non-negative sum')
   return sum
 }

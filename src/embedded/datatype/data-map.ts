@@ -12,14 +12,14 @@
 
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   TermError,
   tuple,
   tupleElements,
   type Term,
-  binaryOf,
-  elementsOf,
-  listOf,
+  expectBinary,
+  expectTuple,
+  expectList,
 } from '../terms/external-term.ts'
 import {
   emptySet,
@@ -31,22 +31,22 @@ import {
   type DataSet,
 } from './data-set.ts'
 import {
-  commonEvents,
+  intersectVectors,
   defer,
   deferredFromTerm,
-  eventsFromTerm,
-  eventsToTerm,
+  vectorFromTerm,
+  vectorToTerm,
   hasSeen,
-  inOrder,
+  sortedEntries,
   mergeDeferred,
-  mergeEvents,
-  noEvents,
+  mergeVectors,
+  emptyVector,
   nothingDeferred,
   type Change,
   type Deferred,
-  type Events,
+  type VersionVector,
   NotPresentError,
-} from './events.ts'
+} from './version-vector.ts'
 import {
   fieldCounter,
   fieldFlag,
@@ -56,7 +56,7 @@ import {
   type Flag,
   type Register,
 } from './map-fields.ts'
-import { pairsOf } from './stored-terms.ts'
+import { readDictionary } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 import { compareText } from '../../kernel/text.ts'
 
@@ -101,13 +101,13 @@ interface Field extends FieldName {
 type FieldState = FieldStates[FieldKind]
 
 export interface DataMap {
-  readonly seen: Events
+  readonly seen: VersionVector
   /** Keyed by `fieldId`. */
   readonly fields: ReadonlyMap<string, Field>
   readonly deferred: Deferred
 }
 
-export const emptyMap: DataMap = { seen: noEvents, fields: new Map(), deferred: nothingDeferred }
+export const emptyMap: DataMap = { seen: emptyVector, fields: new Map(), deferred: nothingDeferred }
 
 const types: {
   readonly [K in FieldKind]: FieldType<FieldStates[K], FieldValues[K]>
@@ -141,16 +141,16 @@ const types: {
 const kinds = ['counter', 'register', 'map', 'flag', 'set'] as const satisfies FieldKind[]
 
 /** The return type is widened: callers must only pass it states of this field's kind. */
-function typeOf({ kind }: FieldName): FieldType<FieldState, MapEntry['value']> {
+function getFieldType({ kind }: FieldName): FieldType<FieldState, MapEntry['value']> {
   return types[kind]
 }
 
 /** Sorted by name, then by kind. */
-export function mapValue({ fields: named }: DataMap): readonly MapEntry[] {
-  const sorted = [...named.values()].toSorted(byName)
+export function mapValue({ fields: fieldEntries }: DataMap): readonly MapEntry[] {
+  const sorted = [...fieldEntries.values()].toSorted(byName)
   return sorted.map((field) => {
     const { kind, name } = field
-    return { kind, name, value: typeOf(field).value(stateOf(field)) } as MapEntry
+    return { kind, name, value: getFieldType(field).value(mergeFieldState(field)) } as MapEntry
   })
 }
 
@@ -160,8 +160,8 @@ function byName(a: FieldName, b: FieldName): number {
 }
 
 /** Merges the field's concurrent updates and applies its tombstone. */
-function stateOf(field: Field): FieldState {
-  const type = typeOf(field)
+function mergeFieldState(field: Field): FieldState {
+  const type = getFieldType(field)
   const updated = [...field.updates.values()].reduce<FieldState>(
     (merged, { state }) => type.merge(merged, state),
     type.empty,
@@ -174,13 +174,13 @@ export function fieldRemoval(field: FieldName): Term {
 }
 
 /** @param operation - an integer, a string, `enable`, `disable`, or a list of set or map operations. */
-export function fieldUpdate(field: FieldName, by: Term): Term {
-  return tuple(atom('update'), nameToTerm(field), by)
+export function fieldUpdate(field: FieldName, operation: Term): Term {
+  return tuple(atom('update'), nameToTerm(field), operation)
 }
 
 /** A mutable map, used during an update or merge. */
 interface Draft {
-  readonly seen: Events
+  readonly seen: VersionVector
   readonly fields: Map<string, Field>
   deferred: Deferred
 }
@@ -189,15 +189,15 @@ interface Draft {
  * @param operation - a list of removals and updates. @throws {NotPresentError} if a missing field is removed without a
  *   context.
  */
-export function updateMap(map: DataMap, by: Term, change: Change): DataMap {
+export function updateMap(map: DataMap, operation: Term, change: Change): DataMap {
   const { actor } = change
   const event = change.event ?? (map.seen.get(actor) ?? 0) + 1
   const draft: Draft = {
-    seen: mergeEvents(map.seen, new Map([[actor, event]])),
+    seen: mergeVectors(map.seen, new Map([[actor, event]])),
     fields: new Map(map.fields),
     deferred: map.deferred,
   }
-  for (const step of listOf(by)) {
+  for (const step of expectList(operation)) {
     const [, name, inner] = tupleElements(step)
     const field = nameFromTerm(name)
     if (inner === undefined) removeField(draft, field, change.context)
@@ -207,21 +207,21 @@ export function updateMap(map: DataMap, by: Term, change: Change): DataMap {
 }
 
 function updateField(
-  { seen, fields: named }: Draft,
+  { seen, fields: fieldEntries }: Draft,
   { kind, name }: FieldName,
-  by: Term,
+  operation: Term,
   change: Change & { readonly event: number },
 ): void {
   const id = fieldId({ kind, name })
-  const type = typeOf({ kind, name })
-  const before = named.get(id)
-  const old = before === undefined ? type.empty : stateOf(before)
-  const state = type.update(type.within(seen, old), by, change)
+  const type = getFieldType({ kind, name })
+  const before = fieldEntries.get(id)
+  const old = before === undefined ? type.empty : mergeFieldState(before)
+  const state = type.update(type.within(seen, old), operation, change)
   const updates = new Map([[change.actor, { event: change.event, state }]])
-  named.set(id, { kind, name, updates, tombstone: type.empty })
+  fieldEntries.set(id, { kind, name, updates, tombstone: type.empty })
 }
 
-function removeField(draft: Draft, name: FieldName, context: Events | undefined): void {
+function removeField(draft: Draft, name: FieldName, context: VersionVector | undefined): void {
   const id = fieldId(name)
   const field = draft.fields.get(id)
   if (context === undefined) {
@@ -239,35 +239,35 @@ function removeField(draft: Draft, name: FieldName, context: Events | undefined)
     return
   }
   // The tombstone removes everything the context has seen from the surviving updates.
-  const type = typeOf(field)
-  const removed = type.within(commonEvents(context, draft.seen), type.empty)
+  const type = getFieldType(field)
+  const removed = type.within(intersectVectors(context, draft.seen), type.empty)
   draft.fields.set(id, { ...field, updates, tombstone: type.merge(removed, field.tombstone) })
 }
 
 export function mergeMaps(a: DataMap, b: DataMap): DataMap {
   const draft: Draft = {
-    seen: mergeEvents(a.seen, b.seen),
+    seen: mergeVectors(a.seen, b.seen),
     fields: new Map(),
     deferred: nothingDeferred,
   }
   for (const [id, { kind, name }] of new Map([...a.fields, ...b.fields])) {
-    const updates = new Map([...stayingUpdates(id, b, a), ...stayingUpdates(id, a, b)])
+    const updates = new Map([...survivingUpdates(id, b, a), ...survivingUpdates(id, a, b)])
     if (updates.size === 0) continue
-    const type = typeOf({ kind, name })
+    const type = getFieldType({ kind, name })
     // A replica that lacks the field has removed every update to it that it has seen.
-    const removedBy = ({ fields: named, seen }: DataMap): FieldState =>
-      named.get(id)?.tombstone ?? type.within(seen, type.empty)
+    const removedBy = ({ fields: fieldEntries, seen }: DataMap): FieldState =>
+      fieldEntries.get(id)?.tombstone ?? type.within(seen, type.empty)
     const tombstone = type.merge(removedBy(a), removedBy(b))
     draft.fields.set(id, { kind, name, updates, tombstone })
   }
   for (const { context, names } of mergeDeferred(a.deferred, b.deferred).values()) {
-    for (const id of names) removeField(draft, fieldOfId(id), context)
+    for (const id of names) removeField(draft, parseFieldId(id), context)
   }
   return draft
 }
 
 /** Returns the updates in `from` that `other` either also has or has not seen. */
-function stayingUpdates(id: string, from: DataMap, other: DataMap) {
+function survivingUpdates(id: string, from: DataMap, other: DataMap) {
   const theirs = other.fields.get(id)?.updates
   return [...(from.fields.get(id)?.updates ?? [])].filter(
     ([actor, { event }]) =>
@@ -279,35 +279,37 @@ function fieldId({ kind, name }: FieldName): string {
   return `${kinds.indexOf(kind)}${name}`
 }
 
-function fieldOfId(id: string): FieldName {
+function parseFieldId(id: string): FieldName {
   return { kind: kinds[Number(id[0])] ?? 'set', name: id.slice(1) }
 }
 
 function nameToTerm(field: FieldName): Term {
-  return tuple(toBytes(field.name), atom(typeOf(field).module))
+  return tuple(toBytes(field.name), atom(getFieldType(field).module))
 }
 
 function nameFromTerm(term: Term | undefined): FieldName {
-  const [name, module] = elementsOf(term, 2)
-  const kind = kinds.find((one) => isAtomOf(module, types[one].module))
+  const [name, module] = expectTuple(term, 2)
+  const kind = kinds.find((candidate) => isAtomNamed(module, types[candidate].module))
   if (kind === undefined) throw new TermError('unknown field type')
-  return { kind, name: latin1(binaryOf(name)) }
+  return { kind, name: latin1(expectBinary(name)) }
 }
 
-export function mapToTerm({ seen, fields: named, deferred }: DataMap): Term {
+export function mapToTerm({ seen, fields: fieldEntries, deferred }: DataMap): Term {
   return tuple(
-    eventsToTerm(seen),
-    [...named.values()].toSorted(byName).map((field) => tuple(nameToTerm(field), toTerm(field))),
-    inOrder(deferred).map(([, { context, names }]) => {
-      const removed = [...names].map(fieldOfId).toSorted(byName)
-      return tuple(eventsToTerm(context), removed.map(nameToTerm))
+    vectorToTerm(seen),
+    [...fieldEntries.values()]
+      .toSorted(byName)
+      .map((field) => tuple(nameToTerm(field), toTerm(field))),
+    sortedEntries(deferred).map(([, { context, names }]) => {
+      const removed = [...names].map(parseFieldId).toSorted(byName)
+      return tuple(vectorToTerm(context), removed.map(nameToTerm))
     }),
   )
 }
 
 function toTerm(field: Field): Term {
-  const type = typeOf(field)
-  const states = inOrder(field.updates).map(([actor, { event, state }]) =>
+  const type = getFieldType(field)
+  const states = sortedEntries(field.updates).map(([actor, { event, state }]) =>
     tuple(tuple(toBytes(actor), event), type.toTerm(state)),
   )
   return tuple(states, type.toTerm(field.tombstone))
@@ -315,13 +317,13 @@ function toTerm(field: Field): Term {
 
 /** @throws {TermError} if the term is not a map. */
 export function mapFromTerm(term: Term): DataMap {
-  const [seen, named, deferred] = elementsOf(term, 3)
+  const [seen, fieldEntries, deferred] = expectTuple(term, 3)
   return {
-    seen: eventsFromTerm(seen),
+    seen: vectorFromTerm(seen),
     fields: new Map(
-      pairsOf(named).map(([name, field]) => {
-        const read = fromTerm(nameFromTerm(name), field)
-        return [fieldId(read), read]
+      readDictionary(fieldEntries).map(([name, field]) => {
+        const decoded = fromTerm(nameFromTerm(name), field)
+        return [fieldId(decoded), decoded]
       }),
     ),
     deferred: deferredFromTerm(deferred, (name) => fieldId(nameFromTerm(name))),
@@ -329,10 +331,10 @@ export function mapFromTerm(term: Term): DataMap {
 }
 
 function fromTerm(name: FieldName, term: Term): Field {
-  const type = typeOf(name)
-  const [states, tombstone = []] = elementsOf(term, 2)
-  const updates = pairsOf(states).map(([dot, state]) => {
-    const [[actor, event] = []] = eventsFromTerm([dot])
+  const type = getFieldType(name)
+  const [states, tombstone = []] = expectTuple(term, 2)
+  const updates = readDictionary(states).map(([dot, state]) => {
+    const [[actor, event] = []] = vectorFromTerm([dot])
     if (actor === undefined || event === undefined) throw new TermError('expected a dot')
     return [actor, { event, state: type.fromTerm(state) }] as const
   })

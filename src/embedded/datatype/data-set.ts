@@ -12,52 +12,55 @@
 
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   tuple,
   type Term,
-  binaryOf,
-  elementsOf,
-  listOf,
+  expectBinary,
+  expectTuple,
+  expectList,
 } from '../terms/external-term.ts'
 import {
   defer,
   deferredFromTerm,
-  eventsFromTerm,
-  eventsToTerm,
+  vectorFromTerm,
+  vectorToTerm,
   hasSeen,
-  inOrder,
+  sortedEntries,
   mergeDeferred,
-  mergeEvents,
-  noEvents,
+  mergeVectors,
+  emptyVector,
   nothingDeferred,
   survivingDots,
   unseenDots,
   type Change,
   type Deferred,
-  type Events,
+  type VersionVector,
   NotPresentError,
-} from './events.ts'
-import { pairsOf } from './stored-terms.ts'
+} from './version-vector.ts'
+import { readDictionary } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 export interface DataSet {
-  readonly seen: Events
-  readonly elements: ReadonlyMap<string, Events>
+  readonly seen: VersionVector
+  readonly elements: ReadonlyMap<string, VersionVector>
   readonly deferred: Deferred
 }
 
 export const emptySet: DataSet = {
-  seen: noEvents,
+  seen: emptyVector,
   elements: new Map(),
   deferred: nothingDeferred,
 }
 
 /** Returns the elements in byte order. */
 export function setValue(set: DataSet): readonly string[] {
-  return inOrder(set.elements).map(([element]) => element)
+  return sortedEntries(set.elements).map(([element]) => element)
 }
 
-export function setStep(kind: 'add_all' | 'remove_all', elements: readonly Uint8Array[]): Term {
+export function setOperation(
+  kind: 'add_all' | 'remove_all',
+  elements: readonly Uint8Array[],
+): Term {
   return tuple(atom(kind), elements)
 }
 
@@ -65,15 +68,15 @@ export function setStep(kind: 'add_all' | 'remove_all', elements: readonly Uint8
  * @param operations - a list of `{add_all,Elements}` and `{remove_all,Elements}`.
  * @throws {NotPresentError} if a missing element is removed without a context.
  */
-export function updateSet(set: DataSet, by: Term, change: Change): DataSet {
+export function updateSet(set: DataSet, operations: Term, change: Change): DataSet {
   const seen = new Map(set.seen)
   const elements = new Map(set.elements)
   const { actor, context } = change
   let { deferred } = set
-  for (const step of listOf(by)) {
-    const [kind, named] = elementsOf(step, 2)
-    const names = listOf(named).map((element) => latin1(binaryOf(element)))
-    const isAddition = isAtomOf(kind, 'add_all')
+  for (const step of expectList(operations)) {
+    const [kind, operands] = expectTuple(step, 2)
+    const names = expectList(operands).map((element) => latin1(expectBinary(element)))
+    const isAddition = isAtomNamed(kind, 'add_all')
     for (const element of names) {
       if (isAddition) {
         const event = change.event ?? (seen.get(actor) ?? 0) + 1
@@ -82,9 +85,9 @@ export function updateSet(set: DataSet, by: Term, change: Change): DataSet {
       } else if (context === undefined) {
         if (!elements.delete(element)) throw new NotPresentError(toBytes(element))
       } else {
-        const left = unseenDots(elements.get(element) ?? noEvents, context)
-        if (left.size === 0) elements.delete(element)
-        else elements.set(element, left)
+        const remaining = unseenDots(elements.get(element) ?? emptyVector, context)
+        if (remaining.size === 0) elements.delete(element)
+        else elements.set(element, remaining)
       }
     }
     if (!isAddition && context !== undefined && names.length > 0) {
@@ -95,16 +98,19 @@ export function updateSet(set: DataSet, by: Term, change: Change): DataSet {
 }
 
 export function mergeSets(a: DataSet, b: DataSet): DataSet {
-  const elements = new Map<string, Events>()
+  const elements = new Map<string, VersionVector>()
   for (const element of new Set([...a.elements.keys(), ...b.elements.keys()])) {
-    const side = ({ elements: of, seen }: DataSet) => ({ dots: of.get(element) ?? noEvents, seen })
+    const side = ({ elements: members, seen }: DataSet) => ({
+      dots: members.get(element) ?? emptyVector,
+      seen,
+    })
     const dots = survivingDots(side(a), side(b))
     if (dots.size > 0) elements.set(element, dots)
   }
-  const merged = { seen: mergeEvents(a.seen, b.seen), elements, deferred: nothingDeferred }
+  const merged = { seen: mergeVectors(a.seen, b.seen), elements, deferred: nothingDeferred }
   return [...mergeDeferred(a.deferred, b.deferred).values()].reduce<DataSet>(
     (set, { context, names }) => {
-      const removal = setStep('remove_all', [...names].map(toBytes))
+      const removal = setOperation('remove_all', [...names].map(toBytes))
       return updateSet(set, [removal], { actor: '', micros: 0, context })
     },
     merged,
@@ -113,22 +119,25 @@ export function mergeSets(a: DataSet, b: DataSet): DataSet {
 
 export function setToTerm({ seen, elements, deferred }: DataSet): Term {
   return tuple(
-    eventsToTerm(seen),
-    inOrder(elements).map(([element, dots]) => tuple(toBytes(element), eventsToTerm(dots))),
-    inOrder(deferred).map(([, { context, names }]) =>
-      tuple(eventsToTerm(context), [...names].toSorted().map(toBytes)),
+    vectorToTerm(seen),
+    sortedEntries(elements).map(([element, dots]) => tuple(toBytes(element), vectorToTerm(dots))),
+    sortedEntries(deferred).map(([, { context, names }]) =>
+      tuple(vectorToTerm(context), [...names].toSorted().map(toBytes)),
     ),
   )
 }
 
 /** @throws {TermError} if the term is not a set. */
 export function setFromTerm(term: Term): DataSet {
-  const [seen, elements, deferred] = elementsOf(term, 3)
+  const [seen, elements, deferred] = expectTuple(term, 3)
   return {
-    seen: eventsFromTerm(seen),
+    seen: vectorFromTerm(seen),
     elements: new Map(
-      pairsOf(elements).map(([element, dots]) => [latin1(binaryOf(element)), eventsFromTerm(dots)]),
+      readDictionary(elements).map(([element, dots]) => [
+        latin1(expectBinary(element)),
+        vectorFromTerm(dots),
+      ]),
     ),
-    deferred: deferredFromTerm(deferred, (element) => latin1(binaryOf(element))),
+    deferred: deferredFromTerm(deferred, (element) => latin1(expectBinary(element))),
   }
 }

@@ -9,7 +9,13 @@
  * Source: basho/riak_kv src/riak_kv_crdt.erl, include/riak_kv_types.hrl; basho/riak_dt include/riak_dt_tags.hrl.
  */
 
-import { TermError, type Term, binaryOf, integerOf, listOf } from '../terms/external-term.ts'
+import {
+  TermError,
+  type Term,
+  expectBinary,
+  expectInteger,
+  expectList,
+} from '../terms/external-term.ts'
 import {
   counterContentType,
   counterModule,
@@ -17,12 +23,12 @@ import {
   encodeCounter,
   encodeTyped,
   readCounter,
-  readOldCounter,
+  readLegacyCounter,
   type CounterForm,
 } from './counter-codec.ts'
 import { emptyMap, mapFromTerm, mapToTerm, mergeMaps, updateMap, type DataMap } from './data-map.ts'
 import { emptySet, mergeSets, setFromTerm, setToTerm, updateSet, type DataSet } from './data-set.ts'
-import type { Change } from './events.ts'
+import type { Change } from './version-vector.ts'
 import {
   addToHyperLogLog,
   emptyHyperLogLog,
@@ -35,7 +41,7 @@ import { emptyCounter, incrementCounter, mergeCounters, type PnCounter } from '.
 import { readTerm } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
-type GrowingSet = ReadonlySet<string>
+type GSet = ReadonlySet<string>
 
 export interface DataStates {
   readonly counter: PnCounter
@@ -44,7 +50,7 @@ export interface DataStates {
   readonly set: DataSet
   readonly map: DataMap
   readonly hll: HyperLogLog
-  readonly gset: GrowingSet
+  readonly gset: GSet
 }
 
 export type DataForm = keyof DataStates
@@ -57,7 +63,7 @@ export interface DataType<S> {
    * @param operation - an integer for a counter, a list of operations for a set or map, otherwise a list of elements.
    * @throws {NotPresentError}
    */
-  update(state: S, by: Term, change: Change): S
+  update(state: S, operation: Term, change: Change): S
   encode(state: S): Buffer
 }
 
@@ -73,7 +79,8 @@ const counterType = (form: CounterForm): DataType<PnCounter> => ({
   contentType: counterContentType,
   empty: emptyCounter,
   merge: mergeCounters,
-  update: (counter, by, { actor }) => incrementCounter(counter, toBytes(actor), integerOf(by)),
+  update: (counter, operation, { actor }) =>
+    incrementCounter(counter, toBytes(actor), expectInteger(operation)),
   encode: (counter) => encodeCounter(form, counter),
 })
 
@@ -98,14 +105,14 @@ export const dataTypes: { readonly [F in DataForm]: DataType<DataStates[F]> } = 
     contentType: 'application/riak_hll',
     empty: emptyHyperLogLog(),
     merge: mergeHyperLogLogs,
-    update: (hll, by) => addToHyperLogLog(hll, listOf(by).map(binaryOf)),
+    update: (hll, operation) => addToHyperLogLog(hll, expectList(operation).map(expectBinary)),
     encode: (hll) => encodeTyped(storedAs.hll, hyperLogLogToTerm(hll)),
   },
   gset: {
     contentType: 'application/riak_gset',
     empty: new Set(),
     merge: (a, b) => new Set([...a, ...b]),
-    update: (elements, by) => new Set([...elements, ...textsOf(by)]),
+    update: (elements, operation) => new Set([...elements, ...readStrings(operation)]),
     encode: (elements) => encodeTyped(storedAs.gset, [...elements].toSorted().map(toBytes)),
   },
 }
@@ -139,24 +146,24 @@ export function decodeData(bytes: Uint8Array): Decoded | undefined {
 }
 
 function readStored(bytes: Buffer): Decoded | undefined {
-  if (bytes[1] === 1) return { form: 'old', state: readOldCounter(bytes.subarray(2)) }
+  if (bytes[1] === 1) return { form: 'old', state: readLegacyCounter(bytes.subarray(2)) }
   if (bytes[1] !== 2) return undefined
   const nameEnd = 6 + bytes.readUInt32BE(2)
   const module = latin1(bytes.subarray(6, nameEnd))
   const body = bytes.subarray(nameEnd)
-  const isOf = (form: keyof typeof storedAs): boolean => {
+  const hasForm = (form: keyof typeof storedAs): boolean => {
     const [name, tag] = storedAs[form]
     return module === name && body[0] === tag && (body[1] === 1 || body[1] === 2)
   }
   if (module === counterModule) return { form: 'counter', state: readCounter(body) }
   const term = (): Term => readTerm(body.subarray(2))
-  if (isOf('set')) return { form: 'set', state: setFromTerm(term()) }
-  if (isOf('map')) return { form: 'map', state: mapFromTerm(term()) }
-  if (isOf('hll')) return { form: 'hll', state: hyperLogLogFromTerm(term()) }
-  if (!isOf('gset')) return undefined
-  return { form: 'gset', state: new Set(textsOf(term())) }
+  if (hasForm('set')) return { form: 'set', state: setFromTerm(term()) }
+  if (hasForm('map')) return { form: 'map', state: mapFromTerm(term()) }
+  if (hasForm('hll')) return { form: 'hll', state: hyperLogLogFromTerm(term()) }
+  if (!hasForm('gset')) return undefined
+  return { form: 'gset', state: new Set(readStrings(term())) }
 }
 
-function textsOf(term: Term): readonly string[] {
-  return listOf(term).map((element) => latin1(binaryOf(element)))
+function readStrings(term: Term): readonly string[] {
+  return expectList(term).map((element) => latin1(expectBinary(element)))
 }

@@ -22,7 +22,7 @@ import {
   type DataType,
   type Decoded,
 } from './data-type.ts'
-import { type Events, encodeContext } from './events.ts'
+import { type VersionVector, encodeContext } from './version-vector.ts'
 import { latin1 } from '../../kernel/bytes.ts'
 import { mapValue, type MapEntry } from './data-map.ts'
 import { setValue } from './data-set.ts'
@@ -30,7 +30,7 @@ import { hyperLogLogValue } from './hyperloglog.ts'
 import { counterValue } from './pn-counter.ts'
 
 /** The fields of a sibling that a merge needs. */
-export interface DataCarrier {
+export interface CrdtSibling {
   readonly value: Uint8Array
   readonly contentType?: string | undefined
   readonly dot: unknown
@@ -43,7 +43,7 @@ export interface DataOp {
   readonly form: DataForm
   readonly by: Term
   /** The client's causal context, used for removals. */
-  readonly context?: Events | undefined
+  readonly context?: VersionVector | undefined
 }
 
 /** A merged CRDT and the newest sibling it came from, which supplies the vtag and modification time. */
@@ -54,10 +54,11 @@ interface MergedData<V> {
 }
 
 /** @returns the input unchanged if there is nothing to merge. */
-export function mergeDataValues<V extends DataCarrier>(values: readonly V[]): readonly V[] {
-  const mayBe = (value: V): boolean => value.dot === undefined && value.value[0] === datatypeTag
-  if (values.filter(mayBe).length < 2) return values
-  const { merged, others } = readData(values, mayBe)
+export function mergeDataValues<V extends CrdtSibling>(values: readonly V[]): readonly V[] {
+  const isCandidate = (value: V): boolean =>
+    value.dot === undefined && value.value[0] === datatypeTag
+  if (values.filter(isCandidate).length < 2) return values
+  const { merged, others } = readData(values, isCandidate)
   return [...others, ...merged.map(write)]
 }
 
@@ -68,68 +69,73 @@ export function mergeDataValues<V extends DataCarrier>(values: readonly V[]): re
  * @param values - must include a CRDT of that form, which may be empty.
  * @throws {NotPresentError} if a missing element is removed without a context.
  */
-export function updateDataValues<V extends DataCarrier>(
+export function updateDataValues<V extends CrdtSibling>(
   values: readonly V[],
   actor: Uint8Array,
   { form, by, context }: DataOp,
 ): readonly V[] {
   const { merged, others } = readData(values, isTagged)
-  const changed = merged.map((one) => {
-    if (one.form !== form) return one
-    const { seconds, micros } = one.newest.lastModified
+  const changed = merged.map((crdt) => {
+    if (crdt.form !== form) return crdt
+    const { seconds, micros } = crdt.newest.lastModified
     const change = { actor: latin1(actor), micros: seconds * 1e6 + micros, context }
-    return { ...one, state: typeOf(form).update(one.state, by, change) }
+    return { ...crdt, state: getDataType(form).update(crdt.state, by, change) }
   })
   return [...others, ...changed.map(write)]
 }
 
 /** @returns an empty CRDT if no sibling has this form, as in Riak. */
-export function dataIn<F extends DataForm>(values: readonly DataCarrier[], form: F): DataStates[F] {
+export function readCrdtState<F extends DataForm>(
+  values: readonly CrdtSibling[],
+  form: F,
+): DataStates[F] {
   const { merged } = readData(values, isTagged)
-  const one = merged.find((each): each is typeof each & Decoded<F> => each.form === form)
-  return one?.state ?? dataTypes[form].empty
+  const crdt = merged.find(
+    (candidate): candidate is typeof candidate & Decoded<F> => candidate.form === form,
+  )
+  return crdt?.state ?? dataTypes[form].empty
 }
 
-function isTagged({ value }: DataCarrier): boolean {
+function isTagged({ value }: CrdtSibling): boolean {
   return value[0] === datatypeTag
 }
 
 /** The return type is widened: callers must only pass it states of this form. */
-function typeOf(form: DataForm): DataType<DataStates[DataForm]> {
+function getDataType(form: DataForm): DataType<DataStates[DataForm]> {
   return dataTypes[form]
 }
 
 /** Returns one merged CRDT per form, and the remaining siblings. */
-function readData<V extends DataCarrier>(
+function readData<V extends CrdtSibling>(
   values: readonly V[],
-  isAsked: (value: V) => boolean,
+  shouldDecode: (value: V) => boolean,
 ): { readonly merged: readonly MergedData<V>[]; readonly others: readonly V[] } {
   const merged = new Map<DataForm, MergedData<V>>()
   const others: V[] = []
   for (const value of values) {
-    const read = isAsked(value) ? decodeData(value.value) : undefined
-    if (read === undefined) {
+    const decoded = shouldDecode(value) ? decodeData(value.value) : undefined
+    if (decoded === undefined) {
       others.push(value)
       continue
     }
-    const { form, state } = read
+    const { form, state } = decoded
     const before = merged.get(form)
     if (before === undefined) merged.set(form, { form, state, newest: value })
     else {
       const newest = isNewer(value, before.newest) ? value : before.newest
-      merged.set(form, { form, state: typeOf(form).merge(before.state, state), newest })
+      merged.set(form, { form, state: getDataType(form).merge(before.state, state), newest })
     }
   }
   return { merged: [...merged.values()], others }
 }
 
-function write<V extends DataCarrier>({ form, state, newest }: MergedData<V>): V {
-  const type = typeOf(form)
+function write<V extends CrdtSibling>({ form, state, newest }: MergedData<V>): V {
+  const type = getDataType(form)
   return { ...newest, value: type.encode(state), contentType: type.contentType, dot: undefined }
 }
 
 /** Compares modification times and breaks ties by vtag, so that the result does not depend on sibling order. */
-function isNewer(a: DataCarrier, b: DataCarrier): boolean {
+function isNewer(a: CrdtSibling, b: CrdtSibling): boolean {
   const order =
     a.lastModified.seconds - b.lastModified.seconds || a.lastModified.micros - b.lastModified.micros
   return order === 0 ? a.vtag > b.vtag : order > 0
@@ -151,33 +157,33 @@ export type DataValue =
   | { readonly kind: 'hll'; readonly value: number }
   | { readonly kind: 'map'; readonly value: readonly MapEntry[] }
 
-export type DataAnswer = DataValue & { readonly context?: Uint8Array }
+export type CrdtResult = DataValue & { readonly context?: Uint8Array }
 
 /** @param values - an object's siblings. The result is empty if none has this form. */
-export function answerData(values: readonly DataCarrier[], kind: DataKind): DataAnswer {
+export function readCrdtResult(values: readonly CrdtSibling[], kind: DataKind): CrdtResult {
   switch (kind) {
     case 'counter':
-      return { kind, value: counterIn(values, kind) }
+      return { kind, value: readCounterValue(values, kind) }
     case 'hll':
-      return { kind, value: hyperLogLogValue(dataIn(values, kind)) }
+      return { kind, value: hyperLogLogValue(readCrdtState(values, kind)) }
     case 'gset':
-      return { kind, value: [...dataIn(values, kind)].toSorted() }
+      return { kind, value: [...readCrdtState(values, kind)].toSorted() }
     case 'set': {
-      const set = dataIn(values, kind)
-      return { kind, value: setValue(set), ...contextOf(set.seen) }
+      const set = readCrdtState(values, kind)
+      return { kind, value: setValue(set), ...contextField(set.seen) }
     }
     case 'map': {
-      const map = dataIn(values, kind)
-      return { kind, value: mapValue(map), ...contextOf(map.seen) }
+      const map = readCrdtState(values, kind)
+      return { kind, value: mapValue(map), ...contextField(map.seen) }
     }
   }
 }
 
 /** Returns the counter's value, or 0 if no sibling has this form. */
-export function counterIn(values: readonly DataCarrier[], form: CounterForm): bigint {
-  return counterValue(dataIn(values, form))
+export function readCounterValue(values: readonly CrdtSibling[], form: CounterForm): bigint {
+  return counterValue(readCrdtState(values, form))
 }
 
-function contextOf(seen: Events): { readonly context?: Uint8Array } {
+function contextField(seen: VersionVector): { readonly context?: Uint8Array } {
   return seen.size === 0 ? {} : { context: encodeContext(seen) }
 }

@@ -14,14 +14,14 @@
 import { createHash } from 'node:crypto'
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   TermError,
   tuple,
   tupleElements,
   type Term,
-  binaryOf,
-  elementsOf,
-  listOf,
+  expectBinary,
+  expectTuple,
+  expectList,
 } from '../terms/external-term.ts'
 
 export interface HyperLogLog {
@@ -44,14 +44,14 @@ export function addToHyperLogLog(
   { precision, registers }: HyperLogLog,
   elements: readonly Uint8Array[],
 ): HyperLogLog {
-  const raised = registers.slice()
+  const updated = registers.slice()
   for (const element of elements) {
     const hash = createHash('sha1').update(element).digest().readUInt32BE()
-    const place = hash >>> (32 - precision)
+    const slot = hash >>> (32 - precision)
     const zeros = Math.min(Math.clz32(hash << precision), precision)
-    raised[place] = Math.max(raised[place] ?? 0, zeros + 1)
+    updated[slot] = Math.max(updated[slot] ?? 0, zeros + 1)
   }
-  return { precision, registers: raised }
+  return { precision, registers: updated }
 }
 
 /** Keeps the larger value of each register, and the lower precision. */
@@ -59,9 +59,9 @@ export function mergeHyperLogLogs(a: HyperLogLog, b: HyperLogLog): HyperLogLog {
   const precision = Math.min(a.precision, b.precision)
   const registers = new Uint8Array(2 ** precision)
   for (const from of [a, b]) {
-    for (const [at, value] of from.registers.entries()) {
-      const place = at % registers.length
-      registers[place] = Math.max(registers[place] ?? 0, value)
+    for (const [index, value] of from.registers.entries()) {
+      const slot = index % registers.length
+      registers[slot] = Math.max(registers[slot] ?? 0, value)
     }
   }
   return { precision, registers }
@@ -72,8 +72,8 @@ export function hyperLogLogValue({ precision, registers }: HyperLogLog): number 
   const counts = new Array<number>(precision + 2).fill(0)
   for (const value of registers) {
     // A register merged from a higher precision may exceed the maximum.
-    const most = Math.min(value, precision + 1)
-    counts[most] = (counts[most] ?? 0) + 1
+    const clamped = Math.min(value, precision + 1)
+    counts[clamped] = (counts[clamped] ?? 0) + 1
   }
   const [empty = 0] = counts
   if (empty > 0) {
@@ -86,10 +86,10 @@ export function hyperLogLogValue({ precision, registers }: HyperLogLog): number 
   return Math.round((length * length) / (2 * Math.LN2 * sum))
 }
 
-function sigma(share: number): number {
-  let power = share
+function sigma(fraction: number): number {
+  let power = fraction
   let weight = 1
-  let sum = share
+  let sum = fraction
   for (let before = -1; before !== sum; weight *= 2) {
     before = sum
     power *= power
@@ -98,11 +98,11 @@ function sigma(share: number): number {
   return sum
 }
 
-function tau(share: number): number {
-  if (share === 0 || share === 1) return 0
-  let root = share
+function tau(fraction: number): number {
+  if (fraction === 0 || fraction === 1) return 0
+  let root = fraction
   let weight = 1
-  let sum = 1 - share
+  let sum = 1 - fraction
   for (let before = -1; before !== sum;) {
     before = sum
     root = Math.sqrt(root)
@@ -129,48 +129,49 @@ export function hyperLogLogToTerm({ precision, registers }: HyperLogLog): Term {
           precision,
           listedMax,
         )
-      : tuple(atom('dense'), packed(registers), [], 0, Math.max(Math.floor(length / 20), 16))
+      : tuple(atom('dense'), packRegisters(registers), [], 0, Math.max(Math.floor(length / 20), 16))
   return tuple(atom('hyper'), precision, tuple(atom('hyper_binary'), stored))
 }
 
-function packed(registers: Uint8Array): Uint8Array {
+function packRegisters(registers: Uint8Array): Uint8Array {
   const bytes = new Uint8Array((registers.length * registerBits) / 8)
-  for (const [at, value] of registers.entries()) {
-    const bit = at * registerBits
+  for (const [index, value] of registers.entries()) {
+    const bit = index * registerBits
     const shifted = value << (16 - registerBits - (bit % 8))
-    const place = Math.floor(bit / 8)
-    bytes[place] = (bytes[place] ?? 0) | (shifted >>> 8)
-    if ((shifted & 255) !== 0) bytes[place + 1] = shifted & 255
+    const slot = Math.floor(bit / 8)
+    bytes[slot] = (bytes[slot] ?? 0) | (shifted >>> 8)
+    if ((shifted & 255) !== 0) bytes[slot + 1] = shifted & 255
   }
   return bytes
 }
 
 /** @throws {TermError} if the term is not a HyperLogLog. */
 export function hyperLogLogFromTerm(term: Term): HyperLogLog {
-  const [name, precision, stored] = elementsOf(term, 3)
+  const [name, precision, stored] = expectTuple(term, 3)
   const isKnown = typeof precision === 'number' && thresholds[precision - 4] !== undefined
-  if (!isAtomOf(name, 'hyper') || !isKnown) throw new TermError('expected a HyperLogLog')
-  const [, form = []] = elementsOf(stored, 2)
+  if (!isAtomNamed(name, 'hyper') || !isKnown) throw new TermError('expected a HyperLogLog')
+  const [, form = []] = expectTuple(stored, 2)
   const [kind, first, second] = tupleElements(form)
   const { registers } = emptyHyperLogLog(precision)
-  const raise = (place: number, value: number): void => {
+  const raise = (slot: number, value: number): void => {
     if (!(value < 2 ** registerBits)) throw new TermError('invalid register value')
-    registers[place] = Math.max(registers[place] ?? 0, value)
+    registers[slot] = Math.max(registers[slot] ?? 0, value)
   }
-  const isDense = isAtomOf(kind, 'dense')
-  if (isDense) for (const [at, value] of unpacked(binaryOf(first)).entries()) raise(at, value)
-  for (const pair of listOf(isDense ? second : first)) {
-    const [place, value] = elementsOf(pair, 2)
-    raise(Number(place), Number(value))
+  const isDense = isAtomNamed(kind, 'dense')
+  if (isDense)
+    for (const [index, value] of unpackRegisters(expectBinary(first)).entries()) raise(index, value)
+  for (const pair of expectList(isDense ? second : first)) {
+    const [slot, value] = expectTuple(pair, 2)
+    raise(Number(slot), Number(value))
   }
   return { precision, registers }
 }
 
-function unpacked(bytes: Uint8Array): readonly number[] {
-  return Array.from({ length: (bytes.length * 8) / registerBits }, (_, at) => {
-    const bit = at * registerBits
-    const place = Math.floor(bit / 8)
-    const pair = ((bytes[place] ?? 0) << 8) | (bytes[place + 1] ?? 0)
+function unpackRegisters(bytes: Uint8Array): readonly number[] {
+  return Array.from({ length: (bytes.length * 8) / registerBits }, (_, index) => {
+    const bit = index * registerBits
+    const slot = Math.floor(bit / 8)
+    const pair = ((bytes[slot] ?? 0) << 8) | (bytes[slot + 1] ?? 0)
     return (pair >>> (16 - registerBits - (bit % 8))) & 63
   })
 }

@@ -9,32 +9,32 @@
 
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   TermError,
   tuple,
   type Term,
-  binaryOf,
-  elementsOf,
-  integerOf,
-  listOf,
+  expectBinary,
+  expectTuple,
+  expectInteger,
+  expectList,
 } from '../terms/external-term.ts'
 import {
   defer,
-  eventsFromTerm,
-  eventsToTerm,
+  vectorFromTerm,
+  vectorToTerm,
   hasSeen,
-  inOrder,
+  sortedEntries,
   mergeDeferred,
-  mergeEvents,
-  noEvents,
+  mergeVectors,
+  emptyVector,
   nothingDeferred,
   survivingDots,
   unseenDots,
   type Change,
   type Deferred,
-  type Events,
-} from './events.ts'
-import { pairsOf } from './stored-terms.ts'
+  type VersionVector,
+} from './version-vector.ts'
+import { readDictionary } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 /** The operations of a field type. `S` is its state and `V` the value that clients read. */
@@ -44,8 +44,8 @@ export interface FieldType<S, V> {
   readonly empty: S
   value(state: S): V
   /** Returns the state with the enclosing map's version vector. */
-  within(seen: Events, state: S): S
-  update(state: S, by: Term, change: Change): S
+  within(seen: VersionVector, state: S): S
+  update(state: S, operation: Term, change: Change): S
   merge(a: S, b: S): S
   toTerm(state: S): Term
   /** @throws {TermError} */
@@ -59,73 +59,76 @@ interface FieldSum {
 }
 
 export interface FieldCounter {
-  readonly seen: Events
+  readonly seen: VersionVector
   readonly sums: ReadonlyMap<string, FieldSum>
 }
 
 export const fieldCounter: FieldType<FieldCounter, bigint> = {
   module: 'riak_dt_emcntr',
-  empty: { seen: noEvents, sums: new Map() },
+  empty: { seen: emptyVector, sums: new Map() },
   value: ({ sums }) => [...sums.values()].reduce((sum, { up, down }) => sum + up - down, 0n),
   within: (seen, counter) => ({ ...counter, seen }),
   /** @param operation - an integer. */
-  update({ seen, sums }, by, { actor, event = 0 }) {
-    const amount = integerOf(by)
+  update({ seen, sums }, operation, { actor, event = 0 }) {
+    const amount = expectInteger(operation)
     const { up, down } = sums.get(actor) ?? { up: 0n, down: 0n }
-    const raised =
+    const updated =
       amount > 0n ? { event, up: up + amount, down } : { event, up, down: down - amount }
     return {
-      seen: mergeEvents(seen, new Map([[actor, event]])),
-      sums: new Map([...sums, [actor, raised]]),
+      seen: mergeVectors(seen, new Map([[actor, event]])),
+      sums: new Map([...sums, [actor, updated]]),
     }
   },
   merge(a, b) {
     const sums = new Map<string, FieldSum>()
     for (const [from, other] of [[a, b] as const, [b, a] as const]) {
       for (const [actor, sum] of from.sums) {
-        const isKept = other.sums.has(actor) || !hasSeen(other.seen, actor, sum.event)
+        const survives = other.sums.has(actor) || !hasSeen(other.seen, actor, sum.event)
         const isNewer = sum.event >= (sums.get(actor)?.event ?? 0)
-        if (isKept && isNewer) sums.set(actor, sum)
+        if (survives && isNewer) sums.set(actor, sum)
       }
     }
-    return { seen: mergeEvents(a.seen, b.seen), sums }
+    return { seen: mergeVectors(a.seen, b.seen), sums }
   },
   toTerm({ seen, sums }) {
-    const entries = inOrder(sums).map(([actor, { event, up, down }]) =>
+    const entries = sortedEntries(sums).map(([actor, { event, up, down }]) =>
       tuple(toBytes(actor), tuple(event, up, down)),
     )
-    return tuple(eventsToTerm(seen), entries)
+    return tuple(vectorToTerm(seen), entries)
   },
   fromTerm(term) {
-    const [seen, sums] = elementsOf(term, 2)
-    const read = pairsOf(sums).map(([actor, sum]): [string, FieldSum] => {
-      const [event, up, down] = elementsOf(sum, 3)
+    const [seen, sums] = expectTuple(term, 2)
+    const entries = readDictionary(sums).map(([actor, sum]): [string, FieldSum] => {
+      const [event, up, down] = expectTuple(sum, 3)
       if (typeof event !== 'number') throw new TermError('expected an event counter')
-      return [latin1(binaryOf(actor)), { event, up: integerOf(up), down: integerOf(down) }]
+      return [
+        latin1(expectBinary(actor)),
+        { event, up: expectInteger(up), down: expectInteger(down) },
+      ]
     })
-    return { seen: eventsFromTerm(seen), sums: new Map(read) }
+    return { seen: vectorFromTerm(seen), sums: new Map(entries) }
   },
 }
 
 /** A flag is enabled while it has at least one dot. */
 export interface Flag {
-  readonly seen: Events
-  readonly dots: Events
+  readonly seen: VersionVector
+  readonly dots: VersionVector
   readonly deferred: Deferred
 }
 
 export const fieldFlag: FieldType<Flag, boolean> = {
   module: 'riak_dt_od_flag',
-  empty: { seen: noEvents, dots: noEvents, deferred: nothingDeferred },
+  empty: { seen: emptyVector, dots: emptyVector, deferred: nothingDeferred },
   value: ({ dots }) => dots.size > 0,
   within: (seen, flag) => ({ ...flag, seen }),
   /** @param operation - `enable` or `disable`. */
-  update({ seen, dots, deferred }, by, { actor, event = 0, context }) {
-    if (isAtomOf(by, 'enable')) {
+  update({ seen, dots, deferred }, operation, { actor, event = 0, context }) {
+    if (isAtomNamed(operation, 'enable')) {
       const dot = new Map([[actor, event]])
-      return { seen: mergeEvents(seen, dot), dots: mergeEvents(dots, dot), deferred }
+      return { seen: mergeVectors(seen, dot), dots: mergeVectors(dots, dot), deferred }
     }
-    if (context === undefined) return { seen, dots: noEvents, deferred }
+    if (context === undefined) return { seen, dots: emptyVector, deferred }
     return {
       seen,
       dots: unseenDots(dots, context),
@@ -133,7 +136,7 @@ export const fieldFlag: FieldType<Flag, boolean> = {
     }
   },
   merge(a, b) {
-    const seen = mergeEvents(a.seen, b.seen)
+    const seen = mergeVectors(a.seen, b.seen)
     const merged = { seen, dots: survivingDots(a, b), deferred: nothingDeferred }
     return [...mergeDeferred(a.deferred, b.deferred).values()].reduce<Flag>(
       (flag, { context }) =>
@@ -142,16 +145,16 @@ export const fieldFlag: FieldType<Flag, boolean> = {
     )
   },
   toTerm({ seen, dots, deferred }) {
-    const contexts = inOrder(deferred).map(([, { context }]) => eventsToTerm(context))
-    return tuple(eventsToTerm(seen), eventsToTerm(dots), contexts)
+    const contexts = sortedEntries(deferred).map(([, { context }]) => vectorToTerm(context))
+    return tuple(vectorToTerm(seen), vectorToTerm(dots), contexts)
   },
   fromTerm(term) {
-    const [seen, dots, deferred] = elementsOf(term, 3)
+    const [seen, dots, deferred] = expectTuple(term, 3)
     return {
-      seen: eventsFromTerm(seen),
-      dots: eventsFromTerm(dots),
-      deferred: listOf(deferred).reduce<Deferred>(
-        (all, context) => defer(all, noEvents, eventsFromTerm(context), []),
+      seen: vectorFromTerm(seen),
+      dots: vectorFromTerm(dots),
+      deferred: expectList(deferred).reduce<Deferred>(
+        (all, context) => defer(all, emptyVector, vectorFromTerm(context), []),
         nothingDeferred,
       ),
     }
@@ -171,16 +174,16 @@ export const fieldRegister: FieldType<Register, string> = {
   value: ({ text }) => text,
   within: (_seen, register) => register,
   /** An assignment with an older timestamp is ignored, as in Riak. */
-  update: (register, by, { micros }) =>
-    micros >= register.micros ? { text: latin1(binaryOf(by)), micros } : register,
+  update: (register, operation, { micros }) =>
+    micros >= register.micros ? { text: latin1(expectBinary(operation)), micros } : register,
   merge(a, b) {
     if (a.micros !== b.micros) return a.micros > b.micros ? a : b
     return a.text >= b.text ? a : b
   },
   toTerm: ({ text, micros }) => tuple(toBytes(text), micros),
   fromTerm(term) {
-    const [text, micros] = elementsOf(term, 2)
+    const [text, micros] = expectTuple(term, 2)
     if (typeof micros !== 'number') throw new TermError('expected a timestamp')
-    return { text: latin1(binaryOf(text)), micros }
+    return { text: latin1(expectBinary(text)), micros }
   },
 }

@@ -32,11 +32,12 @@ export function counterValue(counter: PnCounter): bigint {
 }
 
 /** @param amount - negative to decrement. Zero adds no entry. */
-export function incrementCounter(counter: PnCounter, actor: Uint8Array, by: bigint): PnCounter {
-  if (by === 0n) return counter
+export function incrementCounter(counter: PnCounter, actor: Uint8Array, amount: bigint): PnCounter {
+  if (amount === 0n) return counter
   const { up = 0n, down = 0n } = counter.find((entry) => equalBytes(entry.actor, actor)) ?? {}
-  const raised = by > 0n ? { actor, up: up + by, down } : { actor, up, down: down - by }
-  return mergeCounters(counter, [raised])
+  const updated =
+    amount > 0n ? { actor, up: up + amount, down } : { actor, up, down: down - amount }
+  return mergeCounters(counter, [updated])
 }
 
 /** Commutative, associative, idempotent. */
@@ -46,7 +47,7 @@ export function mergeCounters(a: PnCounter, b: PnCounter): PnCounter {
 
 /** Takes entries in any order, and keeps the larger numbers of each actor. */
 export function counterFrom(entries: readonly CounterEntry[]): PnCounter {
-  return oneByActor(entries, larger)
+  return uniqueByActor(entries, larger)
 }
 
 function larger(a: CounterEntry, b: CounterEntry): CounterEntry {
@@ -61,15 +62,15 @@ function larger(a: CounterEntry, b: CounterEntry): CounterEntry {
  * Sorts counter or vector clock entries by actor and removes duplicates.
  * @param keep - combines two entries that have the same actor.
  */
-export function oneByActor<E extends { readonly actor: Uint8Array }>(
+export function uniqueByActor<E extends { readonly actor: Uint8Array }>(
   entries: readonly E[],
   keep: (a: E, b: E) => E,
 ): readonly E[] {
-  const single: E[] = []
+  const unique: E[] = []
   for (const entry of entries.toSorted((a, b) => compareBytes(a.actor, b.actor))) {
-    const last = single.at(-1)
-    if (last === undefined || !equalBytes(last.actor, entry.actor)) single.push(entry)
-    else single[single.length - 1] = keep(last, entry)
+    const last = unique.at(-1)
+    if (last === undefined || !equalBytes(last.actor, entry.actor)) unique.push(entry)
+    else unique[unique.length - 1] = keep(last, entry)
   }
-  return single
+  return unique
 }

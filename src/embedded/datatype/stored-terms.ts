@@ -13,13 +13,13 @@ import { inflateSync } from 'node:zlib'
 import { limits } from '../../kernel/limits.ts'
 import {
   decodeTerm,
-  isAtomOf,
+  isAtomNamed,
   isImproper,
   isList,
   TermError,
   type Term,
-  listOf,
-  elementsOf,
+  expectList,
+  expectTuple,
 } from '../terms/external-term.ts'
 
 /** Each nested map adds twelve levels of term nesting. */
@@ -28,11 +28,11 @@ const compressedTag = 80
 
 /** @throws {TermError} if the bytes are not a valid term. */
 export function readTerm(bytes: Uint8Array): Term {
-  return decodeTerm(inflated(bytes), depthMax)
+  return decodeTerm(decompress(bytes), depthMax)
 }
 
 /** Erlang's `compressed`: 131, 80, the length, and a zlib stream of the term after its 131. */
-function inflated(bytes: Uint8Array): Uint8Array {
+function decompress(bytes: Uint8Array): Uint8Array {
   if (bytes[1] !== compressedTag) return bytes
   if (bytes.length < 6) throw new TermError('the term is truncated')
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(2)
@@ -46,18 +46,20 @@ function inflated(bytes: Uint8Array): Uint8Array {
 }
 
 /** The pairs of a dictionary in either form. @throws {TermError} on anything else. */
-export function pairsOf(term: Term | undefined): readonly (readonly [key: Term, value: Term])[] {
+export function readDictionary(
+  term: Term | undefined,
+): readonly (readonly [key: Term, value: Term])[] {
   if (isList(term)) {
     return term.map((pair) => {
-      const [key = [], value = []] = elementsOf(pair, 2)
+      const [key = [], value = []] = expectTuple(pair, 2)
       return [key, value]
     })
   }
-  const [name, , , , , , , , segments] = elementsOf(term, 9)
-  if (!isAtomOf(name, 'dict')) throw new TermError('expected a dictionary')
-  return elementsOf(segments)
-    .flatMap((segment) => elementsOf(segment))
-    .flatMap(listOf)
+  const [name, , , , , , , , segments] = expectTuple(term, 9)
+  if (!isAtomNamed(name, 'dict')) throw new TermError('expected a dictionary')
+  return expectTuple(segments)
+    .flatMap((segment) => expectTuple(segment))
+    .flatMap(expectList)
     .map(dictPair)
 }
 

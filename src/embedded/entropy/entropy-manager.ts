@@ -47,10 +47,10 @@ export interface EntropyReport {
   /** Time of the latest exchange. `allMs` is the time since which every other vnode has been compared. */
   readonly lastMs: number | undefined
   readonly allMs: number | undefined
-  readonly repaired: Readonly<Repaired>
+  readonly repaired: Readonly<RepairStats>
 }
 
-interface Repaired {
+interface RepairStats {
   last: number
   most: number
   sum: number
@@ -64,13 +64,13 @@ const entriesService = service(
   tree.extend({ segments: z.set(z.int()) }),
   z.custom<readonly TreeEntry[]>(),
 )
-const answerMsMax = 60_000
+const replyTimeoutMs = 60_000
 /** Maximum repairs per exchange. The next exchange finds the rest. */
 const repairsMax = 1_000
 /** Each repair reads all replicas. */
-const repairsTogether = 8
+const repairConcurrency = 8
 
-interface Exchanged extends Repaired {
+interface ExchangeStats extends RepairStats {
   lastMs: number | undefined
   /** `first/n other partition` → time of the exchange. */
   readonly pairs: Map<string, number>
@@ -79,7 +79,7 @@ interface Exchanged extends Repaired {
 export class EntropyManager {
   readonly #options: EntropyOptions
   readonly #trees: PartitionTrees
-  readonly #exchanged = new Map<number, Exchanged>()
+  readonly #exchangeStats = new Map<number, ExchangeStats>()
   readonly #ticks: Recurring
   #isStopped = false
   #next = 0
@@ -88,8 +88,8 @@ export class EntropyManager {
   constructor(options: EntropyOptions) {
     this.#options = options
     this.#trees = new PartitionTrees(options)
-    const every = (): number => options.timers.exchangeTickMs
-    this.#ticks = recurring(options.clock, every, () =>
+    const intervalMs = (): number => options.timers.exchangeTickMs
+    this.#ticks = recurring(options.clock, intervalMs, () =>
       this.#tick().catch((error: unknown) => {
         options.log.write('warn', 'anti-entropy was interrupted', { error })
       }),
@@ -110,13 +110,13 @@ export class EntropyManager {
   /** Loads the trees that the node saved when it stopped. */
   async start(): Promise<void> {
     const { disk } = this.#options
-    const taken: DiskChange[] = []
+    const deletions: DiskChange[] = []
     for await (const [key, value] of disk.scan(metaKeys.allTrees())) {
       this.#trees.load(metaKeys.partitionOf(key), utf8(value))
-      taken.push({ kind: 'del', key })
+      deletions.push({ kind: 'del', key })
     }
     // Delete the saved trees, because the first write makes them stale.
-    if (taken.length > 0) await disk.write(taken, { sync: true })
+    if (deletions.length > 0) await disk.write(deletions, { sync: true })
     this.#ticks.start()
   }
 
@@ -132,41 +132,41 @@ export class EntropyManager {
   }
 
   report(): readonly EntropyReport[] {
-    return this.#own().map((partition) => {
-      const done = this.#exchanged.get(partition)
-      const { last = 0, most = 0, sum = 0, exchanges = 0 } = done ?? {}
-      const pairs = [...(done?.pairs.values() ?? [])]
+    return this.#ownedPartitions().map((partition) => {
+      const stats = this.#exchangeStats.get(partition)
+      const { last = 0, most = 0, sum = 0, exchanges = 0 } = stats ?? {}
+      const pairs = [...(stats?.pairs.values() ?? [])]
       return {
         partition,
         builtMs: this.#trees.of(partition)?.builtMs,
-        lastMs: done?.lastMs,
+        lastMs: stats?.lastMs,
         allMs: pairs.length === 0 ? undefined : Math.min(...pairs),
         repaired: { last, most, sum, exchanges },
       }
     })
   }
 
-  #own(): readonly number[] {
+  #ownedPartitions(): readonly number[] {
     const { self, ring } = this.#options
     const { owners } = ring()
     return [...owners.keys()].filter((partition) => owners[partition] === self)
   }
 
   async #tick(): Promise<void> {
-    const own = this.#own()
+    const owned = this.#ownedPartitions()
     const isAlone = this.#options.ring().members.length < 2
-    if (isAlone || own.length === 0) return
-    if (await this.#buildOne(own)) return
-    const partition = own[this.#next++ % own.length]
+    if (isAlone || owned.length === 0) return
+    if (await this.#buildOne(owned)) return
+    const partition = owned[this.#next++ % owned.length]
     if (partition !== undefined) await this.#exchange(partition)
   }
 
   /** @returns whether a tree was missing and has been built. */
-  async #buildOne(own: readonly number[]): Promise<boolean> {
+  async #buildOne(owned: readonly number[]): Promise<boolean> {
     const { clock, timers } = this.#options
     const now = clock.monotonicMs()
     if (now - this.#builtAtMs < timers.treeBuildMs) return false
-    const due = own.find((partition) => {
+    const due = owned.find((partition) => {
       const builtMs = this.#trees.of(partition)?.builtMs
       return builtMs === undefined || clock.nowMs() - builtMs > timers.treeExpiryMs
     })
@@ -174,16 +174,16 @@ export class EntropyManager {
     this.#builtAtMs = now
     await this.#trees.build(due, () => !this.#isStopped)
     // Clear the object cache, so that repair reads see the same missing objects as the new tree.
-    this.#options.vnodes.forgetKept()
+    this.#options.vnodes.clearCache()
     return true
   }
 
   async #exchange(partition: number): Promise<void> {
-    const mine = this.#trees.of(partition)
-    if (mine === undefined) return
+    const local = this.#trees.of(partition)
+    if (local === undefined) return
     const { ring, peers, self } = this.#options
     const { owners, size } = ring()
-    for (const id of mine.trees.keys()) {
+    for (const id of local.trees.keys()) {
       const [first = 0, n = 0] = id.split('/').map(Number)
       for (let step = 0; step < Math.min(n, size); step++) {
         const other = (first + step) % size
@@ -197,25 +197,25 @@ export class EntropyManager {
 
   async #compare(partition: number, id: string, other: number, node: string): Promise<void> {
     const { peers, clock } = this.#options
-    const mine = this.#trees.of(partition)?.trees.get(id) ?? emptyTree()
-    const asked = peers.call(node, treeService, { partition: other, id }, answerMsMax)
+    const local = this.#trees.of(partition)?.trees.get(id) ?? emptyTree()
+    const request = peers.call(node, treeService, { partition: other, id }, replyTimeoutMs)
     // If the remote vnode has no tree yet or is down, leave the comparison to a later exchange.
-    const theirs = await asked.catch(() => undefined)
-    if (theirs === undefined) return
+    const remote = await request.catch(() => undefined)
+    if (remote === undefined) return
     const segments = new Set(
-      [...mine.keys()].filter((segment) => mine[segment] !== theirs[segment]),
+      [...local.keys()].filter((segment) => local[segment] !== remote[segment]),
     )
     const repaired =
       segments.size === 0 ? 0 : await this.#repair(partition, id, other, node, segments)
     const first = { lastMs: undefined, pairs: new Map(), last: 0, most: 0, sum: 0, exchanges: 0 }
-    const done: Exchanged = this.#exchanged.get(partition) ?? first
-    this.#exchanged.set(partition, done)
-    done.lastMs = clock.nowMs()
-    done.pairs.set(`${id} ${other}`, done.lastMs)
-    done.last = repaired
-    done.most = Math.max(done.most, repaired)
-    done.sum += repaired
-    done.exchanges++
+    const stats: ExchangeStats = this.#exchangeStats.get(partition) ?? first
+    this.#exchangeStats.set(partition, stats)
+    stats.lastMs = clock.nowMs()
+    stats.pairs.set(`${id} ${other}`, stats.lastMs)
+    stats.last = repaired
+    stats.most = Math.max(stats.most, repaired)
+    stats.sum += repaired
+    stats.exchanges++
   }
 
   /** @returns how many keys differed. */
@@ -227,11 +227,11 @@ export class EntropyManager {
     segments: Set<number>,
   ): Promise<number> {
     const { peers, repair, log } = this.#options
-    const [mine, theirs] = await Promise.all([
+    const [local, remote] = await Promise.all([
       this.#trees.entries(partition, id, segments),
-      peers.call(node, entriesService, { partition: other, id, segments }, answerMsMax),
+      peers.call(node, entriesService, { partition: other, id, segments }, replyTimeoutMs),
     ])
-    const differing = differingKeys(mine, theirs)
+    const differing = differingKeys(local, remote)
     if (differing.length === 0) {
       // Either a concurrent write caused the difference or a tree is wrong. Rebuild the local one.
       this.#trees.forget(partition)
@@ -242,7 +242,7 @@ export class EntropyManager {
       other,
       count: differing.length,
     })
-    for (const keys of batchesOf(differing.slice(0, repairsMax), repairsTogether)) {
+    for (const keys of batchesOf(differing.slice(0, repairsMax), repairConcurrency)) {
       if (this.#isStopped) break
       await Promise.all(keys.map(repair))
     }
@@ -252,12 +252,12 @@ export class EntropyManager {
 
 /** Returns the keys that are missing on one side or have different vector clocks. */
 function differingKeys(a: readonly TreeEntry[], b: readonly TreeEntry[]): readonly Bkey[] {
-  const left = new Map(a.map((entry) => [bkeyName(entry.at), entry]))
+  const unmatched = new Map(a.map((entry) => [bkeyName(entry.at), entry]))
   const differing: Bkey[] = []
   for (const entry of b) {
-    const same = left.get(bkeyName(entry.at))
-    left.delete(bkeyName(entry.at))
-    if (same?.hash !== entry.hash) differing.push(entry.at)
+    const counterpart = unmatched.get(bkeyName(entry.at))
+    unmatched.delete(bkeyName(entry.at))
+    if (counterpart?.hash !== entry.hash) differing.push(entry.at)
   }
-  return [...differing, ...[...left.values()].map(({ at }) => at)]
+  return [...differing, ...[...unmatched.values()].map(({ at }) => at)]
 }

@@ -14,7 +14,7 @@ import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { Buckets } from '../ring/buckets.ts'
 import type { VnodeBackend } from '../vnode/backend.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
-import { readableObject } from '../objects/object-codec.ts'
+import { tryDecodeObject } from '../objects/object-codec.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import type { Vclock } from '../objects/vclock.ts'
 
@@ -47,7 +47,7 @@ const sliceObjects = 500
 
 export class PartitionTrees {
   readonly #options: TreesOptions
-  readonly #kept = new Map<number, BuiltTrees>()
+  readonly #byPartition = new Map<number, BuiltTrees>()
 
   constructor(options: TreesOptions) {
     this.#options = options
@@ -55,8 +55,8 @@ export class PartitionTrees {
 
   /** @returns undefined if the partition's trees have not been built. */
   of(partition: number): VnodeTrees | undefined {
-    const kept = this.#kept.get(partition)
-    return kept?.builtMs === undefined ? undefined : { trees: kept.trees, builtMs: kept.builtMs }
+    const built = this.#byPartition.get(partition)
+    return built?.builtMs === undefined ? undefined : { trees: built.trees, builtMs: built.builtMs }
   }
 
   changed(
@@ -65,30 +65,31 @@ export class PartitionTrees {
     before: RiakObject | undefined,
     after: RiakObject | undefined,
   ): void {
-    const kept = this.#kept.get(partition)
-    if (kept === undefined) return
-    const found = this.#place(at)
+    const built = this.#byPartition.get(partition)
+    if (built === undefined) return
+    const found = this.#locate(at)
     if (found === undefined) return
-    const tree = treeOf(kept.trees, found.id)
+    const tree = getOrCreateTree(built.trees, found.id)
     if (before !== undefined) toggle(tree, found.place, before.vclock)
     if (after !== undefined) toggle(tree, found.place, after.vclock)
   }
 
   /** Builds a partition's trees from the disk and replaces the old ones. */
-  async build(partition: number, mayGoOn: () => boolean): Promise<void> {
+  async build(partition: number, shouldContinue: () => boolean): Promise<void> {
     const { clock } = this.#options
-    const kept: BuiltTrees = { trees: new Map(), builtMs: undefined }
-    this.#kept.set(partition, kept)
+    const built: BuiltTrees = { trees: new Map(), builtMs: undefined }
+    this.#byPartition.set(partition, built)
     for await (const { at, object } of this.#objects(partition)) {
-      const found = this.#place(at)
-      if (found !== undefined) toggle(treeOf(kept.trees, found.id), found.place, object.vclock)
-      if (!mayGoOn()) return
+      const found = this.#locate(at)
+      if (found !== undefined)
+        toggle(getOrCreateTree(built.trees, found.id), found.place, object.vclock)
+      if (!shouldContinue()) return
     }
-    kept.builtMs = clock.nowMs()
+    built.builtMs = clock.nowMs()
   }
 
   forget(partition: number): void {
-    this.#kept.delete(partition)
+    this.#byPartition.delete(partition)
   }
 
   /** The objects in some segments of one tree, read from the disk. */
@@ -99,7 +100,7 @@ export class PartitionTrees {
   ): Promise<readonly TreeEntry[]> {
     const entries: TreeEntry[] = []
     for await (const { at, object } of this.#objects(partition)) {
-      const found = this.#place(at)
+      const found = this.#locate(at)
       if (found === undefined || found.id !== id || !segments.has(found.place.segment)) continue
       entries.push({ at, hash: hashClock(found.place.seed, object.vclock) })
     }
@@ -108,7 +109,7 @@ export class PartitionTrees {
 
   /** Serialises the trees on a clean shutdown. After a crash they are rebuilt. */
   save(): readonly { readonly partition: number; readonly text: string }[] {
-    return [...this.#kept].flatMap(([partition, { trees, builtMs }]) => {
+    return [...this.#byPartition].flatMap(([partition, { trees, builtMs }]) => {
       if (builtMs === undefined) return []
       const saved = [...trees].map(([id, tree]) => [id, toBase64(tree)])
       return [{ partition, text: JSON.stringify({ builtMs, trees: saved }) }]
@@ -118,31 +119,32 @@ export class PartitionTrees {
   load(partition: number, text: string): void {
     const { builtMs, trees } = JSON.parse(text) as { builtMs: number; trees: [string, string][] }
     const loaded = trees.map(([id, words]) => [id, fromBase64(words)] as const)
-    this.#kept.set(partition, { trees: new Map(loaded), builtMs })
+    this.#byPartition.set(partition, { trees: new Map(loaded), builtMs })
   }
 
-  #place(at: Bkey): { readonly id: string; readonly place: TreeLocation } | undefined {
+  #locate(at: Bkey): { readonly id: string; readonly place: TreeLocation } | undefined {
     const { buckets, ringSize } = this.#options
     const settings = buckets.settings(at)
     if (settings === undefined) return undefined
     const hash = hashKey(at, at.key, settings.keyFun)
     const id = `${firstPrimary(hash, ringSize)}/${settings.nVal}`
-    return { id, place: placeInTree(hash) }
+    return { id, place: locateInTree(hash) }
   }
 
   async *#objects(partition: number): AsyncGenerator<{ at: Bkey; object: RiakObject }> {
     const { backend, clock } = this.#options
     let read = 0
     for await (const { at, bytes } of backend.objects(partition)) {
-      if (++read % sliceObjects === 0) await new Promise<void>((go) => clock.afterTurn(go))
+      if (++read % sliceObjects === 0)
+        await new Promise<void>((resolve) => clock.afterTurn(resolve))
       // Treat a corrupt object as missing, so that another replica repairs it.
-      const object = readableObject(bytes)
+      const object = tryDecodeObject(bytes)
       if (object !== undefined) yield { at, object }
     }
   }
 }
 
-function treeOf(trees: Map<string, HashTree>, id: string): HashTree {
+function getOrCreateTree(trees: Map<string, HashTree>, id: string): HashTree {
   const known = trees.get(id)
   if (known !== undefined) return known
   const tree = emptyTree()
@@ -192,7 +194,7 @@ export interface TreeLocation {
 }
 
 /** @param hash - `hashKey`, 20 bytes; its first bytes choose the tree. */
-function placeInTree(hash: Buffer): TreeLocation {
+function locateInTree(hash: Buffer): TreeLocation {
   return { segment: hash.readUInt16BE(4) % segmentCount, seed: hash.readUInt32BE(8) }
 }
 

@@ -18,18 +18,18 @@ import { encodeObject } from '../objects/object-codec.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import {
   runHandoff,
-  type SenderWorld,
+  type SenderDeps,
   type HandoffJob,
   type HandoffKind,
   type HandoffProgress,
-  sendCopies,
+  sendObjects,
 } from './handoff.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
 
 /** The part of the ring that the manager uses. */
 export type HandoffRing = Pick<RingManager, 'ring' | 'transfers' | 'isComing' | 'transferred'>
 
-export interface HandoffManagerOptions extends Omit<SenderWorld, 'mayGoOn'> {
+export interface HandoffManagerOptions extends Omit<SenderDeps, 'shouldContinue'> {
   readonly ring: HandoffRing
   readonly clock: Clock
   readonly log: Log
@@ -66,10 +66,10 @@ export class HandoffManager {
   readonly #active = new Map<number, ActiveHandoff>()
   readonly #forwarding = new Map<number, Forwarding>()
   /** Time of the last write to each non-empty local partition, whether primary or fallback. */
-  readonly #held = new Map<number, number>()
+  readonly #lastWriteMs = new Map<number, number>()
   /** Cleared by `riak-admin handoff disable outbound`. Active transfers finish, but no new ones start. */
   isOutboundOn = true
-  #ticking: Timer | undefined
+  #tickTimer: Timer | undefined
   #isStopped = false
   /** Maximum concurrent outbound transfers (`riak-admin transfer-limit`). */
   limit: number
@@ -78,7 +78,7 @@ export class HandoffManager {
     this.#options = options
     this.limit = options.timers.handoffConcurrency
     options.vnodes.watch((partition, at, _before, after) => {
-      if (after !== undefined) this.#written(partition, at, after)
+      if (after !== undefined) this.#onWrite(partition, at, after)
     })
   }
 
@@ -86,80 +86,87 @@ export class HandoffManager {
   async start(): Promise<void> {
     const { backend, ring, clock } = this.#options
     for (let partition = 0; partition < ring.ring().size; partition++) {
-      const isKept = !(await backend.isEmpty(partition))
-      if (isKept && !this.#held.has(partition)) this.#held.set(partition, clock.monotonicMs())
+      const hasData = !(await backend.isEmpty(partition))
+      if (hasData && !this.#lastWriteMs.has(partition))
+        this.#lastWriteMs.set(partition, clock.monotonicMs())
     }
-    this.#tickLater()
+    this.#scheduleTick()
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#ticking?.cancel()
+    this.#tickTimer?.cancel()
   }
 
   report(): HandoffReport {
     const { owners } = this.#options.ring.ring()
-    const waiting = this.#foreign().map((partition) => ({ partition, to: owners[partition] ?? '' }))
+    const waiting = this.#fallbackPartitions().map((partition) => ({
+      partition,
+      to: owners[partition] ?? '',
+    }))
     return { active: [...this.#active.values()], waiting }
   }
 
   /** Non-empty partitions that another node owns and that are not being transferred to this node. */
-  #foreign(): readonly number[] {
-    const foreign = [...this.#held.keys()].filter((partition) => this.#isForeign(partition))
-    return foreign.toSorted((a, b) => a - b)
+  #fallbackPartitions(): readonly number[] {
+    const fallbacks = [...this.#lastWriteMs.keys()].filter((partition) =>
+      this.#isFallback(partition),
+    )
+    return fallbacks.toSorted((a, b) => a - b)
   }
 
-  #isForeign(partition: number): boolean {
+  #isFallback(partition: number): boolean {
     const { self, ring } = this.#options
     return ring.ring().owners[partition] !== self && !ring.isComing(partition)
   }
 
-  #tickLater(): void {
+  #scheduleTick(): void {
     const { clock, timers } = this.#options
-    this.#ticking = clock.after(timers.handoffTickMs, () => {
+    this.#tickTimer = clock.after(timers.handoffTickMs, () => {
       this.#tick()
-      if (!this.#isStopped) this.#tickLater()
+      if (!this.#isStopped) this.#scheduleTick()
     })
   }
 
   #tick(): void {
     const { ring, clock, timers } = this.#options
     const transfers = ring.transfers()
-    this.#forgetForwarding(transfers)
+    this.#pruneForwarding(transfers)
     for (const { partition, to } of transfers) {
       const isUnderWay = this.#forwarding.get(partition)?.isComplete === true
-      if (!isUnderWay && this.#mayBegin(partition, to)) void this.#handOver(partition, to)
+      if (!isUnderWay && this.#canStart(partition, to)) void this.#transferOwnership(partition, to)
     }
     const { owners } = ring.ring()
-    for (const partition of this.#foreign()) {
+    for (const partition of this.#fallbackPartitions()) {
       const owner = owners[partition]
-      const restedMs = clock.monotonicMs() - (this.#held.get(partition) ?? 0)
-      if (owner === undefined || restedMs < timers.vnodeInactivityMs) continue
-      if (this.#mayBegin(partition, owner)) void this.#giveBack(partition, owner)
+      const idleMs = clock.monotonicMs() - (this.#lastWriteMs.get(partition) ?? 0)
+      if (owner === undefined || idleMs < timers.vnodeInactivityMs) continue
+      if (this.#canStart(partition, owner)) void this.#runHintedHandoff(partition, owner)
     }
   }
 
-  #mayBegin(partition: number, to: string): boolean {
+  #canStart(partition: number, to: string): boolean {
     const isFree = this.#active.size < this.limit && !this.#active.has(partition)
     return isFree && this.isOutboundOn && this.#options.peers.isServing(to)
   }
 
   /** Copies the partition to its new owner and forwards all further writes. */
-  async #handOver(partition: number, to: string): Promise<void> {
+  async #transferOwnership(partition: number, to: string): Promise<void> {
     const forwarding = { to, unsent: new Map(), isSending: false, isComplete: false }
     this.#forwarding.set(partition, forwarding)
     const isDone = await this.#run({ kind: 'ownership', partition, to })
-    if (isDone && (await this.#sendOn(partition, forwarding))) {
+    if (isDone && (await this.#forwardWrites(partition, forwarding))) {
       forwarding.isComplete = true
       // Forward writes that arrived since the copy finished.
-      void this.#sendOn(partition, forwarding)
+      void this.#forwardWrites(partition, forwarding)
       this.#options.ring.transferred(partition)
     } else this.#forwarding.delete(partition)
   }
 
-  async #giveBack(partition: number, to: string): Promise<void> {
+  async #runHintedHandoff(partition: number, to: string): Promise<void> {
     const isDone = await this.#run({ kind: 'hinted', partition, to })
-    if (isDone && (await this.#options.backend.isEmpty(partition))) this.#held.delete(partition)
+    if (isDone && (await this.#options.backend.isEmpty(partition)))
+      this.#lastWriteMs.delete(partition)
   }
 
   /** @returns false if the transfer must be retried. */
@@ -170,9 +177,9 @@ export class HandoffManager {
     this.#active.set(partition, progress)
     try {
       // Stop if this node becomes the owner during the handoff.
-      const mayGoOn = (): boolean =>
-        !this.#isStopped && (kind !== 'hinted' || this.#isForeign(partition))
-      await runHandoff({ ...this.#options, mayGoOn }, job, progress)
+      const shouldContinue = (): boolean =>
+        !this.#isStopped && (kind !== 'hinted' || this.#isFallback(partition))
+      await runHandoff({ ...this.#options, shouldContinue }, job, progress)
       log.write('debug', 'handoff completed', { ...progress })
       return !this.#isStopped
     } catch (error) {
@@ -186,17 +193,17 @@ export class HandoffManager {
     }
   }
 
-  #written(partition: number, at: Bkey, object: RiakObject): void {
-    this.#held.set(partition, this.#options.clock.monotonicMs())
+  #onWrite(partition: number, at: Bkey, object: RiakObject): void {
+    this.#lastWriteMs.set(partition, this.#options.clock.monotonicMs())
     const forwarding = this.#forwarding.get(partition)
     if (forwarding === undefined) return
     forwarding.unsent.set(bkeyName(at), { at, object })
     // Writes are queued until the copy finishes.
-    if (forwarding.isComplete) void this.#sendOn(partition, forwarding)
+    if (forwarding.isComplete) void this.#forwardWrites(partition, forwarding)
   }
 
   /** @returns whether all writes so far have reached the new owner. */
-  async #sendOn(partition: number, forwarding: Forwarding): Promise<boolean> {
+  async #forwardWrites(partition: number, forwarding: Forwarding): Promise<boolean> {
     if (forwarding.isSending) return false
     forwarding.isSending = true
     const { peers, log } = this.#options
@@ -205,7 +212,7 @@ export class HandoffManager {
         const written = [...forwarding.unsent.values()]
         forwarding.unsent.clear()
         const copies = written.map(({ at, object }) => ({ at, bytes: encodeObject(object) }))
-        await sendCopies(peers, { partition, to: forwarding.to }, copies)
+        await sendObjects(peers, { partition, to: forwarding.to }, copies)
       }
       return true
     } catch (error) {
@@ -218,7 +225,7 @@ export class HandoffManager {
   }
 
   /** Stops forwarding for transfers that have completed or been cancelled. */
-  #forgetForwarding(transfers: readonly { readonly partition: number }[]): void {
+  #pruneForwarding(transfers: readonly { readonly partition: number }[]): void {
     for (const [partition, { isComplete }] of this.#forwarding) {
       const isPlanned = transfers.some((transfer) => transfer.partition === partition)
       if (!isPlanned && isComplete) this.#forwarding.delete(partition)

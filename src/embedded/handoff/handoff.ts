@@ -15,7 +15,7 @@ import { z } from 'zod'
 import { type Peers, PeerError, service, bytesSchema } from '../peers/peers.ts'
 import type { VnodeBackend, StoredObject } from '../vnode/backend.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
-import { readableObject, decodeObject } from '../objects/object-codec.ts'
+import { tryDecodeObject, decodeObject } from '../objects/object-codec.ts'
 import { type Vclock, descends, gregorianSeconds } from '../objects/vclock.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Buckets } from '../ring/buckets.ts'
@@ -55,55 +55,55 @@ export interface HandoffProgress {
   bytes: number
 }
 
-export interface SenderWorld {
+export interface SenderDeps {
   readonly self: string
   readonly peers: Peers
   readonly backend: VnodeBackend
   readonly vnodes: LocalVnodes
   /** Checked between batches and before deleting. Returning false stops the handoff. */
-  readonly mayGoOn: () => boolean
+  readonly shouldContinue: () => boolean
 }
 
-interface DecodedCopy extends StoredObject {
+interface HandoffObject extends StoredObject {
   /** Undefined if the object is corrupt. */
   readonly vclock: Vclock | undefined
 }
 
 /** @throws PeerError if the receiver is down, rejects the handoff or times out. */
 export async function runHandoff(
-  world: SenderWorld,
+  deps: SenderDeps,
   job: HandoffJob,
   progress: HandoffProgress,
 ): Promise<void> {
   const { kind, partition, to } = job
-  const { peers } = world
+  const { peers } = deps
   const ms = handoffBatchMsMax
-  const send = async (batch: readonly DecodedCopy[]): Promise<void> => {
+  const send = async (batch: readonly HandoffObject[]): Promise<void> => {
     let copies = batch.flatMap(({ at, bytes, vclock }) => (vclock ? [{ at, bytes, vclock }] : []))
     if (kind === 'hinted' && copies.length > 0) {
       const offers = copies.map(({ at, vclock }) => ({ at, vclock }))
       const wanted = await peers.call(to, offerService, { partition, offers }, ms)
       copies = copies.filter((_, n) => wanted[n])
     }
-    if (copies.length > 0) await sendCopies(peers, job, copies)
+    if (copies.length > 0) await sendObjects(peers, job, copies)
     progress.objects += copies.length
     progress.bytes += copies.reduce((sum, { bytes }) => sum + bytes.length, 0)
-    if (kind !== 'hinted' || !world.mayGoOn()) return
-    const vnode = { partition, node: world.self }
-    await Promise.all(batch.map(({ at, vclock }) => world.vnodes.drop(vnode, at, vclock)))
+    if (kind !== 'hinted' || !deps.shouldContinue()) return
+    const vnode = { partition, node: deps.self }
+    await Promise.all(batch.map(({ at, vclock }) => deps.vnodes.drop(vnode, at, vclock)))
   }
   await peers.call(to, beginService, partition, ms)
   try {
-    let batch: DecodedCopy[] = []
+    let batch: HandoffObject[] = []
     let bytes = 0
-    for await (const copy of world.backend.objects(partition)) {
-      batch.push({ ...copy, vclock: readableObject(copy.bytes)?.vclock })
+    for await (const copy of deps.backend.objects(partition)) {
+      batch.push({ ...copy, vclock: tryDecodeObject(copy.bytes)?.vclock })
       bytes += copy.bytes.length
       if (bytes < handoffBatchBytes && batch.length < handoffBatchObjects) continue
       await send(batch)
       batch = []
       bytes = 0
-      if (!world.mayGoOn()) return
+      if (!deps.shouldContinue()) return
     }
     await send(batch)
   } finally {
@@ -112,7 +112,7 @@ export async function runHandoff(
 }
 
 /** Resolves once the receiver has stored all objects. @throws PeerError */
-export function sendCopies(
+export function sendObjects(
   peers: Peers,
   { partition, to }: Omit<HandoffJob, 'kind'>,
   copies: readonly StoredObject[],
@@ -142,11 +142,11 @@ export interface ReceiverOptions {
 /** An inbound transfer. */
 interface Incoming {
   readonly from: string
-  readonly heardMs: number
+  readonly lastActiveMs: number
 }
 
 /** Settings that keep every sibling, for objects whose bucket type has not propagated to this node yet. */
-const keepsAll: VnodeSettings = {
+const losslessSettings: VnodeSettings = {
   allowMult: true,
   lastWriteWins: false,
   dvvEnabled: true,
@@ -157,9 +157,9 @@ export function receiveHandoffs(options: ReceiverOptions): void {
   const { peers, vnodes, clock, concurrency, isOpen } = options
   const incoming = new Map<string, Incoming>()
   /** Forwarded writes keep arriving after a handoff ends, and do not count as a transfer. */
-  const heard = (from: string, partition: number): void => {
+  const recordActivity = (from: string, partition: number): void => {
     const id = `${partition} ${from}`
-    if (incoming.has(id)) incoming.set(id, { from, heardMs: clock.monotonicMs() })
+    if (incoming.has(id)) incoming.set(id, { from, lastActiveMs: clock.monotonicMs() })
   }
   // Release a failed sender's slots, so that other senders do not have to wait.
   peers.onChange((node, isUp) => {
@@ -169,24 +169,24 @@ export function receiveHandoffs(options: ReceiverOptions): void {
   peers.answer(beginService, (from, partition) => {
     if (!isOpen()) throw new PeerError(peers.self, 'handoff_inbound_off')
     const now = clock.monotonicMs()
-    for (const [id, { heardMs }] of incoming) {
-      if (now - heardMs > handoffBatchMsMax) incoming.delete(id)
+    for (const [id, { lastActiveMs }] of incoming) {
+      if (now - lastActiveMs > handoffBatchMsMax) incoming.delete(id)
     }
     if (incoming.size >= concurrency) throw new PeerError(peers.self, 'max_concurrency')
-    incoming.set(`${partition} ${from}`, { from, heardMs: now })
+    incoming.set(`${partition} ${from}`, { from, lastActiveMs: now })
   })
   peers.answer(endService, (from, partition) => void incoming.delete(`${partition} ${from}`))
   peers.answer(offerService, async (from, { partition, offers }) => {
-    heard(from, partition)
+    recordActivity(from, partition)
     const vnode = { partition, node: peers.self }
-    const held = await vnodes.getMany(offers.map(({ at }) => ({ vnode, at })))
+    const stored = await vnodes.getMany(offers.map(({ at }) => ({ vnode, at })))
     return offers.map(({ vclock }, n) => {
-      const mine = held[n]
-      return mine?.kind !== 'object' || !descends(mine.object.vclock, vclock)
+      const local = stored[n]
+      return local?.kind !== 'object' || !descends(local.object.vclock, vclock)
     })
   })
   peers.answer(storeService, async (from, { partition, copies }) => {
-    heard(from, partition)
+    recordActivity(from, partition)
     await Promise.all(copies.map((copy) => store(options, partition, copy)))
   })
 }
@@ -197,7 +197,7 @@ function store(
   { at, bytes }: StoredObject,
 ): Promise<void> {
   const { peers, vnodes, buckets, clock } = options
-  const settings = buckets.settings(at) ?? keepsAll
+  const settings = buckets.settings(at) ?? losslessSettings
   const startedAt = gregorianSeconds(clock)
   const put = { at, object: decodeObject(bytes), settings, startedAt, isRepair: true }
   return new Promise((resolve, reject) => {

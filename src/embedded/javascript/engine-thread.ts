@@ -13,7 +13,7 @@
 import { extname } from 'node:path'
 import { assert } from '../../kernel/errors.ts'
 import type { Clock, Thread, Threads, Timer } from '../../kernel/ports.ts'
-import type { SandboxAnswer, SandboxCall } from './sandbox-pool.ts'
+import type { SandboxResult, SandboxCall } from './sandbox-pool.ts'
 
 /** Node.js heap limit of a worker, which holds a call's arguments and results. */
 const javascriptThreadHeapMiB = 256
@@ -25,14 +25,19 @@ export const javascriptGraceMs = 250
 export const javascriptStartMsMax = 20_000
 
 /** The outcome of a call. `lost` means that the thread exited. */
-export type ThreadAnswer =
-  | { readonly kind: 'lines'; readonly answer: SandboxAnswer }
+export type ThreadResult =
+  | { readonly kind: 'lines'; readonly answer: SandboxResult }
   | { readonly kind: 'lost'; readonly reason: string }
 
 /** The worker script has this file's extension: `.js` when compiled, `.ts` in the source tree. */
-const program = new URL(`./javascript-worker${extname(import.meta.url)}`, import.meta.url)
+const workerUrl = new URL(`./javascript-worker${extname(import.meta.url)}`, import.meta.url)
 
-const stoppedBefore: SandboxAnswer = { lines: '', end: 'stopped', reason: '', isFit: true }
+const stoppedBeforeStart: SandboxResult = {
+  lines: '',
+  end: 'stopped',
+  reason: '',
+  isReusable: true,
+}
 
 export class EngineThread {
   readonly #clock: Clock
@@ -40,16 +45,16 @@ export class EngineThread {
   /** Set to 1 to interrupt the call. This is the only shared memory. */
   readonly #stop: Int32Array
   /** The startup timeout or, after `stop`, the grace period. */
-  #patience: Timer | undefined
+  #killTimer: Timer | undefined
   #isReady = false
-  #isOver = false
-  #settle: ((answer: ThreadAnswer) => void) | undefined
+  #isTerminated = false
+  #settle: ((result: ThreadResult) => void) | undefined
   /** Sends the pending call once the thread is ready. */
   #begin: (() => void) | undefined
 
   constructor(
     { clock, threads }: { readonly clock: Clock; readonly threads: Threads },
-    file: URL = program,
+    file: URL = workerUrl,
   ) {
     const shared = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)
     this.#clock = clock
@@ -59,28 +64,28 @@ export class EngineThread {
       heapMiB: javascriptThreadHeapMiB,
       data: shared,
     })
-    this.#thread.onMessage((message) => this.#receive(message as SandboxAnswer | 'ready'))
+    this.#thread.onMessage((message) => this.#receive(message as SandboxResult | 'ready'))
     this.#thread.onEnd((reason) => {
-      this.#isOver = true
+      this.#isTerminated = true
       this.#finish({ kind: 'lost', reason })
     })
-    this.#endAfter(javascriptStartMsMax, 'the engine did not start')
+    this.#terminateAfter(javascriptStartMsMax, 'the engine did not start')
   }
 
-  get isOver(): boolean {
-    return this.#isOver
+  get isTerminated(): boolean {
+    return this.#isTerminated
   }
 
   /** @param onStart - called when the call is sent to the engine, which is when its time limit starts. */
-  run(call: SandboxCall, begun: () => void): Promise<ThreadAnswer> {
+  run(call: SandboxCall, onStart: () => void): Promise<ThreadResult> {
     assert(this.#settle === undefined, 'an engine runs one call at a time')
-    assert(!this.#isOver, 'a terminated thread cannot run a call')
+    assert(!this.#isTerminated, 'a terminated thread cannot run a call')
     return new Promise((settle) => {
       this.#settle = settle
       this.#begin = () => {
         Atomics.store(this.#stop, 0, 0)
         this.#thread.post(call)
-        begun()
+        onStart()
       }
       if (this.#isReady) this.#beginNow()
     })
@@ -90,32 +95,32 @@ export class EngineThread {
   stop(): void {
     if (this.#begin) {
       this.#begin = undefined
-      this.#finish({ kind: 'lines', answer: stoppedBefore })
-    } else if (this.#settle && !this.#patience) {
+      this.#finish({ kind: 'lines', answer: stoppedBeforeStart })
+    } else if (this.#settle && !this.#killTimer) {
       Atomics.store(this.#stop, 0, 1)
-      this.#endAfter(javascriptGraceMs, 'the engine did not stop')
+      this.#terminateAfter(javascriptGraceMs, 'the engine did not stop')
     }
   }
 
   /** Idempotent. */
   async end(reason: string): Promise<void> {
-    this.#isOver = true
+    this.#isTerminated = true
     this.#finish({ kind: 'lost', reason })
     await this.#thread.terminate()
   }
 
-  #receive(message: SandboxAnswer | 'ready'): void {
+  #receive(message: SandboxResult | 'ready'): void {
     // A terminated thread may still deliver a message.
-    if (this.#isOver) return
-    this.#patience?.cancel()
-    this.#patience = undefined
+    if (this.#isTerminated) return
+    this.#killTimer?.cancel()
+    this.#killTimer = undefined
     if (message === 'ready') {
       this.#isReady = true
       this.#beginNow()
       return
     }
-    if (!message.isFit) {
-      this.#isOver = true
+    if (!message.isReusable) {
+      this.#isTerminated = true
       void this.#thread.terminate()
     }
     this.#finish({ kind: 'lines', answer: message })
@@ -127,20 +132,20 @@ export class EngineThread {
     begin?.()
   }
 
-  #finish(answer: ThreadAnswer): void {
+  #finish(result: ThreadResult): void {
     const settle = this.#settle
     this.#settle = undefined
     this.#begin = undefined
     // The startup timeout belongs to the thread, so it outlives the call.
-    if (this.#isReady || this.#isOver) {
-      this.#patience?.cancel()
-      this.#patience = undefined
+    if (this.#isReady || this.#isTerminated) {
+      this.#killTimer?.cancel()
+      this.#killTimer = undefined
     }
-    settle?.(answer)
+    settle?.(result)
   }
 
-  #endAfter(ms: number, reason: string): void {
-    this.#patience = this.#clock.after(ms, () => {
+  #terminateAfter(ms: number, reason: string): void {
+    this.#killTimer = this.#clock.after(ms, () => {
       void this.end(reason)
     })
   }

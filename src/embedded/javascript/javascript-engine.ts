@@ -96,7 +96,7 @@ export interface LogLine {
   readonly words: string
 }
 
-export interface ReadLines {
+export interface SandboxOutput {
   readonly results: readonly JavascriptResult[]
   readonly logged: readonly LogLine[]
 }
@@ -105,33 +105,33 @@ export interface ReadLines {
 export function javascriptError(
   fault: JavascriptFault,
   message: string,
-  at: { readonly lineno: number; readonly source: string } = { lineno: 0, source: 'unknown' },
+  position: { readonly lineno: number; readonly source: string } = { lineno: 0, source: 'unknown' },
 ): JavascriptError {
-  return { kind: 'error', fault, message, lineno: at.lineno, source: at.source }
+  return { kind: 'error', fault, message, lineno: position.lineno, source: position.source }
 }
 
 /** @param source - the phase's source, used to quote a syntax error. Empty for a built-in. */
-export function readLines(lines: string, source: string): ReadLines {
+export function parseSandboxOutput(lines: string, source: string): SandboxOutput {
   const results: JavascriptResult[] = []
   const logged: LogLine[] = []
   for (const line of lines.split('\n')) {
     if (line.startsWith('L')) {
       results.push({ kind: 'list', json: line.slice(1) })
     } else if (line.startsWith('E')) {
-      results.push(errorOf(partsOf(line), source))
+      results.push(parseError(splitFields(line), source))
     } else if (line.startsWith('S')) {
-      const [file = '', words = ''] = partsOf(line)
+      const [file = '', words = ''] = splitFields(line)
       logged.push({ file, words })
     }
   }
   return { results, logged }
 }
 
-function partsOf(line: string): readonly string[] {
+function splitFields(line: string): readonly string[] {
   return String(JSON.parse(line.slice(1))).split('\0')
 }
 
-function errorOf(
+function parseError(
   [fault = '', message = '', stack = '']: readonly string[],
   source: string,
 ): JavascriptError {
@@ -143,14 +143,14 @@ function errorOf(
     default:
       return javascriptError(
         'exception',
-        inRiaksWords(message),
+        toSpiderMonkeyMessage(message),
         errorPosition(message, stack, source),
       )
   }
 }
 
 /** Translates a QuickJS error message to its SpiderMonkey equivalent, if there is one. */
-export function inRiaksWords(message: string): string {
+export function toSpiderMonkeyMessage(message: string): string {
   switch (message) {
     case 'InternalError: stack overflow':
       return 'InternalError: too much recursion'
@@ -174,14 +174,14 @@ function errorPosition(
   stack: string,
   source: string,
 ): { readonly lineno: number; readonly source: string } {
-  const own = /\bphase:(\d+)/.exec(stack)
-  const found = Number((own ?? /\briak:(\d+)/.exec(stack))?.[1] ?? 0)
+  const phaseFrame = /\bphase:(\d+)/.exec(stack)
+  const frameLine = Number((phaseFrame ?? /\briak:(\d+)/.exec(stack))?.[1] ?? 0)
   // SpiderMonkey's reporter gives a source line only for syntax errors.
-  const isCompiled = message.startsWith('SyntaxError') && /^ *at phase:\d+:\d+\s*$/.test(stack)
-  if (!isCompiled) return { lineno: found, source: 'unknown' }
+  const isCompileError = message.startsWith('SyntaxError') && /^ *at phase:\d+:\d+\s*$/.test(stack)
+  if (!isCompileError) return { lineno: frameLine, source: 'unknown' }
   const lines = source.split('\n')
   // Exclude the extra line on which `compile` adds the closing parenthesis.
-  const lineno = Math.min(found, lines.length)
+  const lineno = Math.min(frameLine, lines.length)
   const line = lines[lineno - 1] ?? ''
   return { lineno, source: line.slice(0, limits.javascriptErrorCharsMax) }
 }

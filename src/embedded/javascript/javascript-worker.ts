@@ -8,7 +8,7 @@ import { openSandboxPool, type SandboxCall } from './sandbox-pool.ts'
 /** Lower priority than the threads that serve requests. */
 const niceness = 5
 
-function yieldToOthers(): void {
+function lowerThreadPriority(): void {
   // On other systems the priority belongs to the whole process.
   if (process.platform !== 'linux') return
   try {
@@ -22,7 +22,7 @@ const port = parentPort
 // `engine-thread.ts` writes 1 here to stop the call; it also measures the time.
 const stop = new Int32Array(workerData as SharedArrayBuffer)
 
-yieldToOthers()
+lowerThreadPriority()
 const sandbox = await openSandboxPool()
 port?.on('message', (call: SandboxCall) => {
   port.postMessage(sandbox.run(call, () => Atomics.load(stop, 0) === 1))

@@ -17,16 +17,16 @@
  */
 
 import type { Clock, Log, Threads, Timer } from '../../kernel/ports.ts'
-import { EngineThread, type ThreadAnswer } from './engine-thread.ts'
+import { EngineThread, type ThreadResult } from './engine-thread.ts'
 import {
   type JavascriptCall,
   type JavascriptEngine,
   type JavascriptError,
   type JavascriptResult,
-  inRiaksWords,
+  toSpiderMonkeyMessage,
   javascriptError,
-  readLines,
-  type ReadLines,
+  parseSandboxOutput,
+  type SandboxOutput,
 } from './javascript-engine.ts'
 
 /** Number of engines, each in its own thread. */
@@ -64,7 +64,7 @@ interface Task {
 }
 
 /** A thread and the call that it runs. */
-interface Lane {
+interface WorkerSlot {
   readonly thread: EngineThread
   task: Task | undefined
   /** The job this thread last ran, whose sandbox it can reuse. */
@@ -75,7 +75,7 @@ interface Lane {
 }
 
 const closedError = javascriptError('unavailable', 'the JavaScript engine is closed')
-const overError = javascriptError('unavailable', 'the job is over')
+const jobEndedError = javascriptError('unavailable', 'the job is over')
 const timeoutError = javascriptError('timeout', 'timeout')
 
 export function openJavascriptEngine(
@@ -92,11 +92,11 @@ class ThreadPool implements JavascriptEngine {
   readonly #fresh: Task[] = []
   readonly #slow: Task[] = []
   /** In the order in which their calls began. */
-  #busy: Lane[] = []
-  #free: Lane[] = []
+  #busy: WorkerSlot[] = []
+  #free: WorkerSlot[] = []
   /** The IDs by which worker threads identify jobs. */
   readonly #names = new WeakMap<object, string>()
-  #named = 0
+  #jobCount = 0
   #idle: Timer | undefined
   #isClosed = false
 
@@ -124,7 +124,7 @@ class ThreadPool implements JavascriptEngine {
   endJob(job: object): void {
     const running = this.#busy.flatMap(({ task }) => task ?? [])
     for (const task of [...this.#fresh, ...this.#slow, ...running]) {
-      if (task.call.job === job) this.#end(task, overError)
+      if (task.call.job === job) this.#end(task, jobEndedError)
     }
   }
 
@@ -134,7 +134,7 @@ class ThreadPool implements JavascriptEngine {
     for (const task of [...this.#fresh.splice(0), ...this.#slow.splice(0)]) {
       finish(task, [closedError])
     }
-    const threads = [...this.#busy, ...this.#free].map((lane) => lane.thread)
+    const threads = [...this.#busy, ...this.#free].map((slot) => slot.thread)
     await Promise.all(threads.map((thread) => thread.end(closedError.message)))
   }
 
@@ -145,107 +145,107 @@ class ThreadPool implements JavascriptEngine {
     while (this.#busy.length < this.#workers) {
       const task = this.#next()
       if (!task) break
-      void this.#run(this.#freeLane(task.call.job) ?? this.#openLane(), task)
+      void this.#run(this.#takeFreeSlot(task.call.job) ?? this.#createSlot(), task)
     }
-    this.#relieve()
+    this.#preemptSlowCall()
     if (this.#busy.length > 0) return
     this.#idle = this.#deps.clock.after(javascriptIdleMs, () => {
-      for (const lane of this.#free.splice(0)) void lane.thread.end('idle')
+      for (const slot of this.#free.splice(0)) void slot.thread.end('idle')
     })
   }
 
   #next(): Task | undefined {
-    const isSlowRunning = this.#busy.some((lane) => lane.task?.isSlow)
+    const isSlowRunning = this.#busy.some((slot) => slot.task?.isSlow)
     const isSlowDue = this.#workers > 1 && !isSlowRunning
     const first = isSlowDue ? this.#slow.shift() : undefined
     return first ?? this.#fresh.shift() ?? this.#slow.shift()
   }
 
   /** If fresh calls are waiting and only slow calls are running, preempts the most recently started one. */
-  #relieve(): void {
+  #preemptSlowCall(): void {
     if (this.#fresh.length === 0 || this.#busy.length < this.#workers) return
-    const isRoomComing = this.#busy.some((lane) => !lane.task?.isSlow || lane.stopped)
+    const willFreeSlot = this.#busy.some((slot) => !slot.task?.isSlow || slot.stopped)
     const latest = this.#busy.at(-1)
-    if (isRoomComing || !latest) return
+    if (willFreeSlot || !latest) return
     latest.stopped = 'preempted'
     latest.thread.stop()
   }
 
-  #freeLane(job: object | undefined): Lane | undefined {
+  #takeFreeSlot(job: object | undefined): WorkerSlot | undefined {
     // A thread may have ended while it was idle.
-    this.#free = this.#free.filter((lane) => !lane.thread.isOver)
-    const lane = this.#free.find((each) => each.job === job) ?? this.#free.at(-1)
-    this.#free = this.#free.filter((each) => each !== lane)
-    return lane
+    this.#free = this.#free.filter((slot) => !slot.thread.isTerminated)
+    const slot = this.#free.find((candidate) => candidate.job === job) ?? this.#free.at(-1)
+    this.#free = this.#free.filter((candidate) => candidate !== slot)
+    return slot
   }
 
-  #openLane(): Lane {
+  #createSlot(): WorkerSlot {
     const thread = new EngineThread(this.#deps, this.#options.file)
     return { thread, task: undefined, job: undefined, timers: [], stopped: undefined }
   }
 
   #jobName(job: object | undefined): string | undefined {
     if (!job) return undefined
-    const name = this.#names.get(job) ?? `job ${++this.#named}`
+    const name = this.#names.get(job) ?? `job ${++this.#jobCount}`
     this.#names.set(job, name)
     return name
   }
 
-  async #run(lane: Lane, task: Task): Promise<void> {
+  async #run(slot: WorkerSlot, task: Task): Promise<void> {
     const { clock } = this.#deps
     const { quickMs = javascriptQuickMs, callMsMax = javascriptCallMsMax } = this.#options
-    lane.task = task
-    lane.stopped = undefined
-    this.#busy.push(lane)
+    slot.task = task
+    slot.stopped = undefined
+    this.#busy.push(slot)
     const { what, argumentLists, job } = task.call
-    lane.job = job
+    slot.job = job
     const call = { what, argumentLists, job: this.#jobName(job) }
-    const answer = await lane.thread.run(call, () => {
+    const result = await slot.thread.run(call, () => {
       const quick = clock.after(quickMs, () => {
         task.isSlow = true
-        this.#relieve()
+        this.#preemptSlowCall()
       })
-      const limit = clock.after(callMsMax, () => this.#stop(lane))
-      lane.timers = [quick, limit]
+      const limit = clock.after(callMsMax, () => this.#stop(slot))
+      slot.timers = [quick, limit]
     })
-    for (const timer of lane.timers) timer.cancel()
-    lane.timers = []
-    lane.task = undefined
-    this.#busy = this.#busy.filter((each) => each !== lane)
-    if (!lane.thread.isOver) this.#free.push(lane)
-    this.#conclude(task, answer, lane.stopped)
+    for (const timer of slot.timers) timer.cancel()
+    slot.timers = []
+    slot.task = undefined
+    this.#busy = this.#busy.filter((candidate) => candidate !== slot)
+    if (!slot.thread.isTerminated) this.#free.push(slot)
+    this.#handleResult(task, result, slot.stopped)
     this.#dispatch()
   }
 
-  #conclude(task: Task, answer: ThreadAnswer, stopped: Lane['stopped']): void {
-    const hasEnded = answer.kind === 'lines' && answer.answer.end !== 'stopped'
+  #handleResult(task: Task, result: ThreadResult, stopped: WorkerSlot['stopped']): void {
+    const hasEnded = result.kind === 'lines' && result.answer.end !== 'stopped'
     if (task.settle && !hasEnded && stopped === 'preempted' && !this.#isClosed) {
       this.#slow.push(task)
       return
     }
-    const read = readAnswer(task.call, answer, stopped)
-    for (const line of read.logged)
+    const output = parseThreadResult(task.call, result, stopped)
+    for (const line of output.logged)
       this.#deps.log.write('info', 'log message from a JavaScript phase', { ...line })
-    if (answer.kind === 'lost' && !this.#isClosed) {
-      this.#deps.log.write('warn', 'JavaScript worker terminated', { reason: answer.reason })
+    if (result.kind === 'lost' && !this.#isClosed) {
+      this.#deps.log.write('warn', 'JavaScript worker terminated', { reason: result.reason })
     }
-    finish(task, read.results)
+    finish(task, output.results)
   }
 
   /** Fails a queued or running call. */
   #end(task: Task, error: JavascriptError): void {
     for (const queue of [this.#fresh, this.#slow]) {
-      const at = queue.indexOf(task)
-      if (at >= 0) queue.splice(at, 1)
+      const index = queue.indexOf(task)
+      if (index >= 0) queue.splice(index, 1)
     }
     finish(task, [error])
-    const lane = this.#busy.find((each) => each.task === task)
-    if (lane) this.#stop(lane)
+    const slot = this.#busy.find((candidate) => candidate.task === task)
+    if (slot) this.#stop(slot)
   }
 
-  #stop(lane: Lane): void {
-    lane.stopped = 'timeout'
-    lane.thread.stop()
+  #stop(slot: WorkerSlot): void {
+    slot.stopped = 'timeout'
+    slot.thread.stop()
   }
 }
 
@@ -256,21 +256,21 @@ function finish(task: Task, results: readonly JavascriptResult[]): void {
 }
 
 /** The results so far, and the error that ended them. */
-function readAnswer(
+function parseThreadResult(
   { what, argumentLists }: JavascriptCall,
-  answer: ThreadAnswer,
-  stopped: Lane['stopped'],
-): ReadLines {
-  if (answer.kind === 'lost') {
-    const error = stopped ? timeoutError : javascriptError('unavailable', answer.reason)
+  result: ThreadResult,
+  stopped: WorkerSlot['stopped'],
+): SandboxOutput {
+  if (result.kind === 'lost') {
+    const error = stopped ? timeoutError : javascriptError('unavailable', result.reason)
     return { results: [error], logged: [] }
   }
-  const { lines, end, reason } = answer.answer
-  const read = readLines(lines, what.kind === 'source' ? what.source : '')
-  const isWhole =
-    read.results.length === argumentLists.length || read.results.at(-1)?.kind === 'error'
-  if (end === 'done' && isWhole) return read
+  const { lines, end, reason } = result.answer
+  const output = parseSandboxOutput(lines, what.kind === 'source' ? what.source : '')
+  const isComplete =
+    output.results.length === argumentLists.length || output.results.at(-1)?.kind === 'error'
+  if (end === 'done' && isComplete) return output
   const error =
-    end === 'stopped' ? timeoutError : javascriptError('exception', inRiaksWords(reason))
-  return { ...read, results: [...read.results, error] }
+    end === 'stopped' ? timeoutError : javascriptError('exception', toSpiderMonkeyMessage(reason))
+  return { ...output, results: [...output.results, error] }
 }

@@ -31,9 +31,9 @@ import { sandboxPrelude } from './sandbox-prelude.ts'
 import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
 
 /** An engine with more memory is replaced, because WebAssembly memory never shrinks. */
-const javascriptMemoryBytesKept = 67_108_864
+const reusableMemoryBytesMax = 67_108_864
 /** Sandbox cache size: enough for one job's map and reduce functions. */
-const javascriptSandboxesKept = 2
+const cachedSandboxesMax = 2
 /** QuickJS's limit for its stack; the stack of the thread is larger. */
 const javascriptStackBytesMax = 262_144
 
@@ -45,22 +45,22 @@ export interface SandboxCall {
   readonly job?: string | undefined
 }
 
-export interface SandboxAnswer {
+export interface SandboxResult {
   /** The prelude's output, in complete lines. */
   readonly lines: string
   /** `broken`: the engine failed and the prelude could not report it. */
   readonly end: 'done' | 'stopped' | 'broken'
   /** The error message of a broken engine. */
   readonly reason: string
-  readonly isFit: boolean
+  readonly isReusable: boolean
 }
 
 export interface SandboxPool {
   /** @param isStopped - polled every few thousand steps of the job's code. */
-  run(call: SandboxCall, isStopped: () => boolean): SandboxAnswer
+  run(call: SandboxCall, isStopped: () => boolean): SandboxResult
 }
 
-interface KeptSandbox {
+interface CachedSandbox {
   readonly job: string
   readonly what: JavascriptFunction
   readonly sandbox: Sandbox
@@ -69,42 +69,42 @@ interface KeptSandbox {
 export async function openSandboxPool(): Promise<SandboxPool> {
   const loaded = await loadQuickjs()
   /** Least recently used first. */
-  let kept: readonly KeptSandbox[] = []
+  let cache: readonly CachedSandbox[] = []
 
   function takeSandbox({ job, what }: SandboxCall): Sandbox {
-    const found = kept.find((each) => each.job === job && isDeepStrictEqual(each.what, what))
-    kept = kept.filter((each) => each !== found)
+    const found = cache.find((entry) => entry.job === job && isDeepStrictEqual(entry.what, what))
+    cache = cache.filter((entry) => entry !== found)
     return found?.sandbox ?? openSandbox(loaded.quickjs, what)
   }
 
-  function keepSandbox(job: string, what: JavascriptFunction, sandbox: Sandbox): void {
-    kept = [...kept, { job, what, sandbox }]
-    for (const each of kept.slice(0, -javascriptSandboxesKept)) each.sandbox.close()
-    kept = kept.slice(-javascriptSandboxesKept)
+  function cacheSandbox(job: string, what: JavascriptFunction, sandbox: Sandbox): void {
+    cache = [...cache, { job, what, sandbox }]
+    for (const entry of cache.slice(0, -cachedSandboxesMax)) entry.sandbox.close()
+    cache = cache.slice(-cachedSandboxesMax)
   }
 
   return {
     run(call, isStopped) {
-      const told = { stop: false }
+      const interrupt = { stop: false }
       try {
         const sandbox = takeSandbox(call)
         const { lines, succeeded, reason } = sandbox.run(
           call.argumentLists,
-          () => (told.stop ||= isStopped()),
+          () => (interrupt.stop ||= isStopped()),
         )
-        if (succeeded && call.job !== undefined) keepSandbox(call.job, call.what, sandbox)
+        if (succeeded && call.job !== undefined) cacheSandbox(call.job, call.what, sandbox)
         else sandbox.close()
-        const end = told.stop ? 'stopped' : reason === '' ? 'done' : 'broken'
+        const end = interrupt.stop ? 'stopped' : reason === '' ? 'done' : 'broken'
         return {
           lines,
           end,
           reason,
-          isFit: loaded.memoryBytes() <= javascriptMemoryBytesKept,
+          isReusable: loaded.memoryBytes() <= reusableMemoryBytesMax,
         }
       } catch (error) {
         // A trap inside the engine, or a sandbox that cannot be closed: the engine is damaged.
         const reason = error instanceof Error ? error.message : String(error)
-        return { lines: '', end: told.stop ? 'stopped' : 'broken', reason, isFit: false }
+        return { lines: '', end: interrupt.stop ? 'stopped' : 'broken', reason, isReusable: false }
       }
     },
   }
@@ -147,8 +147,8 @@ async function loadQuickjs(): Promise<QuickjsModule> {
       Promise.resolve(async (options) => {
         const module = await load(options)
         module.lengthBytesUTF8 = (text) => Buffer.byteLength(text)
-        module.stringToUTF8 = (text, at, bytesMax = 0) => {
-          const bytes = new Uint8Array(memory.buffer, at, bytesMax)
+        module.stringToUTF8 = (text, offset, bytesMax = 0) => {
+          const bytes = new Uint8Array(memory.buffer, offset, bytesMax)
           const { written } = encoder.encodeInto(text, bytes)
           bytes[written] = 0
         }
@@ -169,7 +169,7 @@ async function loadQuickjs(): Promise<QuickjsModule> {
 /** Heap of a JavaScript engine. */
 const javascriptHeapBytesMax = 134_217_728
 
-interface RunAnswer {
+interface RunResult {
   /** The prelude's output, in complete lines. */
   readonly lines: string
   /** Whether every argument list produced a result. */
@@ -180,7 +180,7 @@ interface RunAnswer {
 
 interface Sandbox {
   /** @throws Error if the engine has crashed. */
-  run(argumentLists: readonly string[], isStopped: () => boolean): RunAnswer
+  run(argumentLists: readonly string[], isStopped: () => boolean): RunResult
   /** @throws Error if the engine has crashed. */
   close(): void
 }
@@ -196,13 +196,13 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
   // The prelude is trusted code, so a failure here is an engine error rather than a job error.
   const evaluated = context.evalCode(sandboxPrelude, 'prelude', { type: 'global' })
   const prelude = scope.manage(context.unwrapResult(evaluated))
-  offerBuiltins(context, prelude)
+  installBuiltins(context, prelude)
   let f: QuickJSHandle | undefined
 
   return {
-    run: (argumentLists, askIsStopped) =>
+    run: (argumentLists, checkStopped) =>
       Scope.withScope((local) => {
-        isStopped = askIsStopped
+        isStopped = checkStopped
         const result = start(local, argumentLists)
         // Collect the output written before an interrupt or error.
         isStopped = () => false
@@ -216,18 +216,18 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
     },
   }
 
-  function start(local: Scope, argumentLists: readonly string[]): Omit<RunAnswer, 'lines'> {
+  function start(local: Scope, argumentLists: readonly string[]): Omit<RunResult, 'lines'> {
     if (!f) {
       const compiled = compile(context, what)
       if (compiled.error) {
-        if (isStopped()) return endOf(context, local, compiled)
-        const told = invoke(context, local, prelude, 'fail', local.manage(compiled.error))
-        return endOf(context, local, told)
+        if (isStopped()) return toRunStatus(context, local, compiled)
+        const reported = invoke(context, local, prelude, 'fail', local.manage(compiled.error))
+        return toRunStatus(context, local, reported)
       }
       f = scope.manage(compiled.value)
     }
     const lists = local.manage(context.newString(`[${argumentLists.join(',')}]`))
-    return endOf(context, local, invoke(context, local, prelude, 'run', f, lists))
+    return toRunStatus(context, local, invoke(context, local, prelude, 'run', f, lists))
   }
 }
 
@@ -242,15 +242,15 @@ function compile(context: QuickJSContext, what: JavascriptFunction): CallResult 
   return context.evalCode(`(${what.source}\n)`, phaseFile, { type: 'global' })
 }
 
-function offerBuiltins(context: QuickJSContext, prelude: QuickJSHandle): void {
+function installBuiltins(context: QuickJSContext, prelude: QuickJSHandle): void {
   Scope.withScope((local) => {
     const names = local.manage(context.newArray())
-    riakBuiltinNames.forEach((name, at) => {
-      context.setProp(names, at, local.manage(context.newString(name)))
+    riakBuiltinNames.forEach((name, offset) => {
+      context.setProp(names, offset, local.manage(context.newString(name)))
     })
     const source = local.manage(context.newString(riakBuiltins))
-    const offered = invoke(context, local, prelude, 'offer', names, source)
-    local.manage(context.unwrapResult(offered))
+    const installed = invoke(context, local, prelude, 'offer', names, source)
+    local.manage(context.unwrapResult(installed))
   })
 }
 
@@ -259,17 +259,17 @@ function invoke(
   local: Scope,
   prelude: QuickJSHandle,
   name: string,
-  ...given: readonly QuickJSHandle[]
+  ...args: readonly QuickJSHandle[]
 ): CallResult {
   const f = local.manage(context.getProp(prelude, name))
-  return context.callFunction(f, context.undefined, ...given)
+  return context.callFunction(f, context.undefined, ...args)
 }
 
-function endOf(
+function toRunStatus(
   context: QuickJSContext,
   local: Scope,
   result: CallResult,
-): Omit<RunAnswer, 'lines'> {
+): Omit<RunResult, 'lines'> {
   if (!result.error)
     return { succeeded: context.dump(local.manage(result.value)) === 1, reason: '' }
   // Stopped, or too little memory for the prelude to report the error.

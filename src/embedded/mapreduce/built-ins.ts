@@ -8,23 +8,23 @@
 import {
   atom,
   integer,
-  isAtomOf,
+  isAtomNamed,
   isFloat,
   isInteger,
   isList,
   isTuple,
   tuple,
   tupleElements,
-  pairOf,
+  pairElements,
   type Term,
 } from '../terms/external-term.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import { ErlangError } from './job-errors.ts'
 import type { MapTarget } from './job.ts'
 import { contentTerms, objectTerm } from './object-term.ts'
-import { memberOf, binaryText, structOf } from './props.ts'
+import { getMember, binaryText, structMembers } from './proplists.ts'
 import { compareTerms, termId } from './term-order.ts'
-import { type Turns, stepsBetweenLooks } from './flow.ts'
+import { type TimeSlicer, stepsPerClockCheck } from './flow.ts'
 
 /** A map input and its object, which is undefined if not found. */
 export interface MapArgument {
@@ -36,7 +36,7 @@ export interface MapArgument {
 export type BuiltInMap = (input: MapArgument, arg: Term) => Term
 
 /** @throws ErlangError */
-export type BuiltInReduce = (list: readonly Term[], turns: Turns) => Promise<readonly Term[]>
+export type BuiltInReduce = (list: readonly Term[], turns: TimeSlicer) => Promise<readonly Term[]>
 
 const notFound = tuple(atom('error'), atom('notfound'))
 
@@ -49,21 +49,25 @@ export const builtInMaps: ReadonlyMap<string, BuiltInMap> = new Map<string, Buil
   ['map_object_value_list', (input, arg) => mapObjectValue(input, arg, (value) => value)],
 ])
 
-function mapObjectValue(input: MapArgument, arg: Term, make: (value: Uint8Array) => Term): Term {
+function mapObjectValue(
+  input: MapArgument,
+  arg: Term,
+  toResult: (value: Uint8Array) => Term,
+): Term {
   const { object, target } = input
-  if (object === undefined) return absent(target, arg)
+  if (object === undefined) return handleNotFound(target, arg)
   const [first, ...others] = object.values
-  if (first !== undefined && others.length === 0) return make(first.value)
+  if (first !== undefined && others.length === 0) return toResult(first.value)
   throw new ErlangError(tuple(atom('badmatch'), contentTerms(object)))
 }
 
-function absent(target: MapTarget, arg: Term): Term {
+function handleNotFound(target: MapTarget, arg: Term): Term {
   const action = binaryText(arg) ?? ''
   if (action === 'filter_notfound') return []
   if (action === 'include_notfound') return [notFound]
   if (action === 'include_keydata') return [target.keyData]
-  const members = structOf(arg) ?? []
-  const value = members.length === 1 ? memberOf(members, 'sub') : undefined
+  const members = structMembers(arg) ?? []
+  const value = members.length === 1 ? getMember(members, 'sub') : undefined
   if (value !== undefined) return value
   throw new ErlangError(atom('function_clause'))
 }
@@ -71,7 +75,10 @@ function absent(target: MapTarget, arg: Term): Term {
 /** `{not_found,…}` does not count as a value. */
 function isDatum(term: Term): boolean {
   const elements = tupleElements(term)
-  return !((elements.length === 2 || elements.length === 3) && isAtomOf(elements[0], 'not_found'))
+  return !(
+    (elements.length === 2 || elements.length === 3) &&
+    isAtomNamed(elements[0], 'not_found')
+  )
 }
 
 /** @returns undefined if either term is not a number. */
@@ -95,7 +102,7 @@ function mapping(change: (term: Term) => Term | undefined): BuiltInReduce {
 const reduceSum: BuiltInReduce = async (list, turns) => {
   let sum: Term = 0
   await turns.each(list, (term) => {
-    if (isDatum(term)) sum = add(term, sum) ?? noSum()
+    if (isDatum(term)) sum = add(term, sum) ?? throwBadarith()
   })
   return [sum]
 }
@@ -120,21 +127,21 @@ const reduceSetUnion: BuiltInReduce = async (list, turns) => {
 
 function bucketAndKey(term: Term): Term {
   if (isList(term) && term.length === 2) return term
-  const pair = pairOf(term)
+  const pair = pairElements(term)
   if (pair.length === 0) throw new ErlangError(tuple(atom('unhandled_entry'), term), 'throw')
-  const keyed = pairOf(pair[0])
+  const keyed = pairElements(pair[0])
   return keyed.length === 0 ? pair : keyed
 }
 
 const reducePlistSum: BuiltInReduce = async (list, turns) => {
   const sums = new Map<string, { readonly key: Term; value: Term }>()
   await turns.each(isTuple(list[0]) ? list : flatten(list), (term) => {
-    const [key, value] = pairOf(term)
+    const [key, value] = pairElements(term)
     if (key === undefined || value === undefined) throw new ErlangError(atom('function_clause'))
     const id = termId(key)
     const known = sums.get(id)
     if (known === undefined) sums.set(id, { key, value })
-    else known.value = add(value, known.value) ?? noSum()
+    else known.value = add(value, known.value) ?? throwBadarith()
   })
   return [...sums.values()].map(({ key, value }) => tuple(key, value))
 }
@@ -143,11 +150,11 @@ function flatten(list: readonly Term[]): readonly Term[] {
   return list.flatMap((term) => (isList(term) ? flatten(term) : [term]))
 }
 
-function noSum(): never {
+function throwBadarith(): never {
   throw new ErlangError(atom('badarith'))
 }
 
-function integerOf(term: Term): Term {
+function toInteger(term: Term): Term {
   if (isInteger(term)) return term
   const chars = term instanceof Uint8Array ? [...term] : isList(term) ? term : undefined
   if (chars === undefined) throw new ErlangError(atom('function_clause'))
@@ -159,19 +166,19 @@ function integerOf(term: Term): Term {
 
 /** A merge sort that yields to the event loop. */
 const reduceSort: BuiltInReduce = async (list, turns) => {
-  if (list.length <= stepsBetweenLooks) return list.toSorted(compareTerms)
+  if (list.length <= stepsPerClockCheck) return list.toSorted(compareTerms)
   const half = Math.floor(list.length / 2)
   const a = await reduceSort(list.slice(0, half), turns)
-  if (turns.isOver()) await turns.next()
+  if (turns.isExpired()) await turns.next()
   const b = await reduceSort(list.slice(half), turns)
   const merged: Term[] = []
-  let atA = 0
-  let atB = 0
+  let indexA = 0
+  let indexB = 0
   while (merged.length < list.length) {
-    const [left, right] = [a[atA], b[atB]]
+    const [left, right] = [a[indexA], b[indexB]]
     const isLeft = right === undefined || (left !== undefined && compareTerms(left, right) <= 0)
-    merged.push((isLeft ? a[atA++] : b[atB++]) ?? [])
-    if (merged.length % stepsBetweenLooks === 0 && turns.isOver()) await turns.next()
+    merged.push((isLeft ? a[indexA++] : b[indexB++]) ?? [])
+    if (merged.length % stepsPerClockCheck === 0 && turns.isExpired()) await turns.next()
   }
   return merged
 }
@@ -186,5 +193,5 @@ export const builtInReduces: ReadonlyMap<string, BuiltInReduce> = new Map<string
   ['reduce_plist_sum', reducePlistSum],
   ['reduce_sort', reduceSort],
   ['reduce_count_inputs', reduceCountInputs],
-  ['reduce_string_to_integer', mapping((term) => (isDatum(term) ? integerOf(term) : undefined))],
+  ['reduce_string_to_integer', mapping((term) => (isDatum(term) ? toInteger(term) : undefined))],
 ])

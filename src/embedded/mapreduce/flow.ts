@@ -14,7 +14,7 @@ import type { BucketId, ListOptions, NodeIndexQuery, NodeIndexResult } from '../
 import type { JavascriptEngine } from '../javascript/javascript-engine.ts'
 import type { VnodeTransport } from '../vnode/vnode-transport.ts'
 import type { Rows } from './rows.ts'
-import type { MakePattern } from './key-filters.ts'
+import type { CompilePattern } from './key-filters.ts'
 import { JobFailedError } from './job-errors.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { JsonValue } from '../../kernel/json.ts'
@@ -25,17 +25,17 @@ export interface JobResults {
   readonly rows: Rows
 }
 
-export type Flow = AsyncGenerator<Rows, void>
+export type RowStream = AsyncGenerator<Rows, void>
 
 /** The parts of the node that a job uses. */
-export interface JobWorld {
+export interface JobDeps {
   readonly cluster: Cluster
   readonly transport: Pick<VnodeTransport, 'getMany'>
   readonly modules: RegisteredModules
   /** Undefined if JavaScript is disabled. */
   readonly javascript: JavascriptEngine | undefined
-  readonly pattern: MakePattern
-  listKeys(of: BucketId, options: ListOptions): AsyncIterable<readonly Uint8Array[]>
+  readonly pattern: CompilePattern
+  listKeys(bucket: BucketId, options: ListOptions): AsyncIterable<readonly Uint8Array[]>
   index(
     query: NodeIndexQuery,
   ): AsyncGenerator<readonly NodeIndexResult[], Uint8Array | undefined, undefined>
@@ -43,11 +43,11 @@ export interface JobWorld {
 
 /** Shared by the phases of one job. */
 export interface JobContext {
-  readonly world: JobWorld
-  readonly turns: Turns
-  readonly held: HeldBytes
+  readonly deps: JobDeps
+  readonly turns: TimeSlicer
+  readonly memory: MemoryBudget
   /** Milliseconds until the job's timeout. */
-  leftMs(): number
+  remainingMs(): number
   /** Sends results to the client. Resolves when it requests more, and rejects if the job has ended. */
   keep(results: JobResults): Promise<void>
 }
@@ -58,42 +58,41 @@ export interface JobContext {
  */
 
 /** Per-job limit on results buffered for the client or between phases. */
-const mapReduceHeldBytesMax = 67_108_864
+const jobBufferBytesMax = 67_108_864
 /** The corresponding limit across all jobs. */
-const mapReduceHeldBytesTotal = 268_435_456
+const totalBufferBytesMax = 268_435_456
 
-export interface HeldTotal {
+export interface BufferedTotal {
   bytes: number
 }
 
 /** Tracks one job's buffered bytes. */
-export class HeldBytes {
-  readonly #total: HeldTotal
+export class MemoryBudget {
+  readonly #total: BufferedTotal
   #bytes = 0
 
-  constructor(total: HeldTotal) {
+  constructor(total: BufferedTotal) {
     this.#total = total
   }
 
   /** @throws JobFailedError `overload` */
-  take(bytes: number): void {
-    const isTooMuch =
-      this.#bytes + bytes > mapReduceHeldBytesMax ||
-      this.#total.bytes + bytes > mapReduceHeldBytesTotal
-    if (isTooMuch) throw new JobFailedError({ kind: 'overload' })
+  reserve(bytes: number): void {
+    const exceedsLimit =
+      this.#bytes + bytes > jobBufferBytesMax || this.#total.bytes + bytes > totalBufferBytesMax
+    if (exceedsLimit) throw new JobFailedError({ kind: 'overload' })
     this.#bytes += bytes
     this.#total.bytes += bytes
   }
 
-  give(bytes: number): void {
-    const given = Math.min(bytes, this.#bytes)
-    this.#bytes -= given
-    this.#total.bytes -= given
+  release(bytes: number): void {
+    const released = Math.min(bytes, this.#bytes)
+    this.#bytes -= released
+    this.#total.bytes -= released
   }
 
   /** Called when the job ends. */
-  giveAll(): void {
-    this.give(this.#bytes)
+  releaseAll(): void {
+    this.release(this.#bytes)
   }
 }
 
@@ -147,7 +146,7 @@ export type RegisteredModules = ReadonlyMap<string, RegisteredModule>
 /** The length of a time slice. */
 const mapReduceSliceMs = 5
 
-export const stepsBetweenLooks = 1_000
+export const stepsPerClockCheck = 1_000
 
 /** Grants one time slice per event loop iteration, in FIFO order. */
 export class TurnQueue {
@@ -161,20 +160,20 @@ export class TurnQueue {
   turn(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve)
-      if (this.#waiting.length === 1) this.#handOutSoon()
+      if (this.#waiting.length === 1) this.#scheduleNext()
     })
   }
 
-  #handOutSoon(): void {
+  #scheduleNext(): void {
     this.clock.afterTurn(() => {
       this.#waiting.shift()?.()
-      if (this.#waiting.length > 0) this.#handOutSoon()
+      if (this.#waiting.length > 0) this.#scheduleNext()
     })
   }
 }
 
 /** Divides one job's work into time slices. */
-export class Turns {
+export class TimeSlicer {
   readonly #queue: TurnQueue
   #endsAtMs = 0
 
@@ -183,7 +182,7 @@ export class Turns {
   }
 
   /** Whether the current slice has expired. If so, call `await next()`. */
-  isOver(): boolean {
+  isExpired(): boolean {
     return this.#queue.clock.monotonicMs() >= this.#endsAtMs
   }
 
@@ -191,14 +190,14 @@ export class Turns {
   async run<T>(work: Generator<void, T>): Promise<T> {
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) return step.value
-      if (this.isOver()) await this.next()
+      if (this.isExpired()) await this.next()
     }
   }
 
   /** Runs a short step for each element, yielding whenever the slice expires. */
   async each<T>(list: readonly T[], step: (element: T) => void): Promise<void> {
-    for (const [at, element] of list.entries()) {
-      if (at > 0 && at % stepsBetweenLooks === 0 && this.isOver()) await this.next()
+    for (const [index, element] of list.entries()) {
+      if (index > 0 && index % stepsPerClockCheck === 0 && this.isExpired()) await this.next()
       step(element)
     }
   }

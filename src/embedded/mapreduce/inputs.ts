@@ -8,21 +8,21 @@ import { batchesOf } from '../../kernel/async.ts'
 import { atom, chars, isList, tuple, type Term } from '../terms/external-term.ts'
 import type { BucketId } from '../objects/requests.ts'
 import { ErlangError, inputFailed, inputsFailed } from './job-errors.ts'
-import type { Flow, JobContext } from './flow.ts'
+import type { RowStream, JobContext } from './flow.ts'
 import { bucketTerm, inputTerm, type JobBucket, type JobInputs } from './job.ts'
-import { filterName, makeKeyFilters } from './key-filters.ts'
-import { binaryText } from './props.ts'
+import { filterName, compileKeyFilters } from './key-filters.ts'
+import { binaryText } from './proplists.ts'
 
 const batchInputs = 256
 
 /** @throws JobFailedError if the inputs cannot be read. */
-export async function* inputsOf(context: JobContext, inputs: JobInputs): Flow {
+export async function* streamInputs(context: JobContext, inputs: JobInputs): RowStream {
   switch (inputs.kind) {
     case 'keys':
       for (const list of batchesOf(inputs.list, batchInputs)) yield { kind: 'terms', list }
       return
     case 'bucket':
-      return yield* keysOf(context, inputs.of, undefined)
+      return yield* streamKeys(context, inputs.of, undefined)
     case 'filtered':
       return yield* filteredKeys(context, inputs.of, inputs.filters)
     case 'index':
@@ -35,32 +35,36 @@ export async function* inputsOf(context: JobContext, inputs: JobInputs): Flow {
 }
 
 /** Fails for an unknown bucket type, as Riak does when it looks up the bucket's N. */
-function requireType(context: JobContext, of: BucketId): void {
-  if (context.world.cluster.buckets.settings(of) !== undefined) return
+function requireType(context: JobContext, bucket: BucketId): void {
+  if (context.deps.cluster.buckets.settings(bucket) !== undefined) return
   throw inputsFailed(noType)
 }
 
 /** Riak's crash reason for an unknown bucket type. Clients match on it. */
 export const noType: Term = tuple(atom('function_clause'), [tuple(atom('error'), atom('no_type'))])
 
-async function* keysOf(
+async function* streamKeys(
   context: JobContext,
-  of: JobBucket,
+  bucket: JobBucket,
   accepts: ((key: Uint8Array) => boolean) | undefined,
-): Flow {
-  requireType(context, of)
-  if (of.isVoid === true) return
-  const { world, turns } = context
-  for await (const keys of world.listKeys(of, { timeoutMs: context.leftMs() })) {
-    if (turns.isOver()) await turns.next()
-    const wanted = accepts === undefined ? keys : keys.filter(accepts)
-    if (wanted.length === 0) continue
-    yield { kind: 'terms', list: wanted.map((key) => inputTerm(of, key)) }
+): RowStream {
+  requireType(context, bucket)
+  if (bucket.isVoid === true) return
+  const { deps, turns } = context
+  for await (const keys of deps.listKeys(bucket, { timeoutMs: context.remainingMs() })) {
+    if (turns.isExpired()) await turns.next()
+    const matching = accepts === undefined ? keys : keys.filter(accepts)
+    if (matching.length === 0) continue
+    yield { kind: 'terms', list: matching.map((key) => inputTerm(bucket, key)) }
   }
 }
 
-async function* filteredKeys(context: JobContext, of: JobBucket, exprs: readonly Term[]): Flow {
-  const filters = makeKeyFilters(exprs, context.world.pattern)
+async function* filteredKeys(
+  context: JobContext,
+  bucket: JobBucket,
+  exprs: readonly Term[],
+): RowStream {
+  const filters = compileKeyFilters(exprs, context.deps.pattern)
   if (filters.kind === 'unknown') {
     throw inputsFailed(tuple(atom('error'), tuple(atom('bad_filter'), filters.name)))
   }
@@ -71,10 +75,10 @@ async function* filteredKeys(context: JobContext, of: JobBucket, exprs: readonly
       } catch (error) {
         if (!(error instanceof ErlangError)) throw error
         // In Riak the vnode's fold fails, and the worker has no clause for the reply.
-        throw inputFailed('listkeys', atom('function_clause'), coverInput(context, of, exprs))
+        throw inputFailed('listkeys', atom('function_clause'), coverInput(context, bucket, exprs))
       }
     }
-    yield* keysOf(context, of, accepts)
+    yield* streamKeys(context, bucket, accepts)
     return
   }
   // In Riak the vnodes crash without replying, so the job hangs until it times out.
@@ -82,8 +86,8 @@ async function* filteredKeys(context: JobContext, of: JobBucket, exprs: readonly
 }
 
 /** The request to a vnode, as Riak prints it: partition, bucket, and the filters by their names in Riak. */
-function coverInput(context: JobContext, of: JobBucket, exprs: readonly Term[]): Term {
-  const { size } = context.world.cluster.ring
+function coverInput(context: JobContext, bucket: JobBucket, exprs: readonly Term[]): Term {
+  const { size } = context.deps.cluster.ring
   const partition = ringIndex(size - 1, size)
   const filters = exprs.map((expr) => {
     const [name, ...args] = isList(expr) ? expr : []
@@ -91,26 +95,26 @@ function coverInput(context: JobContext, of: JobBucket, exprs: readonly Term[]):
     return tuple(atom('riak_kv_mapred_filters'), atom(filterName(text)), args)
   })
   const covered = [tuple(partition, [partition])]
-  return tuple(atom('cover'), covered, tuple(bucketTerm(of), filters))
+  return tuple(atom('cover'), covered, tuple(bucketTerm(bucket), filters))
 }
 
 async function* indexedKeys(
   context: JobContext,
   inputs: Extract<JobInputs, { readonly kind: 'index' }>,
-): Flow {
+): RowStream {
   const { of, field, from, to, isRange } = inputs
   requireType(context, of)
   if (of.isVoid === true) return
-  const { world, turns } = context
-  const results = world.index({
+  const { deps, turns } = context
+  const results = deps.index({
     of,
     field,
     match: isRange ? { kind: 'range', from, to } : { kind: 'equals', value: from },
     returnTerms: false,
-    timeoutMs: context.leftMs(),
+    timeoutMs: context.remainingMs(),
   })
   for await (const batch of results) {
-    if (turns.isOver()) await turns.next()
+    if (turns.isExpired()) await turns.next()
     yield { kind: 'terms', list: batch.map(({ key }) => inputTerm(of, key)) }
   }
 }

@@ -12,7 +12,7 @@ import type {
   JavascriptFunction,
   JavascriptResult,
 } from '../javascript/javascript-engine.ts'
-import type { JobContext, Turns } from './flow.ts'
+import type { JobContext, TimeSlicer } from './flow.ts'
 import type { JavascriptCode } from './phase-functions.ts'
 import { readObjects } from './read-objects.ts'
 import { bucketTerm, undefinedTerm, type InputKey } from './job.ts'
@@ -28,7 +28,7 @@ import { endOfString } from './json-reader.ts'
 const mapReduceJavascriptGraceMs = 100
 
 /** @param failed - creates the job error if the stored function cannot be loaded. */
-export async function codeOf(
+export async function loadJavascript(
   context: JobContext,
   code: JavascriptCode,
   failed: (reason: Term) => Error,
@@ -36,7 +36,7 @@ export async function codeOf(
   if (code.kind === 'inline') return code.what
   const bkey = tuple(bucketTerm(code.at), code.at.key)
   const target = { at: code.at, bkey, keyData: undefinedTerm }
-  const [found] = await readObjects(context.world, [target])
+  const [found] = await readObjects(context.deps, [target])
   const values = found?.object?.values.filter(({ isTombstone }) => !isTombstone) ?? []
   const [value] = values
   if (value === undefined) throw failed(tuple(atom('notfound'), bkey))
@@ -49,10 +49,10 @@ export async function callJavascript(
   what: JavascriptFunction,
   argumentLists: readonly string[],
 ): Promise<readonly JavascriptResult[]> {
-  const { javascript } = context.world
+  const { javascript } = context.deps
   if (javascript === undefined) return []
   // Slightly longer than the job's time, so that the job's own timeout is reported and not the call's.
-  const timeoutMs = Math.max(0, context.leftMs()) + mapReduceJavascriptGraceMs
+  const timeoutMs = Math.max(0, context.remainingMs()) + mapReduceJavascriptGraceMs
   return javascript.call({ argumentLists, what, job: context, timeoutMs })
 }
 
@@ -78,14 +78,14 @@ export function errorTerm(error: JavascriptError): Term {
  * Source: RFC 8259.
  */
 
-const charsBetweenLooks = 65_536
+const charsPerClockCheck = 65_536
 
-export async function jsonElements(list: string, turns: Turns): Promise<readonly string[]> {
+export async function splitJsonArray(list: string, turns: TimeSlicer): Promise<readonly string[]> {
   const end = list.lastIndexOf(']')
   const elements: string[] = []
   let from = list.indexOf('[') + 1
   let depth = 0
-  let lookAt = from + charsBetweenLooks
+  let nextCheck = from + charsPerClockCheck
   for (let at = from; at < end; at++) {
     const code = list.charCodeAt(at)
     if (code === 0x22) at = endOfString(list, at)
@@ -95,9 +95,9 @@ export async function jsonElements(list: string, turns: Turns): Promise<readonly
       elements.push(list.slice(from, at))
       from = at + 1
     }
-    if (at < lookAt) continue
-    lookAt = at + charsBetweenLooks
-    if (turns.isOver()) await turns.next()
+    if (at < nextCheck) continue
+    nextCheck = at + charsPerClockCheck
+    if (turns.isExpired()) await turns.next()
   }
   const last = list.slice(from, end)
   if (last.trim() !== '') elements.push(last)
@@ -114,12 +114,12 @@ export async function jsonElements(list: string, turns: Turns): Promise<readonly
  */
 
 /** Several values with the same name become a list. */
-function grouped(pairs: readonly (readonly [name: string, value: JsonValue])[]): JsonValue {
+function groupByName(pairs: readonly (readonly [name: string, value: JsonValue])[]): JsonValue {
   const members = new Map<string, JsonValue[]>()
   for (const [name, value] of pairs) members.set(name, [...(members.get(name) ?? []), value])
-  const only = (values: readonly JsonValue[]): JsonValue =>
+  const unwrapSingle = (values: readonly JsonValue[]): JsonValue =>
     values.length === 1 ? (values[0] ?? null) : values
-  return Object.fromEntries([...members].map(([name, values]) => [name, only(values)]))
+  return Object.fromEntries([...members].map(([name, values]) => [name, unwrapSingle(values)]))
 }
 
 function indexValue(field: string, value: Uint8Array): JsonValue {
@@ -127,7 +127,7 @@ function indexValue(field: string, value: Uint8Array): JsonValue {
   return number === undefined ? utf8(value) : Number(number)
 }
 
-function metadataOf(value: ObjectValue): JsonValue {
+function metadataToJson(value: ObjectValue): JsonValue {
   const { links = [], userMeta = [], indexes = [], isTombstone } = value
   const optional = {
     'content-type': value.contentType,
@@ -135,20 +135,20 @@ function metadataOf(value: ObjectValue): JsonValue {
     'content-encoding': value.contentEncoding,
     'X-Riak-Deleted': isTombstone ? 'true' : undefined,
   }
-  const given = Object.entries(optional).filter(
+  const defined = Object.entries(optional).filter(
     (member): member is [string, string] => member[1] !== undefined,
   )
   const { seconds } = value.lastModified
   return {
-    ...Object.fromEntries(given),
+    ...Object.fromEntries(defined),
     Links: links.map(({ bucket, key, tag }) => [utf8(bucket), utf8(key), utf8(tag)]),
     'X-Riak-VTag': value.vtag,
     index:
       indexes.length === 0
         ? []
-        : grouped(indexes.map(({ field, value: of }) => [field, indexValue(field, of)])),
+        : groupByName(indexes.map(({ field, value: bytes }) => [field, indexValue(field, bytes)])),
     'X-Riak-Last-Modified': new Date(seconds * 1_000).toUTCString(),
-    'X-Riak-Meta': grouped(userMeta.map(({ key, value: of }) => [utf8(key), utf8(of)])),
+    'X-Riak-Meta': groupByName(userMeta.map(({ key, value: bytes }) => [utf8(key), utf8(bytes)])),
   }
 }
 
@@ -158,7 +158,7 @@ export function objectJson(at: InputKey, object: RiakObject): string | undefined
   const values: string[] = []
   for (const value of object.values) {
     if (!isUtf8(value.value)) return undefined
-    const metadata = JSON.stringify(metadataOf(value))
+    const metadata = JSON.stringify(metadataToJson(value))
     values.push(`{"metadata":${metadata},"data":${JSON.stringify(utf8(value.value))}}`)
   }
   const vclock = Buffer.from(encodeVclock(object.vclock)).toString('base64')

@@ -7,7 +7,7 @@
 
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import { prettyTerm } from '../terms/pretty-term.ts'
-import { structFrom } from './props.ts'
+import { structFrom } from './proplists.ts'
 
 export type JobFailure =
   /** The request body is not a job. */
@@ -20,7 +20,7 @@ export type JobFailure =
   /** An invalid phase, identified by its index or its Riak Pipe fitting name. */
   | { readonly kind: 'refused'; readonly phase: Term; readonly text: string }
   /** A phase failed while running: `{struct, […]}`, which both protocols show as JSON. */
-  | { readonly kind: 'phase'; readonly told: Term }
+  | { readonly kind: 'phase'; readonly details: Term }
   /** The inputs could not be sent. */
   | { readonly kind: 'inputs'; readonly reason: Term }
   | { readonly kind: 'timeout' }
@@ -51,7 +51,7 @@ function printedBinary(term: Term): Term {
 }
 
 function phaseFailed(members: Readonly<Record<string, Term>>): JobFailedError {
-  return new JobFailedError({ kind: 'phase', told: structFrom(members) })
+  return new JobFailedError({ kind: 'phase', details: structFrom(members) })
 }
 
 /** A function failed on an input. @param phase - its number, or `listkeys`. */
@@ -76,7 +76,7 @@ export function workerNotStarted(phase: number, input: Term): JobFailedError {
 }
 
 /** A map function returned something other than a list, or a JavaScript call failed. */
-export function inputRefused(phase: number, error: Term, input: Term): JobFailedError {
+export function inputRejected(phase: number, error: Term, input: Term): JobFailedError {
   return phaseFailed({ phase, error: printedBinary(error), input: printedBinary(input) })
 }
 
@@ -102,12 +102,16 @@ export class ErlangError extends Error {
   override readonly name = 'ErlangError'
   readonly class: 'error' | 'exit' | 'throw'
   readonly reason: Term
-  readonly told: readonly Term[]
+  readonly stackTerms: readonly Term[]
 
-  constructor(reason: Term, kind: ErlangError['class'] = 'error', told: readonly Term[] = []) {
+  constructor(
+    reason: Term,
+    kind: ErlangError['class'] = 'error',
+    stackTerms: readonly Term[] = [],
+  ) {
     super('emulated Erlang exception')
     this.class = kind
     this.reason = reason
-    this.told = told
+    this.stackTerms = stackTerms
   }
 }

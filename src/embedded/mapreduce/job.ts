@@ -13,16 +13,16 @@ import { noBytes, compareBytes } from '../../kernel/bytes.ts'
 import { defaultType } from '../ring/preflist.ts'
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   isList,
   tuple,
-  pairOf,
+  pairElements,
   type Term,
   isInteger,
 } from '../terms/external-term.ts'
 import type { BucketId } from '../objects/requests.ts'
 import { parseIntTerm } from '../objects/index-entries.ts'
-import { binaryText } from './props.ts'
+import { binaryText } from './proplists.ts'
 import { invalidJob } from './job-errors.ts'
 
 export interface JobBucket extends BucketId {
@@ -88,25 +88,25 @@ export interface Job {
 }
 
 /** Reads a bucket from a term: a name, or `{Type, Name}`. @returns undefined for anything else. */
-export function bucketOf(term: Term | undefined): JobBucket | undefined {
+export function parseBucketTerm(term: Term | undefined): JobBucket | undefined {
   if (term instanceof Uint8Array) return { type: defaultType, bucket: term }
-  const [type, bucket] = pairOf(term)
+  const [type, bucket] = pairElements(term)
   const isTyped = type instanceof Uint8Array && bucket instanceof Uint8Array
   if (!isTyped) return undefined
   return defaultType.equals(type) ? { type, bucket, isVoid: true } : { type, bucket }
 }
 
 /** The inverse of `parseBucketTerm`. Omits the default type. */
-export function bucketTerm(of: JobBucket): Term {
-  const isUntyped = defaultType.equals(of.type) && of.isVoid !== true
-  return isUntyped ? of.bucket : tuple(of.type, of.bucket)
+export function bucketTerm(bucketId: JobBucket): Term {
+  const isUntyped = defaultType.equals(bucketId.type) && bucketId.isVoid !== true
+  return isUntyped ? bucketId.bucket : tuple(bucketId.type, bucketId.bucket)
 }
 
 export const undefinedTerm: Term = atom('undefined')
 
 /** Builds the input for one key. Typed buckets require key data. */
-export function inputTerm(of: JobBucket, key: Uint8Array): Term {
-  const bucket = bucketTerm(of)
+export function inputTerm(bucketId: JobBucket, key: Uint8Array): Term {
+  const bucket = bucketTerm(bucketId)
   return bucket instanceof Uint8Array
     ? tuple(bucket, key)
     : tuple(tuple(bucket, key), undefinedTerm)
@@ -125,11 +125,13 @@ export interface MapTarget {
 }
 
 /** Returns the object that a map input refers to, or undefined if the term is not a valid input. */
-export function targetOf(input: Term): MapTarget | undefined {
-  const [first, second] = pairOf(input)
+export function parseMapTarget(input: Term): MapTarget | undefined {
+  const [first, second] = pairElements(input)
   if (first !== undefined && second !== undefined) {
     // {{B,K},KeyData}: Riak treats any pair in the first position as bucket and key.
-    return pairOf(first).length > 0 ? makeTarget(first, second) : makeTarget(input, undefinedTerm)
+    return pairElements(first).length > 0
+      ? makeTarget(first, second)
+      : makeTarget(input, undefinedTerm)
   }
   if (!isList(input)) return undefined
   const [bucket, key, data, type] = input
@@ -140,16 +142,17 @@ export function targetOf(input: Term): MapTarget | undefined {
 
 /** Riak looks up invalid names as well, and never finds them. */
 function makeTarget(bkey: Term, keyData: Term): MapTarget {
-  const [bucket, key] = pairOf(bkey)
-  const of = bucketOf(bucket)
-  if (of !== undefined && key instanceof Uint8Array) return { at: { ...of, key }, bkey, keyData }
-  return { at: nowhere, bkey, keyData }
+  const [bucket, key] = pairElements(bkey)
+  const bucketId = parseBucketTerm(bucket)
+  if (bucketId !== undefined && key instanceof Uint8Array)
+    return { at: { ...bucketId, key }, bkey, keyData }
+  return { at: invalidKey, bkey, keyData }
 }
 
-const nowhere: InputKey = { type: defaultType, bucket: noBytes, key: noBytes, isVoid: true }
+const invalidKey: InputKey = { type: defaultType, bucket: noBytes, key: noBytes, isVoid: true }
 
 export function isNull(term: Term): boolean {
-  return isAtomOf(term, 'null')
+  return isAtomNamed(term, 'null')
 }
 
 /*
@@ -169,8 +172,8 @@ function termText(field: string, value: Term): Uint8Array | undefined {
 
 /** @param terms - one for an exact match, two for a range. @throws JobFailedError listing all errors. */
 export function indexInputs(of: JobBucket, index: Term, terms: readonly Term[]): JobInputs {
-  const given = binaryText(index) ?? ''
-  const name = given.toLowerCase()
+  const rawName = binaryText(index) ?? ''
+  const name = rawName.toLowerCase()
   const field = Buffer.from(name, 'latin1')
   const isKnown = name === '$bucket' || name === '$key' || /_(?:bin|int)$/.test(name)
   if (!isKnown) throw invalidJob('inputs', [tuple(atom('unknown_field_type'), field)])

@@ -14,7 +14,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import { atom, tuple, type Term, integer } from '../terms/external-term.ts'
-import { struct } from './props.ts'
+import { struct } from './proplists.ts'
 import { latin1, utf8 } from '../../kernel/bytes.ts'
 import { parsedJson } from '../../kernel/json.ts'
 
@@ -25,7 +25,7 @@ export const mapReduceJsonValuesMax = 1_000_000
 /** Maximum size of a string that contains escapes, such as JavaScript source. */
 export const mapReduceEscapedBytesMax = 1_048_576
 
-export type JsonRead =
+export type JsonParseResult =
   | { readonly kind: 'term'; readonly term: Term }
   /** A syntax error. `reason` is `{syntax_error,{line,L},{column,C}}`. */
   | { readonly kind: 'invalid'; readonly reason: Term }
@@ -34,11 +34,11 @@ export type JsonRead =
   /** More values, or deeper nesting, than a job may have. */
   | { readonly kind: 'too-large' }
 
-class Stop extends Error {
+class ParseAbort extends Error {
   override readonly name = 'ParseAbort'
-  readonly outcome: JsonRead
+  readonly outcome: JsonParseResult
 
-  constructor(outcome: Exclude<JsonRead, { kind: 'term' }>) {
+  constructor(outcome: Exclude<JsonParseResult, { kind: 'term' }>) {
     super(outcome.kind)
     this.outcome = outcome
   }
@@ -50,17 +50,17 @@ const numberCharsMax = 4_096
 /**
  * Matches whitespace and the next token (only the opening quote of a string). The token is empty at the end of input.
  */
-const tokenForm =
+const tokenPattern =
   /[ \t\r\n]*(?:([[\]{},:"]|null|true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|$)|)/y
 const escapes = /(?:\\u.{0,4})+|\\./gs
 
-export function* readJson(bytes: Uint8Array): Generator<void, JsonRead> {
+export function* readJson(bytes: Uint8Array): Generator<void, JsonParseResult> {
   try {
     const reader = new JsonReader(bytes)
     const term = yield* reader.value(reader.token(), 0)
     return reader.token() === '' ? { kind: 'term', term } : reader.fail()
   } catch (error) {
-    if (error instanceof Stop) return error.outcome
+    if (error instanceof ParseAbort) return error.outcome
     throw error
   }
 }
@@ -69,7 +69,7 @@ class JsonReader {
   readonly #bytes: Uint8Array
   /** The input as Latin-1, so that indexes are byte offsets. */
   readonly #text: string
-  #at = 0
+  #offset = 0
   #values = 0
 
   constructor(bytes: Uint8Array) {
@@ -78,23 +78,23 @@ class JsonReader {
   }
 
   token(): string {
-    tokenForm.lastIndex = this.#at
-    const [whole = '', token] = tokenForm.exec(this.#text) ?? []
-    this.#at += whole.length
+    tokenPattern.lastIndex = this.#offset
+    const [matched = '', token] = tokenPattern.exec(this.#text) ?? []
+    this.#offset += matched.length
     return token ?? this.fail()
   }
 
   *value(first: string, depth: number): Generator<void, Term> {
-    if (++this.#values > mapReduceJsonValuesMax) throw new Stop({ kind: 'too-large' })
+    if (++this.#values > mapReduceJsonValuesMax) throw new ParseAbort({ kind: 'too-large' })
     if (this.#values % valuesBetweenPauses === 0) yield
-    if (first !== '[' && first !== '{') return this.#constant(first)
-    if (depth >= mapReduceJsonDepthMax) throw new Stop({ kind: 'too-large' })
+    if (first !== '[' && first !== '{') return this.#scalar(first)
+    if (depth >= mapReduceJsonDepthMax) throw new ParseAbort({ kind: 'too-large' })
     const close = first === '[' ? ']' : '}'
     const items: Term[] = []
     for (let token = this.token(); token !== close; token = this.token()) {
       if (first === '[') items.push(yield* this.value(token, depth + 1))
       else {
-        const name = this.#constant(token)
+        const name = this.#scalar(token)
         if (this.token() !== ':') this.fail()
         items.push(tuple(name, yield* this.value(this.token(), depth + 1)))
       }
@@ -106,31 +106,32 @@ class JsonReader {
   }
 
   fail(): never {
-    const before = this.#text.slice(0, this.#at)
+    const before = this.#text.slice(0, this.#offset)
     const line = tuple(atom('line'), before.length - before.replaceAll('\n', '').length + 1)
     const column = tuple(atom('column'), before.length - before.lastIndexOf('\n'))
-    throw new Stop({ kind: 'invalid', reason: tuple(atom('syntax_error'), line, column) })
+    throw new ParseAbort({ kind: 'invalid', reason: tuple(atom('syntax_error'), line, column) })
   }
 
-  #constant(token: string): Term {
+  #scalar(token: string): Term {
     if (token === '"') return this.#string()
     if (token === 'null' || token === 'true' || token === 'false') return atom(token)
-    if (token.length > numberCharsMax) throw new Stop({ kind: 'too-large' })
+    if (token.length > numberCharsMax) throw new ParseAbort({ kind: 'too-large' })
     if (/^-?\d+$/.test(token)) return integer(BigInt(token))
     const float = Number.parseFloat(token)
     return Number.isFinite(float) ? { float } : this.fail()
   }
 
   #string(): Term {
-    const end = endOfString(this.#text, this.#at - 1)
-    const raw = this.#bytes.subarray(this.#at, end)
-    if (end === this.#text.length || !isUtf8(raw)) throw new Stop({ kind: 'bad-utf8' })
+    const end = endOfString(this.#text, this.#offset - 1)
+    const raw = this.#bytes.subarray(this.#offset, end)
+    if (end === this.#text.length || !isUtf8(raw)) throw new ParseAbort({ kind: 'bad-utf8' })
     const isEscaped = raw.includes(0x5c)
-    if (isEscaped && raw.length > mapReduceEscapedBytesMax) throw new Stop({ kind: 'too-large' })
+    if (isEscaped && raw.length > mapReduceEscapedBytesMax)
+      throw new ParseAbort({ kind: 'too-large' })
     const string = isEscaped
       ? Buffer.from(utf8(raw).replace(escapes, (escape) => this.#unescape(escape)))
       : raw
-    this.#at = end + 1
+    this.#offset = end + 1
     return string
   }
 

@@ -22,19 +22,19 @@ import {
   isInteger,
   isList,
   tuple,
-  pairOf,
+  pairElements,
   type Term,
 } from '../terms/external-term.ts'
 import { decimalText } from '../terms/print-term.ts'
 import { ErlangError } from './job-errors.ts'
-import { structOf } from './props.ts'
+import { structMembers } from './proplists.ts'
 
-const notNames = new Set(['struct', 'array', 'json'])
+const reservedTags = new Set(['struct', 'array', 'json'])
 
 /** Whether Riak writes this list as an object: its first element is a pair. */
 export function isProplist(list: readonly Term[]): boolean {
-  const [name] = pairOf(list[0])
-  return name !== undefined && !(isAtom(name) && notNames.has(name.atom))
+  const [name] = pairElements(list[0])
+  return name !== undefined && !(isAtom(name) && reservedTags.has(name.atom))
 }
 
 /** Escapes everything beyond ASCII. */
@@ -47,7 +47,7 @@ export function asciiJson(text: string): string {
 }
 
 function jsonString(bytes: Uint8Array): string {
-  if (!isUtf8(bytes)) throw noClause()
+  if (!isUtf8(bytes)) throw functionClauseError()
   return asciiJson(JSON.stringify(utf8(bytes)))
 }
 
@@ -64,8 +64,8 @@ function jsonFloat(value: number): string {
   return `${sign}${digits[0] ?? ''}.${rest}e${scale < 0 ? '-' : '+'}${Math.abs(scale)}`
 }
 
-function noClause(...told: readonly Term[]): ErlangError {
-  return new ErlangError(atom('function_clause'), 'error', told)
+function functionClauseError(...stackTerms: readonly Term[]): ErlangError {
+  return new ErlangError(atom('function_clause'), 'error', stackTerms)
 }
 
 function badTerm(term: Term): ErlangError {
@@ -80,7 +80,7 @@ export function writeJson(term: Term): string {
   if (isFloat(term)) return jsonFloat(term.float)
   if (isList(term))
     return isProplist(term) ? writeObject(term) : `[${term.map(writeJson).join(',')}]`
-  const props = structOf(term)
+  const props = structMembers(term)
   if (props !== undefined) return writeObject(props)
   throw badTerm(term)
 }
@@ -92,8 +92,8 @@ function writeAtom(name: string): string {
 
 function writeObject(props: readonly Term[]): string {
   const members = props.map((prop) => {
-    const [name, value] = pairOf(prop)
-    if (name === undefined || value === undefined) throw noClause(prop)
+    const [name, value] = pairElements(prop)
+    if (name === undefined || value === undefined) throw functionClauseError(prop)
     return `${writeName(name)}:${writeJson(value)}`
   })
   return `{${members.join(',')}}`
@@ -103,12 +103,12 @@ function writeName(name: Term): string {
   if (name instanceof Uint8Array) return jsonString(name)
   if (isInteger(name)) return `"${name}"`
   if (isAtom(name)) return asciiJson(JSON.stringify(name.atom))
-  const text = isList(name) ? charsOf(name) : undefined
-  if (text === undefined) throw noClause()
+  const text = isList(name) ? charlistToString(name) : undefined
+  if (text === undefined) throw functionClauseError()
   return asciiJson(JSON.stringify(text))
 }
 
-function charsOf(list: readonly Term[]): string | undefined {
+function charlistToString(list: readonly Term[]): string | undefined {
   const isText = list.every(
     (code) => typeof code === 'number' && Number.isInteger(code) && code >= 0 && code <= 0x10ffff,
   )
@@ -125,7 +125,7 @@ export function jsonIolist(term: Term): Term {
   }
   if (isFloat(term)) return chars(jsonFloat(term.float))
   if (isList(term)) return isProplist(term) ? iolistObject(term) : iolistArray(term)
-  const props = structOf(term)
+  const props = structMembers(term)
   if (props !== undefined) return iolistObject(props)
   throw badTerm(term)
 }
@@ -142,17 +142,17 @@ function escapedChars(text: string): readonly Term[] {
 function iolistArray(list: readonly Term[]): Term {
   if (list.length === 0) return Buffer.from('[]')
   // In Riak the opening bracket is a string of one character, the closing one a character.
-  return [0x5b, ...list.flatMap((element, at) => [...comma(at), jsonIolist(element)]), 0x5d]
+  return [0x5b, ...list.flatMap((element, index) => [...comma(index), jsonIolist(element)]), 0x5d]
 }
 
-const comma = (at: number): readonly Term[] => (at === 0 ? [] : [0x2c])
+const comma = (index: number): readonly Term[] => (index === 0 ? [] : [0x2c])
 
 function iolistObject(props: readonly Term[]): Term {
   if (props.length === 0) return Buffer.from('{}')
-  const members = props.flatMap((prop, at) => {
-    const [name, value] = pairOf(prop)
-    if (name === undefined || value === undefined) throw noClause(prop)
-    return [...comma(at), iolistString(name), 0x3a, jsonIolist(value)]
+  const members = props.flatMap((prop, index) => {
+    const [name, value] = pairElements(prop)
+    if (name === undefined || value === undefined) throw functionClauseError(prop)
+    return [...comma(index), iolistString(name), 0x3a, jsonIolist(value)]
   })
   return [0x7b, ...members, 0x7d]
 }

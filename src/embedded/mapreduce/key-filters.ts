@@ -15,7 +15,7 @@ import { utf8, latin1, toBytes } from '../../kernel/bytes.ts'
 import {
   atom,
   integer,
-  isAtomOf,
+  isAtomNamed,
   isFloat,
   isInteger,
   isList,
@@ -30,7 +30,7 @@ import type { Clock } from '../../kernel/ports.ts'
 import { InvalidQueryError, termFilter } from '../query/term-filter.ts'
 
 /** Compiles a pattern into a time-limited matcher. Returns undefined if the pattern is invalid. */
-export type MakePattern = (pattern: string) => ((text: Uint8Array) => boolean) | undefined
+export type CompilePattern = (pattern: string) => ((text: Uint8Array) => boolean) | undefined
 
 export type KeyFilters =
   /** @throws ErlangError on a key that a function cannot handle. */
@@ -40,172 +40,186 @@ export type KeyFilters =
   | { readonly kind: 'broken' }
 
 type Filter = (value: Term) => Term
-type Maker = (args: readonly Term[], pattern: MakePattern) => Filter
+type FilterFactory = (args: readonly Term[], pattern: CompilePattern) => Filter
 
 /** Thrown while the filters are built. */
 class BrokenFilterError extends Error {
   override readonly name = 'BrokenFilterError'
 }
 
-function broken(): never {
+function throwInvalidFilter(): never {
   throw new BrokenFilterError('invalid key filter arguments')
 }
 
-function clause(): never {
+function throwFunctionClause(): never {
   throw new ErlangError(atom('function_clause'))
 }
 
-function badArgument(): never {
+function throwBadarg(): never {
   throw new ErlangError(atom('badarg'))
 }
 
-const truth = (is: boolean): Term => atom(String(is))
-const isTrue = (term: Term): boolean => isAtomOf(term, 'true')
+const booleanAtom = (value: boolean): Term => atom(String(value))
+const isTrue = (term: Term): boolean => isAtomNamed(term, 'true')
 
 /** A filter that compares the value with its argument. */
-function compared(holds: (value: Term, other: Term) => boolean): Maker {
-  return ([other = broken()]) =>
+function comparisonFilter(holds: (value: Term, other: Term) => boolean): FilterFactory {
+  return ([other = throwInvalidFilter()]) =>
     (value) =>
-      truth(holds(value, other))
+      booleanAtom(holds(value, other))
 }
 
 /** Exactly equal: 1 is not 1.0. */
 const isSame = (a: Term, b: Term): boolean => isFloat(a) === isFloat(b) && compareTerms(a, b) === 0
 
 /** Creates a filter that parses a string matching `format` as a number. */
-function parsed(form: RegExp, number: (text: string) => Term): Maker {
+function numberFilter(format: RegExp, number: (text: string) => Term): FilterFactory {
   return () => (value) => {
-    const text = plainText(charsOf(value)) ?? ''
-    return form.test(text) ? number(text) : badArgument()
+    const text = plainText(toCharlist(value)) ?? ''
+    return format.test(text) ? number(text) : throwBadarg()
   }
 }
 
-const finite = (float: number): Term => (Number.isFinite(float) ? { float } : badArgument())
+const finite = (float: number): Term => (Number.isFinite(float) ? { float } : throwBadarg())
 
-function cased(letters: RegExp, shift: number): Maker {
+function caseFilter(letters: RegExp, shift: number): FilterFactory {
   // Erlang's `string` changes the case of latin1 letters, byte by byte.
   const change = (text: string): string =>
     text.replace(letters, (char) => String.fromCharCode(char.charCodeAt(0) + shift))
   return () => (value) =>
-    charsOf(value).map((char) =>
+    toCharlist(value).map((char) =>
       typeof char === 'number' ? change(String.fromCharCode(char)).charCodeAt(0) : char,
     )
 }
 
-const tokenize: Maker =
-  ([separators = broken(), wanted = broken()]) =>
+const tokenize: FilterFactory =
+  ([separators = throwInvalidFilter(), wanted = throwInvalidFilter()]) =>
   (value) => {
-    const tokens = tokensOf(charsOf(value), charsOf(separators))
+    const tokens = splitTokens(toCharlist(value), toCharlist(separators))
     const found = typeof wanted === 'number' && wanted > 0 ? tokens[wanted - 1] : undefined
-    return found === undefined ? clause() : (textBytes(found) ?? badArgument())
+    return found === undefined ? throwFunctionClause() : (textBytes(found) ?? throwBadarg())
   }
 
 const urldecode: Filter = (value) => {
   // Up to a character that ends a parameter in a URL's query.
-  const text = plainText(charsOf(value))?.split(/[&;]/)[0]
-  return text === undefined ? charsOf(value) : codes(unquote(text))
+  const text = plainText(toCharlist(value))?.split(/[&;]/)[0]
+  return text === undefined ? toCharlist(value) : codes(unquote(text))
 }
 
-const between: Maker = ([low = broken(), high = broken(), ...more]) => {
-  const [inclusive = truth(true)] = more.length === 1 ? more : []
-  if (!isTrue(inclusive) && !isAtomOf(inclusive, 'false')) broken()
+const between: FilterFactory = ([
+  low = throwInvalidFilter(),
+  high = throwInvalidFilter(),
+  ...more
+]) => {
+  const [inclusive = booleanAtom(true)] = more.length === 1 ? more : []
+  if (!isTrue(inclusive) && !isAtomNamed(inclusive, 'false')) throwInvalidFilter()
   return (value) => {
     const [above, below] = [compareTerms(value, low), compareTerms(value, high)]
-    return truth(isTrue(inclusive) ? above >= 0 && below <= 0 : above > 0 && below < 0)
+    return booleanAtom(isTrue(inclusive) ? above >= 0 && below <= 0 : above > 0 && below < 0)
   }
 }
 
-const matches: Maker = ([source = broken()], pattern) => {
-  const isMatch = pattern(latin1(textBytes(source) ?? broken())) ?? broken()
-  return (value) => truth(isMatch(textBytes(value) ?? badArgument()))
+const matches: FilterFactory = ([source = throwInvalidFilter()], pattern) => {
+  const isMatch = pattern(latin1(textBytes(source) ?? throwInvalidFilter())) ?? throwInvalidFilter()
+  return (value) => booleanAtom(isMatch(textBytes(value) ?? throwBadarg()))
 }
 
-const setMember: Maker = (args) => {
-  const members = new Set(args.map((arg) => termId(charsOf(arg))))
-  return (value) => truth(members.has(termId(charsOf(value))))
+const setMember: FilterFactory = (args) => {
+  const members = new Set(args.map((arg) => termId(toCharlist(arg))))
+  return (value) => booleanAtom(members.has(termId(toCharlist(value))))
 }
 
-const similarTo: Maker = ([other = broken(), most = broken()]) => {
-  const ids = charIds(charsOf(other))
-  return (value) => truth(compareTerms(levenshtein(charIds(charsOf(value)), ids), most) <= 0)
+const similarTo: FilterFactory = ([
+  other = throwInvalidFilter(),
+  maxDistance = throwInvalidFilter(),
+]) => {
+  const ids = charIds(toCharlist(other))
+  return (value) =>
+    booleanAtom(compareTerms(levenshtein(charIds(toCharlist(value)), ids), maxDistance) <= 0)
 }
 
 /** @param from - returns the offset at which the argument must occur in the value. */
-function containing(from: (spareChars: number) => number): Maker {
-  return ([part = broken()]) => {
-    const wanted = charIds(charsOf(part))
+function substringFilter(from: (spareChars: number) => number): FilterFactory {
+  return ([part = throwInvalidFilter()]) => {
+    const wanted = charIds(toCharlist(part))
     return (value) => {
-      const ids = charIds(charsOf(value))
+      const ids = charIds(toCharlist(value))
       const start = from(ids.length - wanted.length)
-      return truth(wanted.every((id, at) => id === ids[start + at]))
+      return booleanAtom(wanted.every((id, index) => id === ids[start + index]))
     }
   }
 }
 
-type Judge = (value: Term) => boolean
+type Predicate = (value: Term) => boolean
 
 /** Combines several chains; each must return true or false. */
-function logical(judge: (chains: readonly Judge[], value: Term) => boolean): Maker {
+function logical(combine: (chains: readonly Predicate[], value: Term) => boolean): FilterFactory {
   return (args, pattern) => {
-    const chains = args.map((chain) => judgeOf(chain, pattern))
-    return (value) => truth(judge(chains, value))
+    const chains = args.map((chain) => compilePredicate(chain, pattern))
+    return (value) => booleanAtom(combine(chains, value))
   }
 }
 
-function judgeOf(exprs: Term, pattern: MakePattern): Judge {
-  const chain = compose(isList(exprs) ? exprs : broken(), pattern)
+function compilePredicate(exprs: Term, pattern: CompilePattern): Predicate {
+  const chain = compose(isList(exprs) ? exprs : throwInvalidFilter(), pattern)
   return (value) => {
     const found = chain(value)
     if (isTrue(found)) return true
-    return isAtomOf(found, 'false') ? false : clause()
+    return isAtomNamed(found, 'false') ? false : throwFunctionClause()
   }
 }
 
 const neither = logical((chains, value) => !chains.some((chain) => chain(value)))
 
-const makers: ReadonlyMap<string, Maker> = new Map<string, Maker>([
-  ['int_to_string', () => (value) => (isInteger(value) ? toBytes(String(value)) : badArgument())],
-  ['string_to_int', parsed(/^[+-]?\d+$/, (text) => integer(BigInt(text)))],
-  ['float_to_string', () => (of) => (isFloat(of) ? toBytes(floatText(of.float)) : badArgument())],
+const filterFactories: ReadonlyMap<string, FilterFactory> = new Map<string, FilterFactory>([
+  ['int_to_string', () => (value) => (isInteger(value) ? toBytes(String(value)) : throwBadarg())],
+  ['string_to_int', numberFilter(/^[+-]?\d+$/, (text) => integer(BigInt(text)))],
+  [
+    'float_to_string',
+    () => (input) => (isFloat(input) ? toBytes(floatText(input.float)) : throwBadarg()),
+  ],
   // An Erlang float needs a fractional part, so "1" is invalid.
-  ['string_to_float', parsed(/^[+-]?\d+\.\d+(?:[eE][+-]?\d+)?$/, (text) => finite(Number(text)))],
-  ['to_upper', cased(/[a-z\u00e0-\u00f6\u00f8-\u00fe]/g, -32)],
-  ['to_lower', cased(/[A-Z\u00c0-\u00d6\u00d8-\u00de]/g, 32)],
+  [
+    'string_to_float',
+    numberFilter(/^[+-]?\d+\.\d+(?:[eE][+-]?\d+)?$/, (text) => finite(Number(text))),
+  ],
+  ['to_upper', caseFilter(/[a-z\u00e0-\u00f6\u00f8-\u00fe]/g, -32)],
+  ['to_lower', caseFilter(/[A-Z\u00c0-\u00d6\u00d8-\u00de]/g, 32)],
   ['tokenize', tokenize],
   ['urldecode', () => urldecode],
-  ['greater_than', compared((a, b) => compareTerms(a, b) > 0)],
-  ['less_than', compared((a, b) => compareTerms(a, b) < 0)],
-  ['greater_than_eq', compared((a, b) => compareTerms(a, b) >= 0)],
-  ['less_than_eq', compared((a, b) => compareTerms(a, b) <= 0)],
+  ['greater_than', comparisonFilter((a, b) => compareTerms(a, b) > 0)],
+  ['less_than', comparisonFilter((a, b) => compareTerms(a, b) < 0)],
+  ['greater_than_eq', comparisonFilter((a, b) => compareTerms(a, b) >= 0)],
+  ['less_than_eq', comparisonFilter((a, b) => compareTerms(a, b) <= 0)],
   ['between', between],
   ['matches', matches],
-  ['neq', compared((a, b) => !isSame(a, b))],
-  ['eq', compared(isSame)],
+  ['neq', comparisonFilter((a, b) => !isSame(a, b))],
+  ['eq', comparisonFilter(isSame)],
   ['set_member', setMember],
   ['similar_to', similarTo],
-  ['starts_with', containing(() => 0)],
-  ['ends_with', containing((spareChars) => spareChars)],
+  ['starts_with', substringFilter(() => 0)],
+  ['ends_with', substringFilter((spareChars) => spareChars)],
   ['and', logical((chains, value) => chains.every((chain) => chain(value)))],
   ['or', logical((chains, value) => chains.some((chain) => chain(value)))],
-  ['not', ([chain = broken()], pattern) => neither([chain], pattern)],
+  ['not', ([chain = throwInvalidFilter()], pattern) => neither([chain], pattern)],
 ])
 
-function compose(exprs: readonly Term[], pattern: MakePattern): Filter {
+function compose(exprs: readonly Term[], pattern: CompilePattern): Filter {
   const chain = exprs.map((expr) => {
-    const [name, ...args] = isList(expr) ? expr : broken()
-    const maker = name instanceof Uint8Array ? makers.get(utf8(name)) : undefined
-    return maker === undefined ? broken() : maker(args, pattern)
+    const [name, ...args] = isList(expr) ? expr : throwInvalidFilter()
+    const factory = name instanceof Uint8Array ? filterFactories.get(utf8(name)) : undefined
+    return factory === undefined ? throwInvalidFilter() : factory(args, pattern)
   })
-  if (chain.length === 0) return () => truth(true)
+  if (chain.length === 0) return () => booleanAtom(true)
   return (value) => chain.reduce((passed, filter) => filter(passed), value)
 }
 
 /** @param exprs - Riak's node checks the outermost names, its vnodes the rest. */
-export function makeKeyFilters(exprs: readonly Term[], pattern: MakePattern): KeyFilters {
+export function compileKeyFilters(exprs: readonly Term[], pattern: CompilePattern): KeyFilters {
   for (const expr of exprs) {
     const [name] = isList(expr) ? expr : []
     if (name === undefined) return { kind: 'broken' }
-    const isKnown = name instanceof Uint8Array && makers.has(utf8(name))
+    const isKnown = name instanceof Uint8Array && filterFactories.has(utf8(name))
     if (!isKnown) return { kind: 'unknown', name }
   }
   try {
@@ -236,7 +250,7 @@ type Chars = readonly Term[]
 /** Converts a Latin-1 string to a charlist. */
 const codes = (text: string): readonly number[] => [...Buffer.from(text, 'latin1')]
 
-function charsOf(value: Term): Chars {
+function toCharlist(value: Term): Chars {
   if (value instanceof Uint8Array) return [...value]
   if (isInteger(value)) return codes(String(value))
   if (isFloat(value)) return codes(floatText(value.float))
@@ -266,12 +280,12 @@ function charIds(chars: Chars): readonly (number | string)[] {
 }
 
 /** The parts between separators, without empty ones. */
-function tokensOf(chars: Chars, separators: Chars): readonly Chars[] {
+function splitTokens(chars: Chars, separators: Chars): readonly Chars[] {
   const ends = new Set(charIds(separators))
   const ids = charIds(chars)
   const tokens: Term[][] = [[]]
-  for (const [at, char] of chars.entries()) {
-    if (ends.has(ids[at] ?? '')) tokens.push([])
+  for (const [index, char] of chars.entries()) {
+    if (ends.has(ids[index] ?? '')) tokens.push([])
     else tokens.at(-1)?.push(char)
   }
   return tokens.filter((token) => token.length > 0)
@@ -291,12 +305,12 @@ type Characters = Uint8Array | readonly (number | string)[]
 /** @throws ErlangError `system_limit` if the strings are too long. */
 export function levenshtein(a: Characters, b: Characters): number {
   if (a.length * b.length > stepsMax) throw new ErlangError(atom('system_limit'))
-  let above = Array.from({ length: b.length + 1 }, (_, at) => at)
+  let above = Array.from({ length: b.length + 1 }, (_, index) => index)
   for (const [row, char] of a.entries()) {
     const line = [row + 1]
-    for (const [at, other] of b.entries()) {
-      const changed = (above[at] ?? 0) + (char === other ? 0 : 1)
-      line.push(Math.min(changed, (above[at + 1] ?? 0) + 1, (line[at] ?? 0) + 1))
+    for (const [index, other] of b.entries()) {
+      const changed = (above[index] ?? 0) + (char === other ? 0 : 1)
+      line.push(Math.min(changed, (above[index + 1] ?? 0) + 1, (line[index] ?? 0) + 1))
     }
     above = line
   }
@@ -316,7 +330,7 @@ export function levenshtein(a: Characters, b: Characters): number {
 const shortBytes = 512
 const openRepetitionsMax = 2
 
-function isHarmless(pattern: string): boolean {
+function isCheapPattern(pattern: string): boolean {
   // Removes escapes and classes, which contain no repetition.
   const bare = pattern.replace(/\\[^]/g, 'x').replace(/\[\^?\]?[^\]]*\]/g, 'x')
   const open = bare.match(/[*+]|\{\d*,\d*\}/g)?.length ?? 0
@@ -324,13 +338,13 @@ function isHarmless(pattern: string): boolean {
 }
 
 /** Patterns match bytes as Latin-1 characters. */
-export function patternsWith(clock: Clock): MakePattern {
+export function createPatternCompiler(clock: Clock): CompilePattern {
   return (text) => {
     const filter = unlessInvalid(() => termFilter(text, clock))
-    const plain = filter && isHarmless(text) ? new RegExp(text) : undefined
-    const isMatch = (of: Uint8Array): boolean => {
-      if (plain !== undefined && of.length <= shortBytes) return plain.test(latin1(of))
-      const found = unlessInvalid(() => filter?.([of])[0])
+    const plain = filter && isCheapPattern(text) ? new RegExp(text) : undefined
+    const isMatch = (input: Uint8Array): boolean => {
+      if (plain !== undefined && input.length <= shortBytes) return plain.test(latin1(input))
+      const found = unlessInvalid(() => filter?.([input])[0])
       if (found === undefined) throw new ErlangError(atom('match_limit'))
       return found
     }

@@ -7,17 +7,23 @@
  */
 
 import { utf8, equalBytes } from '../../kernel/bytes.ts'
-import { atom, isAtomOf, tuple, type Term } from '../terms/external-term.ts'
+import { atom, isAtomNamed, tuple, type Term } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import type { MapArgument } from './built-ins.ts'
-import type { Flow, JobContext, MapFunction } from './flow.ts'
-import { callJavascript, codeOf, errorTerm, jsonElements, objectJson } from './javascript-calls.ts'
-import { ErlangError, inputFailed, inputRefused, workerNotStarted } from './job-errors.ts'
-import { targetOf, undefinedTerm, type MapTarget } from './job.ts'
+import type { RowStream, JobContext, MapFunction } from './flow.ts'
+import {
+  callJavascript,
+  loadJavascript,
+  errorTerm,
+  splitJsonArray,
+  objectJson,
+} from './javascript-calls.ts'
+import { ErlangError, inputFailed, inputRejected, workerNotStarted } from './job-errors.ts'
+import { parseMapTarget, undefinedTerm, type MapTarget } from './job.ts'
 import { objectTerm } from './object-term.ts'
 import type { MapCall, PhaseCall } from './phase-functions.ts'
 import { readObjects, nextReadCount } from './read-objects.ts'
-import { asTerms, jsonOfTerm, termOfJson } from './rows.ts'
+import { asTerms, termToJson, jsonToTerm } from './rows.ts'
 import { ahead } from '../../kernel/async.ts'
 import { writeJson } from './json-writer.ts'
 import type { JsonValue } from '../../kernel/json.ts'
@@ -31,7 +37,7 @@ const mapReduceJavascriptCalls = 2
 export const javascriptObjectBytesMax = 4_194_304
 
 /** Read batch size before any object size is known. */
-const firstReads = 8
+const initialReadCount = 8
 
 export interface MapPhase {
   readonly number: number
@@ -41,7 +47,7 @@ export interface MapPhase {
 }
 
 /** Builds the worker input that Riak prints when the function fails. */
-export function inputOf({ target, object }: MapArgument): Term {
+export function workerInputTerm({ target, object }: MapArgument): Term {
   if (object === undefined) {
     return tuple(tuple(atom('error'), atom('notfound')), target.bkey, target.keyData)
   }
@@ -49,18 +55,18 @@ export function inputOf({ target, object }: MapArgument): Term {
 }
 
 /** The results of a map phase. */
-export async function* runMap(context: JobContext, map: MapPhase, source: Flow): Flow {
+export async function* runMap(context: JobContext, map: MapPhase, source: RowStream): RowStream {
   const { call } = map.phase
-  const reading = { count: firstReads }
-  const reads = ahead(targetBatches(context, map, source, reading), 2, async (targets) => {
-    const inputs = await readObjects(context.world, targets)
-    reading.count = nextReadCount(reading.count, inputs)
+  const readBatch = { count: initialReadCount }
+  const reads = ahead(targetBatches(context, map, source, readBatch), 2, async (targets) => {
+    const inputs = await readObjects(context.deps, targets)
+    readBatch.count = nextReadCount(readBatch.count, inputs)
     return inputs
   })
   const results =
     call.kind === 'javascript'
       ? javascriptRows(context, map, call, reads)
-      : ownRows(context, map, reads)
+      : nativeRows(context, map, reads)
   for await (const rows of results) {
     if (rows.list.length === 0) continue
     if (map.phase.isKept) await context.keep({ phase: map.number, rows })
@@ -71,16 +77,18 @@ export async function* runMap(context: JobContext, map: MapPhase, source: Flow):
 async function* targetBatches(
   context: JobContext,
   map: MapPhase,
-  source: Flow,
-  reading: { readonly count: number },
+  source: RowStream,
+  readBatch: { readonly count: number },
 ): AsyncGenerator<readonly MapTarget[]> {
   for await (const rows of source) {
-    const targets = asTerms(rows).map((input) => targetOf(input) ?? noTarget(map, input))
+    const targets = asTerms(rows).map(
+      (input) => parseMapTarget(input) ?? throwInvalidTarget(map, input),
+    )
     for (let at = 0; at < targets.length;) {
-      const batch = targets.slice(at, at + reading.count)
+      const batch = targets.slice(at, at + readBatch.count)
       at += batch.length
       yield batch
-      if (context.turns.isOver()) await context.turns.next()
+      if (context.turns.isExpired()) await context.turns.next()
     }
   }
 }
@@ -90,19 +98,19 @@ async function* targetBatches(
  * `keep` that is a separate worker, whose input is the result itself.
  */
 function requireKeys(map: MapPhase, input: MapArgument, rows: readonly Term[]): void {
-  const bad = rows.find((row) => targetOf(row) === undefined)
+  const bad = rows.find((row) => parseMapTarget(row) === undefined)
   if (bad === undefined) return
   const { number, phase } = map
-  throw inputFailed(number, atom('function_clause'), phase.isKept ? bad : inputOf(input))
+  throw inputFailed(number, atom('function_clause'), phase.isKept ? bad : workerInputTerm(input))
 }
 
-function noTarget(map: MapPhase, input: Term): never {
+function throwInvalidTarget(map: MapPhase, input: Term): never {
   throw inputFailed(Math.max(0, map.number - 1), atom('function_clause'), input)
 }
 
 type Reads = AsyncIterable<readonly MapArgument[]>
 
-async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow {
+async function* nativeRows(context: JobContext, map: MapPhase, reads: Reads): RowStream {
   const { turns } = context
   const { call, arg } = map.phase
   for await (const inputs of reads) {
@@ -110,10 +118,10 @@ async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow 
     const terms: Term[] = []
     const values: JsonValue[] = []
     for (const input of inputs) {
-      if (turns.isOver()) await turns.next()
+      if (turns.isExpired()) await turns.next()
       if (call.kind === 'registered') {
-        const results = checked(map, input, () => callRegistered(call.call, input, arg))
-        if (map.feedsMap) requireKeys(map, input, results.map(termOfJson))
+        const results = callChecked(map, input, () => callRegistered(call.call, input, arg))
+        if (map.feedsMap) requireKeys(map, input, results.map(jsonToTerm))
         for (const value of results) values.push(value)
         continue
       }
@@ -122,8 +130,8 @@ async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow 
       }
       const results =
         call.kind === 'link'
-          ? links(call, input)
-          : checked(map, input, () => call.call(input, arg) as readonly Term[])
+          ? followLinks(call, input)
+          : callChecked(map, input, () => call.call(input, arg) as readonly Term[])
       if (map.feedsMap) requireKeys(map, input, results)
       for (const term of results) terms.push(term)
     }
@@ -134,26 +142,26 @@ async function* ownRows(context: JobContext, map: MapPhase, reads: Reads): Flow 
 }
 
 /** Calls a map function, and fails the job if it throws or does not return a list. */
-function checked<T>(map: MapPhase, input: MapArgument, call: () => readonly T[]): readonly T[] {
+function callChecked<T>(map: MapPhase, input: MapArgument, call: () => readonly T[]): readonly T[] {
   let result: unknown
   try {
     result = call()
   } catch (error) {
-    throw inputFailed(map.number, thrownTerm(error), inputOf(input))
+    throw inputFailed(map.number, thrownTerm(error), workerInputTerm(input))
   }
   if (Array.isArray(result)) return result as readonly T[]
-  throw inputRefused(map.number, atom('non_list_result'), inputOf(input))
+  throw inputRejected(map.number, atom('non_list_result'), workerInputTerm(input))
 }
 
 /** Converts a phase argument to JSON. The atom `none` becomes undefined. */
 export function jsonArgument(arg: Term): JsonValue | undefined {
-  return isAtomOf(arg, 'none') ? undefined : jsonOfTerm(arg)
+  return isAtomNamed(arg, 'none') ? undefined : termToJson(arg)
 }
 
 function callRegistered(call: MapFunction, input: MapArgument, arg: Term): readonly JsonValue[] {
   const { at, keyData } = input.target
   const location = { type: utf8(at.type), bucket: utf8(at.bucket), key: utf8(at.key) }
-  const data = isAtomOf(keyData, 'undefined') ? undefined : jsonOfTerm(keyData)
+  const data = isAtomNamed(keyData, 'undefined') ? undefined : termToJson(keyData)
   return call({ ...location, values: input.object?.values, keyData: data }, jsonArgument(arg))
 }
 
@@ -164,12 +172,15 @@ export function thrownTerm(error: unknown): Term {
   return tuple(atom('error'), Buffer.from(message))
 }
 
-function links(call: Extract<MapCall, { readonly kind: 'link' }>, { object }: MapArgument): Term[] {
-  const fits = (wanted: Uint8Array | undefined, given: Uint8Array): boolean =>
-    wanted === undefined || equalBytes(wanted, given)
+function followLinks(
+  call: Extract<MapCall, { readonly kind: 'link' }>,
+  { object }: MapArgument,
+): Term[] {
+  const matches = (wanted: Uint8Array | undefined, actual: Uint8Array): boolean =>
+    wanted === undefined || equalBytes(wanted, actual)
   return (object?.values ?? [])
     .flatMap((value) => value.links ?? [])
-    .filter(({ bucket, tag }) => fits(call.bucket, bucket) && fits(call.tag, tag))
+    .filter(({ bucket, tag }) => matches(call.bucket, bucket) && matches(call.tag, tag))
     .map(({ bucket, key, tag }) => [bucket, key, tag])
 }
 
@@ -184,20 +195,20 @@ async function* javascriptRows(
   map: MapPhase,
   call: Extract<MapCall, { readonly kind: 'javascript' }>,
   reads: Reads,
-): Flow {
-  let what: JavascriptFunction | undefined
+): RowStream {
+  let fn: JavascriptFunction | undefined
   const batches = callBatches(context, map, reads)
   const called = ahead(batches, mapReduceJavascriptCalls, async (batch) => {
     const bkey = batch.inputs[0]?.target.bkey ?? undefinedTerm
-    what ??= await codeOf(context, call.code, () => workerNotStarted(map.number, bkey))
-    return { inputs: batch.inputs, lists: await callBatch(context, map, what, batch) }
+    fn ??= await loadJavascript(context, call.code, () => workerNotStarted(map.number, bkey))
+    return { inputs: batch.inputs, lists: await callBatch(context, map, fn, batch) }
   })
   for await (const { inputs, lists } of called) {
     await context.turns.next()
     const texts: string[] = []
     for (const [at, list] of lists.entries()) {
-      if (context.turns.isOver()) await context.turns.next()
-      const rows = await jsonElements(list, context.turns)
+      if (context.turns.isExpired()) await context.turns.next()
+      const rows = await splitJsonArray(list, context.turns)
       const input = inputs[at]
       if (map.feedsMap && input !== undefined) {
         requireKeys(map, input, asTerms({ kind: 'texts', list: rows }))
@@ -220,7 +231,7 @@ async function* callBatches(
     let argumentLists: string[] = []
     let chars = 0
     for (const input of read) {
-      if (context.turns.isOver()) await context.turns.next()
+      if (context.turns.isExpired()) await context.turns.next()
       const list = `[${valueText(map, input)},${writeJson(input.target.keyData)},${arg}]`
       inputs.push(input)
       argumentLists.push(list)
@@ -243,34 +254,34 @@ function valueText(map: MapPhase, input: MapArgument): string {
   if (object === undefined) return noValue
   const bytes = object.values.reduce((sum, value) => sum + value.value.length, 0)
   if (bytes > javascriptObjectBytesMax) {
-    throw inputRefused(map.number, tuple(atom('too_large'), bytes), inputOf(input))
+    throw inputRejected(map.number, tuple(atom('too_large'), bytes), workerInputTerm(input))
   }
   const json = objectJson(target.at, object)
   if (json !== undefined) return json
-  throw inputRefused(map.number, atom('bad_utf8_character_code'), inputOf(input))
+  throw inputRejected(map.number, atom('bad_utf8_character_code'), workerInputTerm(input))
 }
 
 /** @returns a JSON list for each input. */
 async function callBatch(
   context: JobContext,
   map: MapPhase,
-  what: JavascriptFunction,
+  fn: JavascriptFunction,
   batch: CallBatch,
 ): Promise<readonly string[]> {
   const found = batch.argumentLists.filter((_list, at) => batch.inputs[at]?.object !== undefined)
-  const results = found.length === 0 ? [] : await callJavascript(context, what, found)
-  const answers = results.values()
+  const results = found.length === 0 ? [] : await callJavascript(context, fn, found)
+  const iterator = results.values()
   return batch.inputs.map((input) => {
     if (input.object === undefined) return `[${notFoundText(input.target)}]`
-    const answer = answers.next().value
-    if (answer?.kind === 'list') return answer.json
-    const error = answer === undefined ? atom('no_vms') : errorTerm(answer)
-    throw inputRefused(map.number, error, inputOf(input))
+    const result = iterator.next().value
+    if (result?.kind === 'list') return result.json
+    const error = result === undefined ? atom('no_vms') : errorTerm(result)
+    throw inputRejected(map.number, error, workerInputTerm(input))
   })
 }
 
 function notFoundText({ at, keyData }: MapTarget): string {
-  const data = isAtomOf(keyData, 'undefined') ? 'undefined' : jsonOfTerm(keyData)
+  const data = isAtomNamed(keyData, 'undefined') ? 'undefined' : termToJson(keyData)
   const isTyped = utf8(at.type) !== 'default'
   const members = {
     ...(isTyped ? { bucket_type: utf8(at.type) } : {}),

@@ -13,20 +13,20 @@
 import type { Clock, Timer } from '../../kernel/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 import {
-  type Flow,
+  type RowStream,
   type JobContext,
   type JobResults,
-  type JobWorld,
-  HeldBytes,
-  type HeldTotal,
+  type JobDeps,
+  MemoryBudget,
+  type BufferedTotal,
   TurnQueue,
-  Turns,
+  TimeSlicer,
 } from './flow.ts'
-import { inputsOf } from './inputs.ts'
+import { streamInputs } from './inputs.ts'
 import { JobFailedError } from './job-errors.ts'
 import type { Job } from './job.ts'
 import { runMap } from './map-phase.ts'
-import { callsOf, wantsPrereduce, type PhaseCall } from './phase-functions.ts'
+import { resolvePhases, wantsPrereduce, type PhaseCall } from './phase-functions.ts'
 import { runPrereduce, runReduce } from './reduce-phase.ts'
 
 /** Maximum concurrent jobs per node. Further jobs fail with `overload`. */
@@ -40,38 +40,38 @@ export interface JobStats {
 
 export interface MapReduce {
   /** Returns a time slicer for parsing a job before it starts. */
-  turns(): Turns
+  turns(): TimeSlicer
   /** @throws JobFailedError `refused`, `overload`; ErlangError */
   start(job: Job): JobRun
   /** Aborts all jobs. */
   stop(): void
 }
 
-interface SharedByJobs {
-  readonly world: JobWorld
+interface SharedJobState {
+  readonly deps: JobDeps
   readonly clock: Clock
   readonly queue: TurnQueue
-  readonly total: HeldTotal
+  readonly total: BufferedTotal
 }
 
-export function createMapReduce(world: JobWorld, clock: Clock, stats: JobStats): MapReduce {
-  const shared: SharedByJobs = { world, clock, queue: new TurnQueue(clock), total: { bytes: 0 } }
+export function createMapReduce(deps: JobDeps, clock: Clock, stats: JobStats): MapReduce {
+  const shared: SharedJobState = { deps, clock, queue: new TurnQueue(clock), total: { bytes: 0 } }
   const running = new Set<JobRun>()
   let isStopped = false
-  const admitted = (job: Job): readonly PhaseCall[] => {
+  const admit = (job: Job): readonly PhaseCall[] => {
     try {
       const isFull = isStopped || running.size >= mapReduceJobsMax
       if (isFull) throw new JobFailedError({ kind: 'overload' })
-      return callsOf(world, job.phases)
+      return resolvePhases(deps, job.phases)
     } catch (error) {
       stats.add('pipeline_create_error')
       throw error
     }
   }
   return {
-    turns: () => new Turns(shared.queue),
+    turns: () => new TimeSlicer(shared.queue),
     start: (job) => {
-      const run = new JobRun(shared, job, admitted(job), (ended) => {
+      const run = new JobRun(shared, job, admit(job), (ended) => {
         if (running.delete(ended)) stats.active.pipeline--
       })
       running.add(run)
@@ -87,27 +87,27 @@ export function createMapReduce(world: JobWorld, clock: Clock, stats: JobStats):
 }
 
 /** Results waiting for the client, with callbacks for the phase that is blocked on them. */
-interface Offer {
+interface PendingResults {
   readonly results: JobResults
   readonly resume: () => void
-  readonly stop: (why: Error) => void
+  readonly stop: (reason: Error) => void
 }
 
 /** A running job. The caller must consume all its results or abort it. */
 export class JobRun {
   /** Lets the caller serialise large results within the job's time slices. */
-  readonly turns: Turns
-  readonly held: HeldBytes
+  readonly turns: TimeSlicer
+  readonly memory: MemoryBudget
   /** The number of phases with `keep`. */
   readonly keeps: number
   /** Without phases the inputs are the results. */
   readonly hasPhases: boolean
   readonly #context: JobContext
-  readonly #flow: Flow
+  readonly #flow: RowStream
   readonly #onEnd: (run: JobRun) => void
   readonly #timer: Timer
   /** The client is consuming the first entry. There are more if a phase reads ahead. */
-  readonly #offers: Offer[] = []
+  readonly #pending: PendingResults[] = []
   #hasBegun = false
   /** undefined while the job runs. */
   #end: { readonly error: Error | undefined } | undefined
@@ -115,21 +115,21 @@ export class JobRun {
   #wake: (() => void) | undefined
 
   constructor(
-    { world, clock, queue, total }: SharedByJobs,
+    { deps, clock, queue, total }: SharedJobState,
     job: Job,
     calls: readonly PhaseCall[],
     onEnd: (run: JobRun) => void,
   ) {
-    this.turns = new Turns(queue)
-    this.held = new HeldBytes(total)
+    this.turns = new TimeSlicer(queue)
+    this.memory = new MemoryBudget(total)
     this.keeps = calls.filter(({ isKept }) => isKept).length
     this.hasPhases = calls.length > 0
     this.#onEnd = onEnd
     const endsAtMs = clock.monotonicMs() + job.timeoutMs
-    const { turns, held } = this
-    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - clock.monotonicMs()))
-    this.#context = { world, turns, held, leftMs, keep: (results) => this.#keep(results) }
-    this.#flow = flowOf(this.#context, job, calls)
+    const { turns, memory } = this
+    const remainingMs = (): number => Math.max(1, Math.ceil(endsAtMs - clock.monotonicMs()))
+    this.#context = { deps, turns, memory, remainingMs, keep: (results) => this.#keep(results) }
+    this.#flow = buildPipeline(this.#context, job, calls)
     this.#timer = clock.after(job.timeoutMs, () => {
       this.#finish(new JobFailedError({ kind: 'timeout' }))
     })
@@ -137,15 +137,15 @@ export class JobRun {
 
   /** The next results, `undefined` at the end. @throws JobFailedError, ErlangError; the job is then over, as after `abort`. */
   async next(): Promise<JobResults | undefined> {
-    this.#offers.shift()?.resume()
+    this.#pending.shift()?.resume()
     if (!this.#hasBegun) void this.#run()
-    if (this.#end === undefined && this.#offers.length === 0) {
+    if (this.#end === undefined && this.#pending.length === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve
       })
     }
     if (this.#end?.error !== undefined) throw this.#end.error
-    return this.#end === undefined ? this.#offers[0]?.results : undefined
+    return this.#end === undefined ? this.#pending[0]?.results : undefined
   }
 
   /** Idempotent. */
@@ -155,9 +155,9 @@ export class JobRun {
 
   #keep(results: JobResults): Promise<void> {
     return new Promise((resume, stop) => {
-      this.#offers.push({ results, resume, stop })
+      this.#pending.push({ results, resume, stop })
       if (this.#end === undefined) this.#wake?.()
-      else stop(over())
+      else stop(jobEndedError())
     })
   }
 
@@ -176,16 +176,16 @@ export class JobRun {
     if (this.#end !== undefined) return
     this.#end = { error }
     this.#timer.cancel()
-    this.held.giveAll()
-    this.#context.world.javascript?.endJob(this.#context)
+    this.memory.releaseAll()
+    this.#context.deps.javascript?.endJob(this.#context)
     // A phase that is blocked on something else stops when it resumes.
-    for (const { stop } of this.#offers) stop(over())
+    for (const { stop } of this.#pending) stop(jobEndedError())
     this.#wake?.()
     this.#onEnd(this)
   }
 }
 
-function over(): Error {
+function jobEndedError(): Error {
   return new Error('the job is over')
 }
 
@@ -196,8 +196,8 @@ function jobError(error: unknown): Error {
   return error instanceof Error ? error : new Error(String(error))
 }
 
-function flowOf(context: JobContext, job: Job, calls: readonly PhaseCall[]): Flow {
-  let flow = inputsOf(context, job.inputs)
+function buildPipeline(context: JobContext, job: Job, calls: readonly PhaseCall[]): RowStream {
+  let flow = streamInputs(context, job.inputs)
   for (const [number, phase] of calls.entries()) {
     const next = calls[number + 1]
     const feedsMap = next?.kind === 'map'
@@ -212,7 +212,7 @@ function flowOf(context: JobContext, job: Job, calls: readonly PhaseCall[]): Flo
   return calls.length === 0 ? inputsAsResults(context, flow) : flow
 }
 
-async function* inputsAsResults(context: JobContext, flow: Flow): Flow {
+async function* inputsAsResults(context: JobContext, flow: RowStream): RowStream {
   for await (const rows of flow) {
     await context.keep({ phase: 0, rows })
     yield rows

@@ -15,9 +15,9 @@ import { parseIntTerm } from '../objects/index-entries.ts'
 import type { ObjectValue, RiakObject } from '../objects/riak-object.ts'
 import { bucketTerm, undefinedTerm, type InputKey } from './job.ts'
 
-const slotsOfDict = 16
+const dictSlotCount = 16
 /** `erlang:phash(Name, 16)` of every name that Riak uses. */
-const slotOf = {
+const slotByName = {
   Links: 3,
   'content-encoding': 4,
   dot: 5,
@@ -31,7 +31,7 @@ const slotOf = {
   charset: 16,
 } as const
 
-type Name = keyof typeof slotOf
+type Name = keyof typeof slotByName
 
 /** Builds `[Name | Value]`, which is a proper list if the value is itself a list. */
 function entry(name: Term, value: Term): Term {
@@ -39,10 +39,10 @@ function entry(name: Term, value: Term): Term {
 }
 
 function dict(entries: readonly (readonly [name: Name, key: Term, value: Term])[]): Term {
-  const slots: Term[][] = Array.from({ length: slotsOfDict }, () => [])
-  for (const [name, key, value] of entries) slots[slotOf[name] - 1]?.push(entry(key, value))
+  const slots: Term[][] = Array.from({ length: dictSlotCount }, () => [])
+  for (const [name, key, value] of entries) slots[slotByName[name] - 1]?.push(entry(key, value))
   const empty: Term = { tuple: slots.map(() => []) }
-  const sizes = [entries.length, slotsOfDict, slotsOfDict, 8, 80, 48]
+  const sizes = [entries.length, dictSlotCount, dictSlotCount, 8, 80, 48]
   return { tuple: [atom('dict'), ...sizes, empty, tuple({ tuple: slots })] }
 }
 
@@ -54,10 +54,11 @@ function indexTerm({ field, value }: { field: string; value: Uint8Array }): Term
 
 function metadataTerm(value: ObjectValue): Term {
   const entries: [Name, Term, Term][] = []
-  const add = (name: Name, of: Term | undefined): void => {
-    if (of !== undefined) entries.push([name, Buffer.from(name), of])
+  const add = (name: Name, field: Term | undefined): void => {
+    if (field !== undefined) entries.push([name, Buffer.from(name), field])
   }
-  const text = (of: string | undefined): Term | undefined => (of === undefined ? of : chars(of))
+  const text = (field: string | undefined): Term | undefined =>
+    field === undefined ? field : chars(field)
   const { isTombstone, dot, links = [], userMeta = [], indexes = [] } = value
   if (!isTombstone) {
     add('Links', links.map(linkTerm))

@@ -17,14 +17,14 @@ import {
   isInteger,
   isList,
   tuple,
-  pairOf,
+  pairElements,
   type Term,
-  isAtomOf,
+  isAtomNamed,
 } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ErlangError, invalidJob, JobFailedError } from './job-errors.ts'
 import {
-  bucketOf,
+  parseBucketTerm,
   type JobBucket,
   type JobInputs,
   type Phase,
@@ -33,9 +33,9 @@ import {
   type Job,
 } from './job.ts'
 import { jsonIolist } from './json-writer.ts'
-import { memberOf, structOf, binaryText, struct } from './props.ts'
+import { getMember, structMembers, binaryText, struct } from './proplists.ts'
 import { readJson } from './json-reader.ts'
-import type { Turns } from './flow.ts'
+import type { TimeSlicer } from './flow.ts'
 import inputFormats from './input-formats.json' with { type: 'json' }
 
 /** Riak's default for a job. */
@@ -45,13 +45,13 @@ const mapReduceTimeoutMsDefault = 60_000
 const mapReduceJobBytesMax = 16_777_216
 
 /** @throws JobFailedError, ErlangError */
-export async function parseJsonJob(bytes: Uint8Array, turns: Turns): Promise<Job> {
+export async function parseJsonJob(bytes: Uint8Array, turns: TimeSlicer): Promise<Job> {
   if (bytes.length > mapReduceJobBytesMax) throw new JobFailedError({ kind: 'too-large' })
-  const props = structOf(await readInTurns(bytes, turns))
+  const props = structMembers(await parseBody(bytes, turns))
   if (props === undefined) throw new JobFailedError({ kind: 'not-json' })
-  const timeoutMs = timeoutOf(memberOf(props, 'timeout'))
-  const inputs = memberOf(props, 'inputs')
-  const query = memberOf(props, 'query')
+  const timeoutMs = parseJobTimeout(getMember(props, 'timeout'))
+  const inputs = getMember(props, 'inputs')
+  const query = getMember(props, 'query')
   if (inputs === undefined || query === undefined) {
     throw new JobFailedError({ kind: 'missing-field' })
   }
@@ -59,30 +59,30 @@ export async function parseJsonJob(bytes: Uint8Array, turns: Turns): Promise<Job
   return { inputs: checked, phases: parseQuery(query), timeoutMs }
 }
 
-async function readInTurns(bytes: Uint8Array, turns: Turns): Promise<Term> {
-  const read = await turns.run(readJson(bytes))
-  if (read.kind === 'term') return read.term
-  if (read.kind === 'invalid') throw new JobFailedError({ ...read, kind: 'invalid-json' })
-  throw new JobFailedError({ kind: read.kind === 'bad-utf8' ? 'not-json' : 'too-large' })
+async function parseBody(bytes: Uint8Array, turns: TimeSlicer): Promise<Term> {
+  const parsed = await turns.run(readJson(bytes))
+  if (parsed.kind === 'term') return parsed.term
+  if (parsed.kind === 'invalid') throw new JobFailedError({ ...parsed, kind: 'invalid-json' })
+  throw new JobFailedError({ kind: parsed.kind === 'bad-utf8' ? 'not-json' : 'too-large' })
 }
 
-async function checkInputs(inputs: Term, turns: Turns): Promise<JobInputs> {
+async function checkInputs(inputs: Term, turns: TimeSlicer): Promise<JobInputs> {
   const other = otherInputs(inputs)
   if (other !== undefined) return other
-  const given = isList(inputs) ? inputs : []
-  if (given.length === 0) throw invalidJob('inputs', chars('No inputs were given.\n'))
+  const entries = isList(inputs) ? inputs : []
+  if (entries.length === 0) throw invalidJob('inputs', chars('No inputs were given.\n'))
   const list: Term[] = []
-  await turns.each(given, (input) => list.push(keyInput(input)))
+  await turns.each(entries, (input) => list.push(keyInput(input)))
   return { kind: 'keys', list }
 }
 
 /** Builds an error message like Riak's parser, from strings and JSON-encoded terms. */
-const saying = (...parts: readonly (string | Term)[]): Term =>
+const errorIolist = (...parts: readonly (string | Term)[]): Term =>
   parts.map((part) => (typeof part === 'string' ? chars(part) : jsonIolist(part)))
 
 function invalidInput(term: Term): JobFailedError {
   const head = ['Unrecognized format of "inputs" field:', '   ']
-  return invalidJob('inputs', saying(...head, term, '\n\n', ...inputFormats))
+  return invalidJob('inputs', errorIolist(...head, term, '\n\n', ...inputFormats))
 }
 
 /** Checks one input of a list. @throws JobFailedError */
@@ -104,40 +104,40 @@ export function otherInputs(term: Term): JobInputs | undefined {
     return { kind: 'bucket', of: { type: defaultType, bucket: term } }
   }
   if (isList(term)) {
-    const of = bucketOf({ tuple: term })
+    const of = parseBucketTerm({ tuple: term })
     return of === undefined ? undefined : { kind: 'bucket', of }
   }
-  const props = structOf(term)
+  const props = structMembers(term)
   if (props === undefined) throw invalidInput(term)
   return structInputs(props, term)
 }
 
-function structInputs(props: readonly Term[], whole: Term): JobInputs {
-  const of = (name: string): Term | undefined => memberOf(props, name)
-  const module = of('module')
-  const name = of('function')
-  const arg = of('arg')
+function structInputs(props: readonly Term[], term: Term): JobInputs {
+  const member = (name: string): Term | undefined => getMember(props, name)
+  const module = member('module')
+  const name = member('function')
+  const arg = member('arg')
   if (module !== undefined && name !== undefined && arg !== undefined) {
     return { kind: 'function', module: nameText(module), function: nameText(name), arg }
   }
-  const bucket = of('bucket')
-  const index = of('index')
-  const query = of('query')
+  const bucket = member('bucket')
+  const index = member('index')
+  const query = member('query')
   if ((bucket !== undefined || index !== undefined) && query !== undefined) {
     return { kind: 'search' }
   }
   if (bucket !== undefined && index !== undefined) {
-    const key = of('key')
-    const start = of('start')
-    const end = of('end')
+    const key = member('key')
+    const start = member('start')
+    const end = member('end')
     const isRange = start !== undefined && end !== undefined
     const terms = key !== undefined ? [key] : isRange ? [start, end] : undefined
     if (terms !== undefined) return indexInputs(jsonBucket(bucket), index, terms)
   }
-  const filters = of('key_filters')
-  if (bucket === undefined || filters === undefined) throw invalidInput(whole)
+  const filters = member('key_filters')
+  if (bucket === undefined || filters === undefined) throw invalidInput(term)
   if (!isList(filters)) throw new ErlangError(atom('badarg'))
-  if (filters.length === 0) throw invalidInput(whole)
+  if (filters.length === 0) throw invalidInput(term)
   return { kind: 'filtered', of: jsonBucket(bucket), filters }
 }
 
@@ -149,7 +149,7 @@ function nameText(term: Term): string {
 
 /** `"bucket"`, or `["type","bucket"]`. @throws ErlangError */
 function jsonBucket(term: Term): JobBucket {
-  const found = bucketOf(isList(term) ? { tuple: term } : term)
+  const found = parseBucketTerm(isList(term) ? { tuple: term } : term)
   if (found !== undefined) return found
   throw new ErlangError(atom('function_clause'))
 }
@@ -157,87 +157,88 @@ function jsonBucket(term: Term): JobBucket {
 /** @throws JobFailedError */
 export function parseQuery(query: Term): readonly Phase[] {
   if (!isList(query)) {
-    throw refuseQuery('The value of the "query" field was not a list:\n   ', query, '\n')
+    throw invalidQuery('The value of the "query" field was not a list:\n   ', query, '\n')
   }
   if (query.length > limits.mapReducePhasesMax) {
-    throw refuseQuery(`More than ${limits.mapReducePhasesMax} phases.\n`)
+    throw invalidQuery(`More than ${limits.mapReducePhasesMax} phases.\n`)
   }
-  return query.map((phase, at) => parsePhase(phase, at === query.length - 1))
+  return query.map((phase, index) => parsePhase(phase, index === query.length - 1))
 }
 
-const refuseQuery = (...parts: readonly (string | Term)[]): JobFailedError =>
-  invalidJob('query', saying(...parts))
+const invalidQuery = (...parts: readonly (string | Term)[]): JobFailedError =>
+  invalidJob('query', errorIolist(...parts))
 
 function parsePhase(phase: Term, isLast: boolean): Phase {
-  const [member, ...others] = structOf(phase) ?? []
-  const [name, value] = pairOf(member)
-  const spec = structOf(value)
+  const [member, ...others] = structMembers(phase) ?? []
+  const [name, value] = pairElements(member)
+  const spec = structMembers(value)
   const kind = binaryText(name)
   const isKnown = kind === 'map' || kind === 'reduce' || kind === 'link'
   if (!isKnown || spec === undefined || others.length > 0) {
-    throw refuseQuery(
+    throw invalidQuery(
       'Unrecognized format of query phase:\n   ',
       phase,
       '\n\nValid formats are:\n   {"map":{...spec...}}\n   {"reduce":{...spec...}}\n   {"link:{...spec}}\n',
     )
   }
-  const keep = memberOf(spec, 'keep')
-  const isKept = keep === undefined ? isLast : isAtomOf(keep, 'true')
-  if (keep !== undefined && !isKept && !isAtomOf(keep, 'false')) {
-    throw refuseQuery('The "keep" field was not a boolean value in:\n   ', phase, '\n')
+  const keep = getMember(spec, 'keep')
+  const isKept = keep === undefined ? isLast : isAtomNamed(keep, 'true')
+  if (keep !== undefined && !isKept && !isAtomNamed(keep, 'false')) {
+    throw invalidQuery('The "keep" field was not a boolean value in:\n   ', phase, '\n')
   }
   if (kind === 'link') return linkPhase(spec, isKept)
-  const arg = memberOf(spec, 'arg') ?? atom('none')
+  const arg = getMember(spec, 'arg') ?? atom('none')
   return { kind, function: phaseFunction(spec), arg, isKept }
 }
 
 function linkPhase(spec: readonly Term[], isKept: boolean): Phase {
-  const anything = Buffer.from('_')
-  const bucket = memberOf(spec, 'bucket') ?? anything
-  const tag = memberOf(spec, 'tag') ?? anything
+  const wildcard = Buffer.from('_')
+  const bucket = getMember(spec, 'bucket') ?? wildcard
+  const tag = getMember(spec, 'tag') ?? wildcard
   if (!(bucket instanceof Uint8Array) || !(tag instanceof Uint8Array)) {
-    throw refuseQuery(
+    throw invalidQuery(
       'Invalid link step specification:\n   ',
       struct(spec),
       '\n\n "bucket" and "tag" fields must have string values.\n',
     )
   }
-  const given = (of: Uint8Array): Uint8Array | undefined => (anything.equals(of) ? undefined : of)
-  return { kind: 'link', bucket: given(bucket), tag: given(tag), isKept }
+  const unlessWildcard = (name: Uint8Array): Uint8Array | undefined =>
+    wildcard.equals(name) ? undefined : name
+  return { kind: 'link', bucket: unlessWildcard(bucket), tag: unlessWildcard(tag), isKept }
 }
 
 function phaseFunction(spec: readonly Term[]): PhaseFunction {
-  const language = memberOf(spec, 'language')
+  const language = getMember(spec, 'language')
   const name = binaryText(language)
   if (name === 'javascript') return javascriptFunction(spec)
   if (name === 'erlang') return erlangFunction(spec)
   const shown = ['   ', struct(spec), '\n'] as const
   throw language === undefined
-    ? refuseQuery('No "language" was specified for the phase:\n', ...shown)
-    : refuseQuery('Unknown language ', language, ' in phase:\n', ...shown)
+    ? invalidQuery('No "language" was specified for the phase:\n', ...shown)
+    : invalidQuery('Unknown language ', language, ' in phase:\n', ...shown)
 }
 
-const functionsMayBe = '\n\nFunctions may be specified by:\n'
+const functionFormatsHeading = '\n\nFunctions may be specified by:\n'
 
 function javascriptFunction(spec: readonly Term[]): PhaseFunction {
-  const source = memberOf(spec, 'source')
+  const source = getMember(spec, 'source')
   if (source !== undefined) return { kind: 'jsanon', of: source }
-  const name = memberOf(spec, 'name')
+  const name = getMember(spec, 'name')
   if (name !== undefined) return { kind: 'jsfun', name }
-  const bucket = memberOf(spec, 'bucket')
-  const key = memberOf(spec, 'key')
+  const bucket = getMember(spec, 'bucket')
+  const key = getMember(spec, 'key')
   const shown = struct(spec)
   if (bucket === undefined) {
-    throw refuseQuery(
+    throw invalidQuery(
       'No function specified in Javascript phase:\n   ',
       shown,
-      `${functionsMayBe}   - a "source" field, with source for a Javascript function\n` +
+      `${functionFormatsHeading}   - a "source" field, with source for a Javascript function\n` +
         '   - a "name" field, naming a predefined Javascript function\n' +
         '   - "bucket" and "key" fields, specifying a Riak object containing Javascript function source\n',
     )
   }
   if (key === undefined) {
-    throw refuseQuery(
+    throw invalidQuery(
       'Javascript phase was missing a "key" field to match the "bucket" field, pointing to the function to evaluate in:   ',
       shown,
       '\n',
@@ -247,12 +248,12 @@ function javascriptFunction(spec: readonly Term[]): PhaseFunction {
 }
 
 function erlangFunction(spec: readonly Term[]): PhaseFunction {
-  const of = (name: string): Term | undefined => memberOf(spec, name)
-  const source = of('source')
-  const bucket = of('bucket')
-  const key = of('key')
-  const module = of('module')
-  const name = of('function')
+  const member = (name: string): Term | undefined => getMember(spec, name)
+  const source = member('source')
+  const bucket = member('bucket')
+  const key = member('key')
+  const module = member('module')
+  const name = member('function')
   const hasStored = bucket !== undefined || key !== undefined
   const hasNames = module !== undefined || name !== undefined
   const isText = source instanceof Uint8Array || isList(source)
@@ -263,10 +264,10 @@ function erlangFunction(spec: readonly Term[]): PhaseFunction {
   }
   const isNamed = module instanceof Uint8Array && name instanceof Uint8Array
   if (source === undefined && !hasStored && isNamed) return namedFunction(module, name, spec)
-  throw refuseQuery(
+  throw invalidQuery(
     'No function specified in Erlang phase:\n   ',
     struct(spec),
-    `${functionsMayBe}   - a "source" field, with source for an Erlang function\n` +
+    `${functionFormatsHeading}   - a "source" field, with source for an Erlang function\n` +
       '   - "module" and "function" fields, specifying an Erlang module and function\n' +
       '   - "bucket" and "key" fields, specifying a Riak object containing Erlang function source\n',
   )
@@ -276,18 +277,18 @@ function erlangFunction(spec: readonly Term[]): PhaseFunction {
 const atomCharsMax = 255
 
 function namedFunction(module: Uint8Array, name: Uint8Array, spec: readonly Term[]): PhaseFunction {
-  for (const [what, bytes] of Object.entries({ module, function: name })) {
+  for (const [field, bytes] of Object.entries({ module, function: name })) {
     if (bytes.length <= atomCharsMax) continue
-    const sentence = `Could not convert "${what}" field value to an atom in:   `
-    throw refuseQuery(sentence, struct(spec), '\n')
+    const message = `Could not convert "${field}" field value to an atom in:   `
+    throw invalidQuery(message, struct(spec), '\n')
   }
   return { kind: 'modfun', module: latin1(module), function: latin1(name) }
 }
 
 /** Uses the default timeout unless the term is a positive number. */
-export function timeoutOf(term: Term | undefined): number {
-  const whole = isInteger(term) ? Number(term) : NaN
-  const ms = isFloat(term) ? Math.ceil(term.float) : whole
+export function parseJobTimeout(term: Term | undefined): number {
+  const integerMs = isInteger(term) ? Number(term) : NaN
+  const ms = isFloat(term) ? Math.ceil(term.float) : integerMs
   const isUsable = Number.isFinite(ms) && ms > 0
   return isUsable ? Math.min(ms, 2 ** 31 - 1) : mapReduceTimeoutMsDefault
 }

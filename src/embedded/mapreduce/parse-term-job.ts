@@ -14,18 +14,18 @@ import {
   chars,
   decodeTerm,
   isAtom,
-  isAtomOf,
+  isAtomNamed,
   isList,
   isTuple,
   tuple,
-  pairOf,
+  pairElements,
   tupleElements,
   type Term,
 } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
 import {
   indexInputs,
-  bucketOf,
+  parseBucketTerm,
   isNull,
   undefinedTerm,
   type Job,
@@ -34,25 +34,25 @@ import {
   type PhaseFunction,
 } from './job.ts'
 import { invalidJob, JobFailedError } from './job-errors.ts'
-import { timeoutOf } from './parse-json-job.ts'
-import { optionOf } from './props.ts'
+import { parseJobTimeout } from './parse-json-job.ts'
+import { getOption } from './proplists.ts'
 
 /** Maximum size of an Erlang term job, which is parsed without yielding. */
 const mapReduceTermJobBytesMax = 1_048_576
 
-function refuse(reason: Term): JobFailedError {
+function invalidTermJob(reason: Term): JobFailedError {
   return new JobFailedError({ kind: 'invalid-term', reason })
 }
 
 /** @throws JobFailedError */
 export function parseTermJob(bytes: Uint8Array): Job {
   if (bytes.length > mapReduceTermJobBytesMax) {
-    throw refuse(tuple(atom('too_large'), bytes.length))
+    throw invalidTermJob(tuple(atom('too_large'), bytes.length))
   }
   const props = readProps(bytes)
-  const inputs = parseInputs(optionOf(props, 'inputs') ?? undefinedTerm)
-  const phases = parsePhases(optionOf(props, 'query') ?? undefinedTerm)
-  return { inputs, phases, timeoutMs: timeoutOf(optionOf(props, 'timeout')) }
+  const inputs = parseInputs(getOption(props, 'inputs') ?? undefinedTerm)
+  const phases = parsePhases(getOption(props, 'query') ?? undefinedTerm)
+  return { inputs, phases, timeoutMs: parseJobTimeout(getOption(props, 'timeout')) }
 }
 
 function readProps(bytes: Uint8Array): readonly Term[] {
@@ -60,46 +60,46 @@ function readProps(bytes: Uint8Array): readonly Term[] {
   try {
     term = decodeTerm(bytes)
   } catch (error) {
-    if (error instanceof TermError) throw refuse(atom('badarg'))
+    if (error instanceof TermError) throw invalidTermJob(atom('badarg'))
     throw error
   }
-  if (!isList(term)) throw refuse(atom('function_clause'))
+  if (!isList(term)) throw invalidTermJob(atom('function_clause'))
   return term
 }
 
 function parseInputs(term: Term): JobInputs {
-  const bucket = bucketOf(term)
+  const bucket = parseBucketTerm(term)
   if (bucket !== undefined) return { kind: 'bucket', of: bucket }
   if (isList(term)) return keyInputs(term)
-  return (isTuple(term) ? tupleInputs(term.tuple) : undefined) ?? refuseInputs(term)
+  return (isTuple(term) ? tupleInputs(term.tuple) : undefined) ?? throwInvalidInputs(term)
 }
 
-function refuseInputs(term: Term): never {
-  const sentence =
+function throwInvalidInputs(term: Term): never {
+  const message =
     'Inputs must be a binary bucket, a tuple of bucket and key-filters, a list of target tuples, or a search, index, or modfun tuple:'
-  throw invalidJob('inputs', tuple(chars(sentence), term))
+  throw invalidJob('inputs', tuple(chars(message), term))
 }
 
 function keyInputs(list: readonly Term[]): JobInputs {
-  const at = list.findIndex((input) => !isTarget(input))
-  if (at === -1) return { kind: 'keys', list }
-  const sentence = chars('Inputs target tuples must be {B,K} or {{B,K},KeyData}:')
-  throw invalidJob('inputs', tuple(sentence, list.slice(at)))
+  const index = list.findIndex((input) => !isTarget(input))
+  if (index === -1) return { kind: 'keys', list }
+  const message = chars('Inputs target tuples must be {B,K} or {{B,K},KeyData}:')
+  throw invalidJob('inputs', tuple(message, list.slice(index)))
 }
 
 /** `{B,K}`, `{{B,K},KeyData}` or `{{{T,B},K},KeyData}`. */
 function isTarget(input: Term): boolean {
-  const [first, second] = pairOf(input)
+  const [first, second] = pairElements(input)
   if (first instanceof Uint8Array) return second instanceof Uint8Array
-  const [bucket, key] = pairOf(first)
-  return bucketOf(bucket) !== undefined && key instanceof Uint8Array
+  const [bucket, key] = pairElements(first)
+  return parseBucketTerm(bucket) !== undefined && key instanceof Uint8Array
 }
 
 function tupleInputs(elements: readonly Term[]): JobInputs | undefined {
   const [tag, second, third, ...rest] = elements
   if (tag === undefined || second === undefined) return undefined
   if (!isAtom(tag)) {
-    const of = bucketOf(tag)
+    const of = parseBucketTerm(tag)
     const isFiltered = of !== undefined && elements.length === 2 && isList(second)
     return isFiltered ? { kind: 'filtered', of, filters: second } : undefined
   }
@@ -112,7 +112,7 @@ function tupleInputs(elements: readonly Term[]): JobInputs | undefined {
   if (tag.atom === 'modfun' && isNamed) {
     return { kind: 'function', module: second.atom, function: third.atom, arg: last }
   }
-  const of = bucketOf(second)
+  const of = parseBucketTerm(second)
   if (tag.atom !== 'index' || of === undefined || rest.length < 1 || rest.length > 2) {
     return undefined
   }
@@ -128,21 +128,22 @@ function parsePhases(term: Term): readonly Phase[] {
 
 /** Riak crashes on an invalid phase while it builds the pipe. */
 function badPhase(phase: Term): never {
-  throw refuse(tuple(atom('function_clause'), phase))
+  throw invalidTermJob(tuple(atom('function_clause'), phase))
 }
 
 function parsePhase(phase: Term): Phase | undefined {
   if (!isTuple(phase) || phase.tuple.length !== 4) return undefined
   const [kind, first, second, keep] = phase.tuple
   if (kind === undefined || first === undefined || second === undefined) return undefined
-  const isKept = isAtomOf(keep, 'true')
+  const isKept = isAtomNamed(keep, 'true')
   const name = isAtom(kind) ? kind.atom : ''
-  if (name === 'link') return { kind: 'link', bucket: matchOf(first), tag: matchOf(second), isKept }
+  if (name === 'link')
+    return { kind: 'link', bucket: parseLinkFilter(first), tag: parseLinkFilter(second), isKept }
   if (name !== 'map' && name !== 'reduce') return undefined
   return { kind: name, function: phaseFunction(first), arg: second, isKept }
 }
 
-function matchOf(term: Term): Uint8Array | undefined {
+function parseLinkFilter(term: Term): Uint8Array | undefined {
   return term instanceof Uint8Array ? term : undefined
 }
 

@@ -6,14 +6,21 @@
  */
 
 import { utf8 } from '../../kernel/bytes.ts'
-import { atom, isAtomOf, isList, tuple, tupleElements, type Term } from '../terms/external-term.ts'
+import {
+  atom,
+  isAtomNamed,
+  isList,
+  tuple,
+  tupleElements,
+  type Term,
+} from '../terms/external-term.ts'
 import { printAtom } from '../terms/print-term.ts'
 import { ErlangError, JobFailedError } from './job-errors.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import { builtInMaps, builtInReduces, type BuiltInMap, type BuiltInReduce } from './built-ins.ts'
-import type { JobWorld, MapFunction, ReduceFunction } from './flow.ts'
-import { bucketOf, type InputKey, type Phase, type PhaseFunction } from './job.ts'
-import { memberOf, optionOf, structOf } from './props.ts'
+import type { JobDeps, MapFunction, ReduceFunction } from './flow.ts'
+import { parseBucketTerm, type InputKey, type Phase, type PhaseFunction } from './job.ts'
+import { getMember, getOption, structMembers } from './proplists.ts'
 
 /** JavaScript code: in the job itself, or in an object that is read when the phase begins. */
 export type JavascriptCode =
@@ -39,44 +46,45 @@ export type PhaseCall = { readonly arg: Term; readonly isKept: boolean } & (
 )
 
 /** @throws ErlangError if Riak would crash building a phase; JobFailedError `refused` if validation fails. */
-export function callsOf(world: JobWorld, phases: readonly Phase[]): readonly PhaseCall[] {
+export function resolvePhases(deps: JobDeps, phases: readonly Phase[]): readonly PhaseCall[] {
   // Riak builds all reduce phases before it checks any phase.
-  for (const phase of phases) if (phase.kind === 'reduce') requireBuildable(world, phase.function)
-  return phases.map((phase, at) => callOf(world, phase, phaseLabel(phases, at)))
+  for (const phase of phases) if (phase.kind === 'reduce') requireBuildable(deps, phase.function)
+  return phases.map((phase, position) => resolvePhase(deps, phase, phaseLabel(phases, position)))
 }
 
 /** Returns the phase's name in error messages. Only the last phase is named by its index alone. */
-function phaseLabel(phases: readonly Phase[], at: number): Term {
-  const before = phases[at - 1]
-  const phase = phases[at]
-  const isAhead = phase?.kind === 'reduce' && before?.kind === 'map' && wantsPrereduce(before.arg)
-  if (isAhead) return tuple(atom('prereduce'), at - 1)
-  if (at === phases.length - 1) return at
-  return tuple(atom(phase?.kind === 'reduce' ? 'reduce' : 'xform_map'), at)
+function phaseLabel(phases: readonly Phase[], position: number): Term {
+  const before = phases[position - 1]
+  const phase = phases[position]
+  const isPrereduce =
+    phase?.kind === 'reduce' && before?.kind === 'map' && wantsPrereduce(before.arg)
+  if (isPrereduce) return tuple(atom('prereduce'), position - 1)
+  if (position === phases.length - 1) return position
+  return tuple(atom(phase?.kind === 'reduce' ? 'reduce' : 'xform_map'), position)
 }
 
 /** Whether a map phase's argument sets `do_prereduce`. */
 export function wantsPrereduce(arg: Term): boolean {
-  const props = structOf(arg) ?? (isList(arg) ? arg : [])
-  const asked = memberOf(props, 'do_prereduce') ?? optionOf(props, 'do_prereduce')
-  return isAtomOf(asked, 'true')
+  const props = structMembers(arg) ?? (isList(arg) ? arg : [])
+  const option = getMember(props, 'do_prereduce') ?? getOption(props, 'do_prereduce')
+  return isAtomNamed(option, 'true')
 }
 
-function callOf(world: JobWorld, phase: Phase, at: Term): PhaseCall {
+function resolvePhase(deps: JobDeps, phase: Phase, position: Term): PhaseCall {
   const { isKept } = phase
   if (phase.kind === 'link') return { kind: 'map', call: phase, arg: atom('none'), isKept }
-  const { kind, arg, function: of } = phase
-  if (kind === 'map') return { kind, call: mapCall(world, of, at), arg, isKept }
-  if (of.kind === 'modfun') {
-    const call = named(of, builtInReduces, world.modules.get(of.module)?.reduce)
-    return { kind, call: call ?? noFunction(world, of, 'arg', 2, at), arg, isKept }
+  const { kind, arg, function: spec } = phase
+  if (kind === 'map') return { kind, call: mapCall(deps, spec, position), arg, isKept }
+  if (spec.kind === 'modfun') {
+    const call = findFunction(spec, builtInReduces, deps.modules.get(spec.module)?.reduce)
+    return { kind, call: call ?? throwUnknownFunction(deps, spec, 'arg', 2, position), arg, isKept }
   }
-  const code = of.kind === 'jsanon' || of.kind === 'jsfun' ? javascriptCode(of) : undefined
-  if (code === undefined) throw notBuildable(of)
+  const code = spec.kind === 'jsanon' || spec.kind === 'jsfun' ? javascriptCode(spec) : undefined
+  if (code === undefined) throw notBuildable(spec)
   return { kind, call: { kind: 'javascript', code }, arg, isKept }
 }
 
-function refuse(phase: Term, text: string): JobFailedError {
+function invalidPhase(phase: Term, text: string): JobFailedError {
   return new JobFailedError({ kind: 'refused', phase, text })
 }
 
@@ -87,19 +95,19 @@ const phaseSpecForms =
   '   {strfun, Source :: string()}\n' +
   '   {strfun, {Bucket :: binary(), Key :: binary()}}\n'
 
-function mapCall(world: JobWorld, of: PhaseFunction, at: Term): MapCall {
-  if (of.kind === 'modfun') {
-    const call = named(of, builtInMaps, world.modules.get(of.module)?.map)
-    return call ?? noFunction(world, of, 'PhaseSpec', 3, at)
+function mapCall(deps: JobDeps, spec: PhaseFunction, position: Term): MapCall {
+  if (spec.kind === 'modfun') {
+    const call = findFunction(spec, builtInMaps, deps.modules.get(spec.module)?.map)
+    return call ?? throwUnknownFunction(deps, spec, 'PhaseSpec', 3, position)
   }
-  if (of.kind === 'strfun') return { kind: 'not-allowed' }
-  const isCode = world.javascript !== undefined && of.kind !== 'unknown'
-  const code = isCode ? javascriptCode(of) : undefined
-  if (code === undefined) throw refuse(at, phaseSpecForms)
+  if (spec.kind === 'strfun') return { kind: 'not-allowed' }
+  const isCode = deps.javascript !== undefined && spec.kind !== 'unknown'
+  const code = isCode ? javascriptCode(spec) : undefined
+  if (code === undefined) throw invalidPhase(position, phaseSpecForms)
   return { kind: 'javascript', code }
 }
 
-const ownModule = 'riak_kv_mapreduce'
+const builtInModule = 'riak_kv_mapreduce'
 
 /** Modules that every Riak node has but no phase can call: the error differs from that for unknown ones. */
 const knownModules = new Set(
@@ -113,74 +121,74 @@ const knownModules = new Set(
 
 type NamedFunction = Extract<PhaseFunction, { readonly kind: 'modfun' }>
 
-function named<B, R>(
+function findFunction<B, R>(
   { module, function: name }: NamedFunction,
   builtIns: ReadonlyMap<string, B>,
   registered: Readonly<Record<string, R>> = {},
 ): Call<B, R> | undefined {
-  const builtIn = module === ownModule ? builtIns.get(name) : undefined
+  const builtIn = module === builtInModule ? builtIns.get(name) : undefined
   if (builtIn !== undefined) return { kind: 'built-in', call: builtIn }
   // Own properties only: clients choose the names, such as `constructor`.
   const call = Object.hasOwn(registered, name) ? registered[name] : undefined
   return call === undefined ? undefined : { kind: 'registered', call }
 }
 
-function noFunction(
-  world: JobWorld,
-  of: NamedFunction,
+function throwUnknownFunction(
+  deps: JobDeps,
+  spec: NamedFunction,
   label: string,
   arity: number,
-  at: Term,
+  position: Term,
 ): never {
-  const { module, function: name } = of
-  const isKnown = module === ownModule || knownModules.has(module)
-  if (!isKnown && !world.modules.has(module)) {
-    throw refuse(
-      at,
+  const { module, function: name } = spec
+  const isKnown = module === builtInModule || knownModules.has(module)
+  if (!isKnown && !deps.modules.has(module)) {
+    throw invalidPhase(
+      position,
       `invalid module named in ${label} function:\n must be a valid module name ` +
         `(failed to load ${printAtom(module)}: embedded)`,
     )
   }
   const called = `${printAtom(module)}:${printAtom(name)}/${arity}`
-  throw refuse(at, `${label} specifies ${called}, which is not exported`)
+  throw invalidPhase(position, `${label} specifies ${called}, which is not exported`)
 }
 
 /** @returns undefined where the function is not JavaScript. */
 function javascriptCode(
-  of: Extract<PhaseFunction, { readonly kind: 'jsanon' | 'jsfun' }>,
+  spec: Extract<PhaseFunction, { readonly kind: 'jsanon' | 'jsfun' }>,
 ): JavascriptCode | undefined {
   const text = (term: Term): string | undefined =>
     term instanceof Uint8Array ? utf8(term) : undefined
-  if (of.kind === 'jsfun') {
-    const name = text(of.name)
+  if (spec.kind === 'jsfun') {
+    const name = text(spec.name)
     return name === undefined ? undefined : { kind: 'inline', what: { kind: 'name', name } }
   }
-  const source = text(of.of)
+  const source = text(spec.of)
   if (source !== undefined) return { kind: 'inline', what: { kind: 'source', source } }
-  const [bucket, key] = tupleElements(of.of)
-  const place = isList(bucket) ? { tuple: bucket } : bucket
-  const found = bucketOf(place)
+  const [bucket, key] = tupleElements(spec.of)
+  const bucketName = isList(bucket) ? { tuple: bucket } : bucket
+  const found = parseBucketTerm(bucketName)
   if (found === undefined || !(key instanceof Uint8Array)) return undefined
   return { kind: 'stored', at: { ...found, key } }
 }
 
 /** @throws ErlangError */
-function requireBuildable(world: JobWorld, of: PhaseFunction): void {
-  if (of.kind === 'modfun') return
-  const isJavascript = of.kind === 'jsanon' || of.kind === 'jsfun'
-  if (!isJavascript || world.javascript === undefined) throw notBuildable(of)
+function requireBuildable(deps: JobDeps, spec: PhaseFunction): void {
+  if (spec.kind === 'modfun') return
+  const isJavascript = spec.kind === 'jsanon' || spec.kind === 'jsfun'
+  if (!isJavascript || deps.javascript === undefined) throw notBuildable(spec)
 }
 
-function notBuildable(of: PhaseFunction): ErlangError {
-  if (of.kind === 'strfun') {
+function notBuildable(spec: PhaseFunction): ErlangError {
+  if (spec.kind === 'strfun') {
     // Riak looks up a setting for Erlang source that it does not have by default.
     return new ErlangError(tuple(atom('badmatch'), tuple(atom('allow_strfun'), atom('undefined'))))
   }
   // Clients match on this stack frame to detect that a cluster has no JavaScript support.
-  const script = of.kind === 'jsanon' ? of.of : of.kind === 'jsfun' ? of.name : undefined
-  const told =
+  const script = spec.kind === 'jsanon' ? spec.of : spec.kind === 'jsfun' ? spec.name : undefined
+  const stackTerms =
     script === undefined
       ? []
-      : [tuple(atom('riak_kv_w_reduce'), atom('reduce_compat'), [tuple(atom(of.kind), script)])]
-  return new ErlangError(atom('function_clause'), 'error', told)
+      : [tuple(atom('riak_kv_w_reduce'), atom('reduce_compat'), [tuple(atom(spec.kind), script)])]
+  return new ErlangError(atom('function_clause'), 'error', stackTerms)
 }

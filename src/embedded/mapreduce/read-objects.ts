@@ -8,11 +8,11 @@
 
 import { atom, tuple } from '../terms/external-term.ts'
 import { limits } from '../../kernel/limits.ts'
-import { place } from '../quorum/request.ts'
+import { resolvePlacement } from '../quorum/request.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import type { MapArgument } from './built-ins.ts'
-import type { JobWorld } from './flow.ts'
+import type { JobDeps } from './flow.ts'
 import { inputsFailed } from './job-errors.ts'
 import type { MapTarget } from './job.ts'
 import { noType } from './inputs.ts'
@@ -38,12 +38,12 @@ interface PendingRead {
 
 /** @returns the objects in target order. @throws JobFailedError if a bucket type is unknown or no primary is up. */
 export async function readObjects(
-  world: JobWorld,
+  deps: JobDeps,
   targets: readonly MapTarget[],
 ): Promise<readonly MapArgument[]> {
   const all: PendingRead[] = targets.map((target) => ({
     target,
-    preflist: primariesOf(world, target),
+    preflist: findPrimaries(deps, target),
     object: undefined,
   }))
   for (let replica = 0, missing = all; missing.length > 0; replica++) {
@@ -51,25 +51,25 @@ export async function readObjects(
       const vnode = pending.preflist[replica]
       return vnode === undefined ? [] : [{ vnode, at: pending.target.at, pending }]
     })
-    const asked = reads.map(({ pending }) => pending)
-    const answers = reads.length === 0 ? [] : await world.transport.getMany(reads)
-    for (const [at, answer] of answers.entries()) {
-      const wanted = asked[at]
-      if (wanted !== undefined && answer.kind === 'object') wanted.object = answer.object
+    const requested = reads.map(({ pending }) => pending)
+    const replies = reads.length === 0 ? [] : await deps.transport.getMany(reads)
+    for (const [at, reply] of replies.entries()) {
+      const read = requested[at]
+      if (read !== undefined && reply.kind === 'object') read.object = reply.object
     }
-    missing = asked.filter(({ object }) => object === undefined)
+    missing = requested.filter(({ object }) => object === undefined)
   }
   return all
 }
 
-function primariesOf(world: JobWorld, target: MapTarget): readonly VnodeRef[] {
+function findPrimaries(deps: JobDeps, target: MapTarget): readonly VnodeRef[] {
   const { at } = target
   if (at.key.length > limits.keyBytesMax) return []
-  if (world.cluster.buckets.settings(at) === undefined) {
+  if (deps.cluster.buckets.settings(at) === undefined) {
     throw inputsFailed(noType)
   }
   if (at.isVoid === true) return []
-  const { preflist } = place(world.cluster, at, { sloppyQuorum: false })
+  const { preflist } = resolvePlacement(deps.cluster, at, { sloppyQuorum: false })
   // Unreachable primaries must not be reported as "not found".
   if (preflist.length === 0) throw inputsFailed(tuple(atom('error'), [atom('preflist_exhausted')]))
   return preflist

@@ -12,7 +12,7 @@
 
 import {
   atom,
-  isAtomOf,
+  isAtomNamed,
   isFloat,
   isInteger,
   isList,
@@ -20,27 +20,27 @@ import {
   type Term,
 } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
-import type { Flow, JobContext } from './flow.ts'
-import { callJavascript, codeOf, errorTerm, jsonElements } from './javascript-calls.ts'
+import type { RowStream, JobContext } from './flow.ts'
+import { callJavascript, loadJavascript, errorTerm, splitJsonArray } from './javascript-calls.ts'
 import { ErlangError, inputFailed, reduceExited, reduceFailed } from './job-errors.ts'
-import { targetOf } from './job.ts'
+import { parseMapTarget } from './job.ts'
 import { writeJson } from './json-writer.ts'
 import { jsonArgument, thrownTerm } from './map-phase.ts'
 import type { PhaseCall } from './phase-functions.ts'
-import { memberOf, optionOf, structOf } from './props.ts'
-import { asTerms, asTexts, asValues, termOfJson, weightOf, type Rows } from './rows.ts'
+import { getMember, getOption, structMembers } from './proplists.ts'
+import { asTerms, asTexts, asValues, jsonToTerm, estimateRowBytes, type Rows } from './rows.ts'
 import type { JsonValue } from '../../kernel/json.ts'
 
 /** Inputs for one call of a reduce function (mapred_reduce_phase_batch_size). */
 const mapReduceBatch = 20
 
 /** Returns the number of inputs per call. Infinity means a single call at the end. */
-export function batchSizeOf(arg: Term): number {
-  const of = (name: string): Term | undefined =>
-    isList(arg) ? optionOf(arg, name) : memberOf(structOf(arg) ?? [], name)
-  const once = of('reduce_phase_only_1')
-  if (isAtomOf(once, 'true')) return Infinity
-  const size = of('reduce_phase_batch_size')
+export function reduceBatchSize(arg: Term): number {
+  const option = (name: string): Term | undefined =>
+    isList(arg) ? getOption(arg, name) : getMember(structMembers(arg) ?? [], name)
+  const once = option('reduce_phase_only_1')
+  if (isAtomNamed(once, 'true')) return Infinity
+  const size = option('reduce_phase_batch_size')
   if (size === undefined) return mapReduceBatch
   if (isInteger(size)) return Number(size)
   // Any other term is greater than any number, in Erlang's order.
@@ -52,12 +52,12 @@ export type ReducePhase = Extract<PhaseCall, { readonly kind: 'reduce' }>
 /** @param feedsMap - whether the next phase is a map, in which case results must be bucket/key pairs. */
 export async function* runReduce(
   context: JobContext,
-  number: number,
+  phaseIndex: number,
   phase: ReducePhase,
-  source: Flow,
+  source: RowStream,
   feedsMap = false,
-): Flow {
-  const reducer = makeReducer(context, number, phase)
+): RowStream {
+  const reducer = createReducer(context, phaseIndex, phase)
   let hasInput = false
   for await (const inputs of source) {
     hasInput ||= inputs.list.length > 0
@@ -65,15 +65,15 @@ export async function* runReduce(
   }
   const rows = await reducer.end()
   if (rows.list.length === 0) return
-  if (phase.isKept) await context.keep({ phase: number, rows })
-  const bad = feedsMap ? asTerms(rows).find((row) => targetOf(row) === undefined) : undefined
+  if (phase.isKept) await context.keep({ phase: phaseIndex, rows })
+  const bad = feedsMap ? asTerms(rows).find((row) => parseMapTarget(row) === undefined) : undefined
   if (bad === undefined) {
     yield rows
     return
   }
   // In Riak another worker passes kept results on; its input is the result itself.
-  if (phase.isKept) throw inputFailed(number, atom('function_clause'), bad)
-  if (hasInput) throw reduceFailed(number, atom('function_clause'))
+  if (phase.isKept) throw inputFailed(phaseIndex, atom('function_clause'), bad)
+  if (hasInput) throw reduceFailed(phaseIndex, atom('function_clause'))
   // Without an input no worker runs: the phase's own process calls the function, and ignores the crash.
 }
 
@@ -84,59 +84,61 @@ export async function* runReduce(
  */
 export async function* runPrereduce(
   context: JobContext,
-  number: number,
+  phaseIndex: number,
   phase: ReducePhase,
-  source: Flow,
-): Flow {
+  source: RowStream,
+): RowStream {
   for await (const inputs of source) {
-    const reducer = makeReducer(context, number, phase)
+    const reducer = createReducer(context, phaseIndex, phase)
     await reducer.add(inputs)
     const rows = await reducer.end()
     if (rows.list.length > 0) yield rows
   }
 }
 
-function makeReducer(context: JobContext, number: number, { call, arg }: ReducePhase) {
-  const batchSize = batchSizeOf(arg)
+function createReducer(context: JobContext, phaseIndex: number, { call, arg }: ReducePhase) {
+  const batchSize = reduceBatchSize(arg)
   switch (call.kind) {
     case 'built-in':
       return new BatchReducer<Term>(context, {
         batchSize,
-        take: asTerms,
-        give: (list) => ({ kind: 'terms', list }),
+        fromRows: asTerms,
+        toRows: (list) => ({ kind: 'terms', list }),
         call: (list, last) =>
           call.call(list, context.turns).catch((error: unknown) => {
-            throw failed(number, error, last)
+            throw toJobError(phaseIndex, error, last)
           }),
       })
     case 'registered':
       return new BatchReducer<JsonValue>(context, {
         batchSize,
-        take: asValues,
-        give: (list) => ({ kind: 'values', list }),
+        fromRows: asValues,
+        toRows: (list) => ({ kind: 'values', list }),
         call: (list, last) => {
           let output: unknown
           try {
             output = call.call(list, jsonArgument(arg))
           } catch (error) {
-            throw failed(number, error, last === undefined ? undefined : termOfJson(last))
+            throw toJobError(phaseIndex, error, last === undefined ? undefined : jsonToTerm(last))
           }
           if (Array.isArray(output)) return output as readonly JsonValue[]
-          throw reduceExited(number, atom('non_list_result'))
+          throw reduceExited(phaseIndex, atom('non_list_result'))
         },
       })
     case 'javascript': {
-      let what: JavascriptFunction | undefined
+      let fn: JavascriptFunction | undefined
       const argText = writeJson(arg)
       return new BatchReducer<string>(context, {
         batchSize,
-        take: asTexts,
-        give: (list) => ({ kind: 'texts', list }),
+        fromRows: asTexts,
+        toRows: (list) => ({ kind: 'texts', list }),
         call: async (list) => {
-          what ??= await codeOf(context, call.code, (reason) => reduceExited(number, reason))
-          const [answer] = await callJavascript(context, what, [`[[${list.join(',')}],${argText}]`])
-          if (answer?.kind === 'list') return jsonElements(answer.json, context.turns)
-          throw reduceExited(number, answer === undefined ? atom('no_vms') : errorTerm(answer))
+          fn ??= await loadJavascript(context, call.code, (reason) =>
+            reduceExited(phaseIndex, reason),
+          )
+          const [result] = await callJavascript(context, fn, [`[[${list.join(',')}],${argText}]`])
+          if (result?.kind === 'list') return splitJsonArray(result.json, context.turns)
+          throw reduceExited(phaseIndex, result === undefined ? atom('no_vms') : errorTerm(result))
         },
       })
     }
@@ -145,8 +147,8 @@ function makeReducer(context: JobContext, number: number, { call, arg }: ReduceP
 
 interface ReducerOptions<T> {
   readonly batchSize: number
-  readonly take: (rows: Rows) => readonly T[]
-  readonly give: (list: readonly T[]) => Rows
+  readonly fromRows: (rows: Rows) => readonly T[]
+  readonly toRows: (list: readonly T[]) => Rows
   /** @param last - the input that filled the batch; undefined at the end. */
   readonly call: (list: readonly T[], last: T | undefined) => Promise<readonly T[]> | readonly T[]
 }
@@ -159,7 +161,7 @@ class BatchReducer<T> {
   #waiting: T[] = []
   #hasRun = false
   /** The bytes of the gathered inputs, when they were last counted. */
-  #weight = 0
+  #reservedBytes = 0
 
   constructor(context: JobContext, options: ReducerOptions<T>) {
     this.#context = context
@@ -167,15 +169,15 @@ class BatchReducer<T> {
   }
 
   async add(rows: Rows): Promise<void> {
-    const { turns, held } = this.#context
-    const { batchSize, take } = this.#options
-    const weight = weightOf(rows)
-    held.take(weight)
-    this.#weight += weight
-    for (const row of take(rows)) {
+    const { turns, memory } = this.#context
+    const { batchSize, fromRows } = this.#options
+    const bytes = estimateRowBytes(rows)
+    memory.reserve(bytes)
+    this.#reservedBytes += bytes
+    for (const row of fromRows(rows)) {
       this.#waiting.push(row)
       if (this.#waiting.length < batchSize) continue
-      if (turns.isOver()) await turns.next()
+      if (turns.isExpired()) await turns.next()
       await this.#reduce(row)
     }
   }
@@ -184,36 +186,38 @@ class BatchReducer<T> {
   async end(): Promise<Rows> {
     const isNeeded = this.#waiting.length > 0 || !this.#hasRun
     if (isNeeded) {
-      if (this.#context.turns.isOver()) await this.#context.turns.next()
+      if (this.#context.turns.isExpired()) await this.#context.turns.next()
       await this.#reduce(undefined)
     }
-    this.#context.held.give(this.#weight)
-    this.#weight = 0
-    return this.#options.give(this.#output)
+    this.#context.memory.release(this.#reservedBytes)
+    this.#reservedBytes = 0
+    return this.#options.toRows(this.#output)
   }
 
   async #reduce(last: T | undefined): Promise<void> {
-    const { call, give } = this.#options
+    const { call, toRows } = this.#options
     const inputs = this.#output.length === 0 ? this.#waiting : [...this.#output, ...this.#waiting]
     this.#waiting = []
     this.#hasRun = true
     this.#output = await call(inputs, last)
-    const { held } = this.#context
-    held.give(this.#weight)
-    this.#weight = weightOf(give(this.#output))
-    held.take(this.#weight)
+    const { memory } = this.#context
+    memory.release(this.#reservedBytes)
+    this.#reservedBytes = estimateRowBytes(toRows(this.#output))
+    memory.reserve(this.#reservedBytes)
   }
 }
 
 /** @param last - the last input; undefined at the end, when Riak's worker exits on an error. */
-function failed(number: number, error: unknown, last: Term | undefined): Error {
+function toJobError(phaseIndex: number, error: unknown, last: Term | undefined): Error {
   if (!(error instanceof ErlangError)) {
     const reason = thrownTerm(error)
-    return last === undefined ? reduceExited(number, reason) : inputFailed(number, reason, last)
+    return last === undefined
+      ? reduceExited(phaseIndex, reason)
+      : inputFailed(phaseIndex, reason, last)
   }
   const { reason, class: type } = error
-  if (last !== undefined) return inputFailed(number, reason, last, type)
+  if (last !== undefined) return inputFailed(phaseIndex, reason, last, type)
   // Erlang treats a thrown value as an invalid return value of the callback.
-  if (type === 'throw') return reduceExited(number, tuple(atom('bad_return_value'), reason))
-  return reduceFailed(number, reason)
+  if (type === 'throw') return reduceExited(phaseIndex, tuple(atom('bad_return_value'), reason))
+  return reduceFailed(phaseIndex, reason)
 }

@@ -14,17 +14,17 @@ import { utf8 } from '../../kernel/bytes.ts'
 import {
   atom,
   isAtom,
-  isAtomOf,
+  isAtomNamed,
   isFloat,
   isList,
   isTuple,
   tuple,
-  pairOf,
+  pairElements,
   tupleElements,
   type Term,
 } from '../terms/external-term.ts'
 import { writeJson } from './json-writer.ts'
-import { memberOf, struct, structOf } from './props.ts'
+import { getMember, struct, structMembers } from './proplists.ts'
 import type { JsonValue } from '../../kernel/json.ts'
 
 export type Rows =
@@ -33,13 +33,15 @@ export type Rows =
   /** One JSON text for each value. */
   | { readonly kind: 'texts'; readonly list: readonly string[] }
 
-export function termOfJson(value: JsonValue): Term {
+export function jsonToTerm(value: JsonValue): Term {
   if (typeof value === 'string') return Buffer.from(value)
   if (typeof value === 'number') return Number.isSafeInteger(value) ? value : { float: value }
   if (value === null) return atom('null')
   if (typeof value === 'boolean') return atom(String(value))
-  if (isJsonList(value)) return value.map(termOfJson)
-  const props = Object.entries(value).map(([name, of]) => tuple(Buffer.from(name), termOfJson(of)))
+  if (isJsonList(value)) return value.map(jsonToTerm)
+  const props = Object.entries(value).map(([name, member]) =>
+    tuple(Buffer.from(name), jsonToTerm(member)),
+  )
   return struct(props)
 }
 
@@ -48,40 +50,40 @@ function isJsonList(value: JsonValue): value is readonly JsonValue[] {
 }
 
 /** Tuples become lists: the key of an input is `[bucket, key]`. */
-export function jsonOfTerm(term: Term): JsonValue {
+export function termToJson(term: Term): JsonValue {
   if (typeof term === 'number') return term
   if (typeof term === 'bigint') return Number(term)
   if (term instanceof Uint8Array) return utf8(term)
   if (isFloat(term)) return term.float
-  if (isAtom(term)) return jsonOfAtom(term.atom)
-  if (isList(term)) return term.map(jsonOfTerm)
-  const props = structOf(term)
-  if (props !== undefined) return jsonOfProps(props)
-  if (isTuple(term)) return flatKey(term.tuple).map(jsonOfTerm)
+  if (isAtom(term)) return atomToJson(term.atom)
+  if (isList(term)) return term.map(termToJson)
+  const props = structMembers(term)
+  if (props !== undefined) return propsToJson(props)
+  if (isTuple(term)) return flatKey(term.tuple).map(termToJson)
   return null
 }
 
-function jsonOfAtom(name: string): JsonValue {
+function atomToJson(name: string): JsonValue {
   if (name === 'true' || name === 'false') return name === 'true'
   return name === 'null' || name === 'undefined' ? null : name
 }
 
-function jsonOfProps(props: readonly Term[]): JsonValue {
-  const pairs = props.map(pairOf).flatMap(([name, value]) => {
-    return value === undefined ? [] : [[nameText(name ?? []), jsonOfTerm(value)] as const]
+function propsToJson(props: readonly Term[]): JsonValue {
+  const pairs = props.map(pairElements).flatMap(([name, value]) => {
+    return value === undefined ? [] : [[nameText(name ?? []), termToJson(value)] as const]
   })
   return Object.fromEntries(pairs)
 }
 
 function nameText(name: Term): string {
-  const json = jsonOfTerm(name)
+  const json = termToJson(name)
   return typeof json === 'string' ? json : JSON.stringify(json)
 }
 
 /** `{{{T,B},K},D}` becomes `[B,K,D,T]`, `{{B,K},D}` becomes `[B,K,D]`, as jobs write inputs. */
 function flatKey(elements: readonly Term[]): readonly Term[] {
-  const [first, data] = pairOf({ tuple: elements })
-  const [bucket, key] = pairOf(first)
+  const [first, data] = pairElements({ tuple: elements })
+  const [bucket, key] = pairElements(first)
   if (bucket === undefined || key === undefined || data === undefined) return elements
   if (!isTuple(bucket)) return [bucket, key, data]
   const [type, name] = bucket.tuple
@@ -90,13 +92,13 @@ function flatKey(elements: readonly Term[]): readonly Term[] {
 
 export function asTerms(rows: Rows): readonly Term[] {
   if (rows.kind === 'terms') return rows.list
-  if (rows.kind === 'values') return rows.list.map(termOfJson)
-  return rows.list.map((text) => fromNotFound(termOfJson(JSON.parse(text) as JsonValue)))
+  if (rows.kind === 'values') return rows.list.map(jsonToTerm)
+  return rows.list.map((text) => fromNotFound(jsonToTerm(JSON.parse(text) as JsonValue)))
 }
 
 export function asValues(rows: Rows): readonly JsonValue[] {
   if (rows.kind === 'values') return rows.list
-  if (rows.kind === 'terms') return rows.list.map((term) => jsonOfTerm(toNotFound(term)))
+  if (rows.kind === 'terms') return rows.list.map((term) => termToJson(toNotFound(term)))
   return rows.list.map((text) => JSON.parse(text) as JsonValue)
 }
 
@@ -108,8 +110,8 @@ export function asTexts(rows: Rows): readonly string[] {
 
 /** A pair that Riak's JSON cannot express becomes a list. */
 function termText(term: Term): string {
-  return isTuple(term) && structOf(term) === undefined
-    ? JSON.stringify(jsonOfTerm(term))
+  return isTuple(term) && structMembers(term) === undefined
+    ? JSON.stringify(termToJson(term))
     : writeJson(term)
 }
 
@@ -117,7 +119,7 @@ function termText(term: Term): string {
 export function toNotFound(term: Term): Term {
   const [tag, bkey, keyData, more] = tupleElements(term)
   const [bucket, key] = tupleElements(bkey)
-  if (!isAtomOf(tag, 'not_found') || keyData === undefined || more !== undefined) return term
+  if (!isAtomNamed(tag, 'not_found') || keyData === undefined || more !== undefined) return term
   if (bucket === undefined || key === undefined) return term
   const name = (text: string): Term => Buffer.from(text)
   const [type, typed] = tupleElements(bucket)
@@ -132,47 +134,51 @@ export function toNotFound(term: Term): Term {
 
 /** The inverse of `toNotFound`, for objects returned by a JavaScript reduce. */
 function fromNotFound(term: Term): Term {
-  const members = structOf(memberOf(structOf(term) ?? [], 'not_found') ?? []) ?? []
+  const members = structMembers(getMember(structMembers(term) ?? [], 'not_found') ?? []) ?? []
   const names = ['bucket', 'key', 'keydata', 'bucket_type']
-  const [bucket, key, data, type] = names.map((name) => memberOf(members, name))
+  const [bucket, key, data, type] = names.map((name) => getMember(members, name))
   if (bucket === undefined || key === undefined || data === undefined) return term
   const bkey = tuple(type === undefined ? bucket : tuple(type, bucket), key)
   return tuple(atom('not_found'), bkey, data)
 }
 
 /** The size of a longer batch is extrapolated from this many rows. */
-const weighedRows = 200
+const sampledRows = 200
 
 /** The approximate size of a batch in memory, in bytes. */
-export function weightOf(rows: Rows): number {
+export function estimateRowBytes(rows: Rows): number {
   const { list } = rows
   let bytes = 0
-  const count = Math.min(list.length, rows.kind === 'texts' ? list.length : weighedRows)
-  for (let at = 0; at < count; at++) {
-    const row = list[at]
+  const count = Math.min(list.length, rows.kind === 'texts' ? list.length : sampledRows)
+  for (let index = 0; index < count; index++) {
+    const row = list[index]
     if (typeof row === 'string') bytes += row.length
-    else bytes += rows.kind === 'values' ? weighJson(row as JsonValue) : weighTerm(row as Term)
+    else
+      bytes +=
+        rows.kind === 'values'
+          ? estimateJsonBytes(row as JsonValue)
+          : estimateTermBytes(row as Term)
   }
   return count === 0 ? 0 : Math.round((bytes / count) * list.length)
 }
 
 const wordBytes = 16
 
-function weighTerm(term: Term): number {
+function estimateTermBytes(term: Term): number {
   if (term instanceof Uint8Array) return wordBytes + term.length
   if (typeof term !== 'object' || isAtom(term) || isFloat(term)) return wordBytes
-  return partsOf(term).reduce<number>((sum, part) => sum + weighTerm(part), wordBytes)
+  return childTerms(term).reduce<number>((sum, part) => sum + estimateTermBytes(part), wordBytes)
 }
 
-function partsOf(term: Term & object): readonly Term[] {
+function childTerms(term: Term & object): readonly Term[] {
   if (isTuple(term)) return term.tuple
   if (isList(term)) return term
   return 'head' in term ? term.head : []
 }
 
-function weighJson(value: JsonValue): number {
+function estimateJsonBytes(value: JsonValue): number {
   if (typeof value === 'string') return wordBytes + value.length
   if (value === null || typeof value !== 'object') return wordBytes
   const parts: readonly JsonValue[] = Object.values(value)
-  return parts.reduce<number>((sum, part) => sum + weighJson(part), wordBytes)
+  return parts.reduce<number>((sum, part) => sum + estimateJsonBytes(part), wordBytes)
 }

@@ -31,21 +31,21 @@ function rank(term: Term): number {
   return isList(term) && term.length === 0 ? 4 : 5
 }
 
-function numberOf(term: Term): number | bigint {
+function numericValue(term: Term): number | bigint {
   if (isInteger(term)) return term
   return isFloat(term) ? term.float : 0
 }
 
 function compareLists(a: readonly Term[], b: readonly Term[]): number {
   const shared = Math.min(a.length, b.length)
-  for (let at = 0; at < shared; at++) {
-    const order = compareTerms(a[at] ?? [], b[at] ?? [])
+  for (let index = 0; index < shared; index++) {
+    const order = compareTerms(a[index] ?? [], b[index] ?? [])
     if (order !== 0) return order
   }
   return a.length - b.length
 }
 
-function elementsOf(term: Term): readonly Term[] {
+function childTerms(term: Term): readonly Term[] {
   if (isTuple(term)) return term.tuple
   if (isTermMap(term)) return term.map.flat()
   if (isImproper(term)) return [...term.head, term.tail]
@@ -59,20 +59,20 @@ export function compareTerms(a: Term, b: Term): number {
   if (byKind !== 0) return byKind
   switch (rank(a)) {
     case 0: {
-      const left = numberOf(a)
-      const right = numberOf(b)
+      const left = numericValue(a)
+      const right = numericValue(b)
       return left < right ? -1 : left > right ? 1 : 0
     }
     case 1:
       return compareText(isAtom(a) ? a.atom : '', isAtom(b) ? b.atom : '')
     case 2:
     case 3: {
-      const left = elementsOf(a)
-      const right = elementsOf(b)
+      const left = childTerms(a)
+      const right = childTerms(b)
       return left.length - right.length || compareLists(left, right)
     }
     default:
-      return compareLists(elementsOf(a), elementsOf(b))
+      return compareLists(childTerms(a), childTerms(b))
   }
 }
 

@@ -15,7 +15,7 @@ import { asciiJson, isProplist, writeJson } from './json-writer.ts'
 import { toNotFound, type Rows } from './rows.ts'
 
 /** Chunk size, in characters for text and in bytes for binaries. */
-const pieceChars = 65_536
+const chunkChars = 65_536
 
 /** Writes the key of an input as `[B,K]`, `[B,K,D]` or `[B,K,D,T]`. */
 function bkeyRow(term: Term): Term {
@@ -24,10 +24,10 @@ function bkeyRow(term: Term): Term {
   if (!isTuple(first)) return [first, data]
   const [bucket, key] = first.tuple
   if (bucket === undefined || key === undefined) return term
-  const isNothing = isAtom(data) && data.atom === 'undefined'
-  if (!isTuple(bucket)) return isNothing ? [bucket, key] : [bucket, key, data]
+  const hasNoKeyData = isAtom(data) && data.atom === 'undefined'
+  if (!isTuple(bucket)) return hasNoKeyData ? [bucket, key] : [bucket, key, data]
   const [type, name] = bucket.tuple
-  return [name ?? [], key, isNothing ? atom('null') : data, type ?? []]
+  return [name ?? [], key, hasNoKeyData ? atom('null') : data, type ?? []]
 }
 
 /** Converts rows to the format that clients receive. */
@@ -44,11 +44,11 @@ export function* splitMixed(rows: Rows): Generator<Rows, void, undefined> {
     return
   }
   let from = 0
-  for (let at = 1; at <= rows.list.length; at++) {
-    const isEnd = at === rows.list.length
-    if (!isEnd && isPair(rows.list[at]) === isPair(rows.list[at - 1])) continue
-    yield { kind: 'terms', list: rows.list.slice(from, at) }
-    from = at
+  for (let offset = 1; offset <= rows.list.length; offset++) {
+    const isEnd = offset === rows.list.length
+    if (!isEnd && isPair(rows.list[offset]) === isPair(rows.list[offset - 1])) continue
+    yield { kind: 'terms', list: rows.list.slice(from, offset) }
+    from = offset
   }
 }
 
@@ -78,26 +78,26 @@ export class ListWriter {
     }
     for (const row of rows.list) {
       if (this.#isObject) throw notAPair()
-      yield* pieces(
+      yield* toChunks(
         this.#opening() + (rows.kind === 'texts' ? (row as string) : JSON.stringify(row)),
       )
     }
   }
 
   *#term(term: Term): Generator<string, void, undefined> {
-    const isOne = isPair(term)
-    if (this.#count === 0) this.#isObject = isOne
+    const isMember = isPair(term)
+    if (this.#count === 0) this.#isObject = isMember
     if (!this.#isObject) {
       yield this.#opening()
-      if (term instanceof Uint8Array && term.length > pieceChars && isUtf8(term))
+      if (term instanceof Uint8Array && term.length > chunkChars && isUtf8(term))
         yield* longString(term)
-      else yield* pieces(writeJson(term))
+      else yield* toChunks(writeJson(term))
       return
     }
-    if (!isOne) throw notAPair()
+    if (!isMember) throw notAPair()
     // An object with one member, without its brackets.
     yield this.#opening()
-    yield* pieces(writeJson([term]).slice(1, -1))
+    yield* toChunks(writeJson([term]).slice(1, -1))
   }
 
   #opening(): string {
@@ -110,21 +110,21 @@ function notAPair(): ErlangError {
   return new ErlangError(atom('function_clause'))
 }
 
-function* pieces(text: string): Generator<string, void, undefined> {
+function* toChunks(text: string): Generator<string, void, undefined> {
   // Each half of a surrogate pair is escaped separately, so the text can be split anywhere.
-  for (let at = 0; at < text.length; at += pieceChars)
-    yield asciiJson(text.slice(at, at + pieceChars))
+  for (let offset = 0; offset < text.length; offset += chunkChars)
+    yield asciiJson(text.slice(offset, offset + chunkChars))
 }
 
 /** Writes a large string in chunks, split at character boundaries. */
 function* longString(bytes: Uint8Array): Generator<string, void, undefined> {
   yield '"'
-  for (let at = 0; at < bytes.length;) {
-    let end = Math.min(bytes.length, at + pieceChars)
+  for (let offset = 0; offset < bytes.length;) {
+    let end = Math.min(bytes.length, offset + chunkChars)
     while (end < bytes.length && ((bytes[end] ?? 0) & 0xc0) === 0x80) end--
-    const text = Buffer.from(bytes.subarray(at, end)).toString()
+    const text = Buffer.from(bytes.subarray(offset, end)).toString()
     yield asciiJson(JSON.stringify(text).slice(1, -1))
-    at = end
+    offset = end
   }
   yield '"'
 }

@@ -24,9 +24,9 @@ type BackedUpNode = Pick<
   'bucketTypes' | 'listBuckets' | 'listKeys' | 'get' | 'preflist' | 'restore'
 >
 
-const together = 32
+const concurrency = 32
 /** Listing a large cluster takes minutes. */
-const listMsMax = 600_000
+const listTimeoutMs = 600_000
 
 /**
  * @param owner - limits the backup to objects with a replica on this node.
@@ -40,7 +40,7 @@ export async function* backupRecords(
   for (const { type, active } of node.bucketTypes.list()) {
     if (!active) continue
     const typeBytes = Buffer.from(type)
-    for await (const buckets of node.listBuckets(typeBytes, { timeoutMs: listMsMax })) {
+    for await (const buckets of node.listBuckets(typeBytes, { timeoutMs: listTimeoutMs })) {
       for (const bucket of buckets) yield* bucketRecords(node, { type: typeBytes, bucket }, owner)
     }
   }
@@ -48,26 +48,33 @@ export async function* backupRecords(
 
 async function* bucketRecords(
   node: BackedUpNode,
-  of: BucketId,
+  bucketId: BucketId,
   owner: string | undefined,
 ): AsyncGenerator<readonly Uint8Array[]> {
   const isWanted = (key: Uint8Array): boolean =>
-    owner === undefined || node.preflist(of, key).some((entry) => entry.node === owner)
-  for await (const listed of node.listKeys(of, { timeoutMs: listMsMax })) {
-    for (const keys of batchesOf(listed.filter(isWanted), together)) {
+    owner === undefined || node.preflist(bucketId, key).some((entry) => entry.node === owner)
+  for await (const listed of node.listKeys(bucketId, { timeoutMs: listTimeoutMs })) {
+    for (const keys of batchesOf(listed.filter(isWanted), concurrency)) {
       const records = keys.map(async (key) => {
-        const found = await node.get(of, key, { r: 'all' })
+        const found = await node.get(bucketId, key, { r: 'all' })
         // Deleted since the keys were listed.
         if (found.kind !== 'found') return []
         const object = encodeObject(found.object)
-        return [new ByteWriter().block(of.type).block(of.bucket).block(key).block(object).done()]
+        return [
+          new ByteWriter()
+            .block(bucketId.type)
+            .block(bucketId.bucket)
+            .block(key)
+            .block(object)
+            .done(),
+        ]
       })
       yield (await Promise.all(records)).flat()
     }
   }
 }
 
-export interface Restored {
+export interface RestoreResult {
   readonly objects: number
   /** Reason → how many objects could not be restored. */
   readonly failures: ReadonlyMap<string, number>
@@ -77,7 +84,7 @@ export interface Restored {
 export async function restoreRecords(
   node: BackedUpNode,
   records: AsyncIterable<Uint8Array>,
-): Promise<Restored> {
+): Promise<RestoreResult> {
   let objects = 0
   const failures = new Map<string, number>()
   /** @returns the failure reason, or undefined on success. */
@@ -93,7 +100,7 @@ export async function restoreRecords(
       return error.text === 'no_type' ? `the bucket type ${type} is not active` : error.text
     }
   }
-  for await (const reason of ahead(records, together, restore)) {
+  for await (const reason of ahead(records, concurrency, restore)) {
     if (reason === undefined) objects++
     else failures.set(reason, (failures.get(reason) ?? 0) + 1)
   }

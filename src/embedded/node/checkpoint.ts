@@ -26,29 +26,29 @@ export interface CheckpointSize {
 }
 
 /** Greater than every key on the disk: all begin with a letter. */
-const beyondAll = Uint8Array.of(0xff)
+const keyUpperBound = Uint8Array.of(0xff)
 
 /** Disk errors propagate. @param into - an empty disk. The caller closes it, and deletes it on failure. */
 export async function copyDisk(from: Disk, into: Disk): Promise<CheckpointSize> {
   const identities = metaKeys.allVnodes()
   let changes: DiskChange[] = []
-  let held = 0
+  let batchBytes = 0
   let records = 0
   let bytes = 0
-  for await (const [key, value] of from.scan({ gte: noBytes, lt: beyondAll })) {
+  for await (const [key, value] of from.scan({ gte: noBytes, lt: keyUpperBound })) {
     const isIdentity =
       Buffer.compare(key, identities.gte) >= 0 && Buffer.compare(key, identities.lt) < 0
     if (isIdentity) continue
     // Earlier versions wrote index entries with an empty value.
     changes.push({ kind: 'put', key, value: value.length === 0 ? entryValue : value })
     records += 1
-    held += key.length + value.length
-    if (held < checkpointBatchBytes) continue
+    batchBytes += key.length + value.length
+    if (batchBytes < checkpointBatchBytes) continue
     await into.write(changes, { sync: false })
-    bytes += held
+    bytes += batchBytes
     changes = []
-    held = 0
+    batchBytes = 0
   }
   await into.write(changes, { sync: true })
-  return { records, bytes: bytes + held }
+  return { records, bytes: bytes + batchBytes }
 }

@@ -9,10 +9,10 @@ import { z } from 'zod'
 import { EntropyManager, type EntropyReport } from '../entropy/entropy-manager.ts'
 import { HandoffManager, type HandoffReport } from '../handoff/handoff-manager.ts'
 import { receiveHandoffs } from '../handoff/handoff.ts'
-import { findMissing, MissingCopies } from './missing-copies.ts'
+import { findMissing, NodeRepair } from './node-repair.ts'
 import type { OpenedOptions } from './node-options.ts'
 import type { BucketId } from '../objects/requests.ts'
-import type { QueryMachinery } from '../query/coverage.ts'
+import type { QueryDeps } from '../query/coverage.ts'
 import type { Buckets } from '../ring/buckets.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
 import type { VnodeActors, VnodeIdentity } from '../vnode/actor.ts'
@@ -22,14 +22,14 @@ import type { LocalVnodes } from '../vnode/local-vnodes.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import { service, type Service } from '../peers/peers.ts'
 
-export interface HealedParts {
+export interface HealingDeps {
   readonly vnodes: LocalVnodes
   readonly actors: VnodeActors
   readonly backend: VnodeBackend
   readonly buckets: Buckets
   readonly ringSize: number
   readonly membership: RingManager
-  readonly queries: QueryMachinery
+  readonly queries: QueryDeps
   /** Reads all replicas of a key, so that read repair updates the stale ones. */
   readonly repair: (at: Bkey) => Promise<void>
 }
@@ -51,28 +51,28 @@ const change = z.object({ limit: z.int(), outbound: z.boolean(), inbound: z.bool
 const settingsService = service('handoff.settings', change, z.custom<HandoffSettings>())
 const reportService = service('handoff.report', z.undefined(), z.custom<HandoffReport>())
 /** A member that does not reply within this time is reported as down. */
-const askMsMax = 5_000
+const callTimeoutMs = 5_000
 /** Riak's defaults, shown by a node without a cluster. */
-const settingsAlone: HandoffSettings = { limit: 2, outbound: true, inbound: true, port: 8_099 }
+const standaloneSettings: HandoffSettings = { limit: 2, outbound: true, inbound: true, port: 8_099 }
 
 export class NodeHealing {
   readonly #self: string
-  readonly #parts: HealedParts
+  readonly #deps: HealingDeps
   readonly #clock: OpenedOptions['clock']
   readonly #cluster: OpenedOptions['cluster']
   readonly #handoffs: HandoffManager | undefined
   readonly #entropy: EntropyManager | undefined
-  readonly #missing: MissingCopies | undefined
+  readonly #nodeRepair: NodeRepair | undefined
   #isInboundOn = true
 
-  constructor({ cluster, name: self, clock, log, disk }: OpenedOptions, parts: HealedParts) {
+  constructor({ cluster, name: self, clock, log, disk }: OpenedOptions, deps: HealingDeps) {
     this.#self = self
-    this.#parts = parts
+    this.#deps = deps
     this.#clock = clock
     this.#cluster = cluster
     if (cluster === undefined) return
     const { peers, ring, timers } = cluster
-    const { vnodes, buckets, backend } = parts
+    const { vnodes, buckets, backend } = deps
     receiveHandoffs({
       peers,
       vnodes,
@@ -84,9 +84,9 @@ export class NodeHealing {
     const shared = { self, peers, disk, clock, log, timers }
     const handoffs = new HandoffManager({ ...shared, ring, vnodes, backend })
     this.#handoffs = handoffs
-    this.#entropy = new EntropyManager({ ...parts, ...shared, ring: () => ring.ring() })
-    const { membership, queries, repair } = parts
-    this.#missing = new MissingCopies({
+    this.#entropy = new EntropyManager({ ...deps, ...shared, ring: () => ring.ring() })
+    const { membership, queries, repair } = deps
+    this.#nodeRepair = new NodeRepair({
       ...shared,
       repair,
       ring: () => membership.state(),
@@ -110,8 +110,8 @@ export class NodeHealing {
 
   /** Starts node repair, handoff and anti-entropy. */
   async start(): Promise<void> {
-    await this.#missing?.start()
-    this.#parts.membership.onChange(() => this.#missing?.ringChanged())
+    await this.#nodeRepair?.start()
+    this.#deps.membership.onChange(() => this.#nodeRepair?.ringChanged())
     await this.#handoffs?.start()
     await this.#entropy?.start()
   }
@@ -132,7 +132,7 @@ export class NodeHealing {
 
   /** Returns each member's active and pending transfers, or undefined for an unreachable member. */
   transfers(): Promise<ReadonlyMap<string, HandoffReport | undefined>> {
-    return this.#askAll(reportService, undefined, this.handoffReport())
+    return this.#callMembers(reportService, undefined, this.handoffReport())
   }
 
   /** Updates and returns the handoff settings of one member or all members. Changes last until a restart. */
@@ -140,25 +140,25 @@ export class NodeHealing {
     change: Partial<Omit<HandoffSettings, 'port'>> = {},
     node?: string,
   ): Promise<ReadonlyMap<string, HandoffSettings | undefined>> {
-    return this.#askAll(settingsService, change, settingsAlone, node)
+    return this.#callMembers(settingsService, change, standaloneSettings, node)
   }
 
   /** @param standaloneReply - returned if this node has no cluster. */
-  async #askAll<Request, Reply>(
-    asked: Service<Request, Reply>,
+  async #callMembers<Request, Reply>(
+    peerService: Service<Request, Reply>,
     request: Request,
-    alone: Reply,
+    standaloneReply: Reply,
     node?: string,
   ): Promise<ReadonlyMap<string, Reply | undefined>> {
-    if (this.#cluster === undefined) return new Map([[this.#self, alone]])
+    if (this.#cluster === undefined) return new Map([[this.#self, standaloneReply]])
     const { peers, ring } = this.#cluster
-    const answers = (node === undefined ? ring.ring().members : [node]).map(async (name) => {
+    const replies = (node === undefined ? ring.ring().members : [node]).map(async (name) => {
       return [
         name,
-        await peers.call(name, asked, request, askMsMax).catch(() => undefined),
+        await peers.call(name, peerService, request, callTimeoutMs).catch(() => undefined),
       ] as const
     })
-    return new Map(await Promise.all(answers))
+    return new Map(await Promise.all(replies))
   }
 
   /** Reads an object's replicas directly from the local vnodes, without a quorum. */
@@ -166,22 +166,24 @@ export class NodeHealing {
     of: BucketId,
     key: Uint8Array,
   ): Promise<readonly { readonly partition: number; readonly object: RiakObject }[]> {
-    const { vnodes, ringSize } = this.#parts
+    const { vnodes, ringSize } = this.#deps
     const reads = Array.from({ length: ringSize }, (_, partition) => ({
       vnode: { partition, node: this.#self },
       at: { ...of, key },
     }))
-    const answers = await vnodes.getMany(reads)
-    return answers.flatMap((answer, partition) =>
-      answer.kind === 'object' ? [{ partition, object: answer.object }] : [],
+    const replies = await vnodes.getMany(reads)
+    return replies.flatMap((reply, partition) =>
+      reply.kind === 'object' ? [{ partition, object: reply.object }] : [],
     )
   }
 
   /** Returns the identities of the local primary and fallback vnodes, by partition. */
   vnodeIdentities(owners: readonly string[]): ReadonlyMap<number, VnodeIdentity> {
-    const kept = this.handoffReport().waiting.map(({ partition }) => partition)
-    const here = [...owners.keys()].filter((id) => owners[id] === this.#self || kept.includes(id))
-    return new Map(here.map((id) => [id, this.#parts.actors.identity(id)]))
+    const fallbacks = this.handoffReport().waiting.map(({ partition }) => partition)
+    const local = [...owners.keys()].filter(
+      (id) => owners[id] === this.#self || fallbacks.includes(id),
+    )
+    return new Map(local.map((id) => [id, this.#deps.actors.identity(id)]))
   }
 
   /** Returns this node's exchange statistics, which are empty on a standalone node. */
@@ -190,7 +192,7 @@ export class NodeHealing {
   }
 
   stopHandoffs(): void {
-    this.#missing?.stop()
+    this.#nodeRepair?.stop()
     this.#handoffs?.stop()
   }
 

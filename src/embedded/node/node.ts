@@ -18,22 +18,22 @@ import { limits } from '../../kernel/limits.ts'
 import { emptyData } from '../datatype/data-type.ts'
 import type { DataOp } from '../datatype/data-values.ts'
 import { createMapReduce, type MapReduce } from '../mapreduce/map-reduce.ts'
-import { patternsWith } from '../mapreduce/key-filters.ts'
+import { createPatternCompiler } from '../mapreduce/key-filters.ts'
 import { ClusterVnodes } from '../vnode/cluster-vnodes.ts'
 import { NodeHealing, repairingRead } from './node-healing.ts'
 import { riakVersion, type NodeOptions, type OpenedOptions } from './node-options.ts'
 import {
-  endedInTime,
+  withStreamTimeout,
   listBuckets,
   listKeys,
   listTimeoutMsDefault,
-  type QueryMachinery,
+  type QueryDeps,
 } from '../query/coverage.ts'
 import { runIndexQuery } from '../query/index-query.ts'
-import { checkConditions, runPut, type PutMachinery } from '../quorum/put-fsm.ts'
+import { checkConditions, runPut, type PutFsmDeps } from '../quorum/put-fsm.ts'
 import { runDelete, tombstonePauseMs, type DeleteSteps } from '../quorum/delete.ts'
-import { runGet, type GetMachinery } from '../quorum/get-fsm.ts'
-import { place, type Cluster } from '../quorum/request.ts'
+import { runGet, type GetFsmDeps } from '../quorum/get-fsm.ts'
+import { resolvePlacement, type Cluster } from '../quorum/request.ts'
 import type { BucketTypes } from '../ring/bucket-types.ts'
 import { Buckets } from '../ring/buckets.ts'
 import { openRingManager, type RingManager } from '../ring/ring-manager.ts'
@@ -54,14 +54,14 @@ import { Stamps, makeKey } from './stamps.ts'
 import { NodeStats, type Fsm } from './stats.ts'
 import { VnodeActors } from '../vnode/actor.ts'
 import { VnodeBackend } from '../vnode/backend.ts'
-import { bkeyOf, type Bkey } from '../objects/disk-keys.ts'
+import { toBkey, type Bkey } from '../objects/disk-keys.ts'
 import { normaliseIndexes } from '../objects/index-entries.ts'
 import { LocalVnodes } from '../vnode/local-vnodes.ts'
 import type { ObjectContent, RiakObject } from '../objects/riak-object.ts'
 
 const deleteModeDefault = 3_000
 const fsmLimitDefault = 50_000
-const keptCopiesBytesMax = 25_165_824
+const objectCacheBytesDefault = 25_165_824
 
 /** @throws OperationError `BLOG_BAD_REQUEST` if the disk has a different node name or ring size, or a newer format. */
 export async function openRiakNode(options: NodeOptions): Promise<EmbeddedRiakNode> {
@@ -113,16 +113,16 @@ export class EmbeddedRiakNode {
   readonly buckets: Buckets
   private readonly cluster: Cluster
   private readonly vnodes: LocalVnodes
-  private readonly machinery: GetMachinery & PutMachinery
+  private readonly fsmDeps: GetFsmDeps & PutFsmDeps
   readonly mapReduce: MapReduce
   /** Handoff and anti-entropy. */
   readonly healing: NodeHealing
-  private readonly queries: QueryMachinery
+  private readonly queries: QueryDeps
   private readonly statistics: NodeStats
   private putBytes = 0
   private readonly stamps: Stamps
   private stopping: Promise<void> | undefined
-  private whenQuiet: () => void = () => undefined
+  private onIdle: () => void = () => undefined
 
   constructor(options: OpenedOptions, membership: RingManager, actors: VnodeActors) {
     const { name, disk, clock, log } = options
@@ -156,7 +156,7 @@ export class EmbeddedRiakNode {
       clock,
       log,
       deleteMode: options.deleteMode ?? deleteModeDefault,
-      keptBytes: options.keptBytes ?? keptCopiesBytesMax,
+      keptBytes: options.keptBytes ?? objectCacheBytesDefault,
       counters: {
         onGet: () => stats.add('vnode_gets'),
         onPut: (postings) => {
@@ -165,26 +165,26 @@ export class EmbeddedRiakNode {
         },
       },
     })
-    const all = peers && new ClusterVnodes(peers, this.vnodes, backend, ring.size)
-    this.machinery = {
+    const clusterVnodes = peers && new ClusterVnodes(peers, this.vnodes, backend, ring.size)
+    this.fsmDeps = {
       cluster: this.cluster,
-      transport: all ?? this.vnodes,
+      transport: clusterVnodes ?? this.vnodes,
       clock,
       node: name,
       coordinatorMs: options.cluster?.timers.coordinatorMs,
       onRepair: () => stats.add('read_repairs'),
     }
     const isCovering = peers?.isCovering.bind(peers)
-    this.queries = { cluster: this.cluster, folds: all ?? backend, clock, isCovering }
-    const world = {
-      ...this.machinery,
-      pattern: patternsWith(clock),
+    this.queries = { cluster: this.cluster, folds: clusterVnodes ?? backend, clock, isCovering }
+    const jobDeps = {
+      ...this.fsmDeps,
+      pattern: createPatternCompiler(clock),
       modules: options.modules ?? new Map(),
       javascript: options.javascript,
       listKeys: this.listKeys.bind(this),
       index: this.index.bind(this),
     }
-    this.mapReduce = createMapReduce(world, clock, stats)
+    this.mapReduce = createMapReduce(jobDeps, clock, stats)
     this.healing = new NodeHealing(options, {
       vnodes: this.vnodes,
       actors,
@@ -207,9 +207,9 @@ export class EmbeddedRiakNode {
 
   get(of: BucketId, key: Uint8Array, options: NodeGetOptions): Promise<NodeGetResult> {
     const stats = this.statistics
-    return this.admitted('node_get_fsm', 0, async () => {
+    return this.admit('node_get_fsm', 0, async () => {
       try {
-        const result = await runGet(this.machinery, bkeyOf(of, key), options)
+        const result = await runGet(this.fsmDeps, toBkey(of, key), options)
         if (result.kind === 'found') stats.add('node_get_fsm_siblings', result.object.values.length)
         return result
       } catch (error) {
@@ -227,13 +227,14 @@ export class EmbeddedRiakNode {
     options: NodePutOptions,
   ): Promise<{ readonly key: Uint8Array; readonly object: RiakObject | undefined }> {
     const vclock = options.vclock === undefined ? [] : decodeVclock(options.vclock)
-    const at = this.keyed(of, key)
+    const at = this.ensureKey(of, key)
     const isConditional = options.ifNotModified === true || options.ifNoneMatch === true
-    if (isConditional) await checkConditions((how) => this.get(at, at.key, how), vclock, options)
+    if (isConditional)
+      await checkConditions((fsmOptions) => this.get(at, at.key, fsmOptions), vclock, options)
     const object = await this.write(at, { vclock, content }, options)
-    const isAsked = options.returnBody === true || options.returnHead === true
+    const wantsObject = options.returnBody === true || options.returnHead === true
     // Riak's write-once path has no coordinator, so it never returns the object.
-    if (!isAsked || this.buckets.props(of).get('write_once') === true) {
+    if (!wantsObject || this.buckets.props(of).get('write_once') === true) {
       return { key: at.key, object: undefined }
     }
     if (options.returnBody === true) return { key: at.key, object }
@@ -252,11 +253,11 @@ export class EmbeddedRiakNode {
     op: DataOp,
     options: NodePutOptions,
   ): Promise<{ readonly key: Uint8Array; readonly object: RiakObject }> {
-    const at = this.keyed(of, key)
+    const at = this.ensureKey(of, key)
     const precision = op.form === 'hll' ? this.buckets.props(of).get('hll_precision') : undefined
     const content = emptyData(op.form, typeof precision === 'number' ? precision : undefined)
-    const how = { ...options, isDeleted: false }
-    return { key: at.key, object: await this.write(at, { vclock: [], content }, how, op) }
+    const fsmOptions = { ...options, isDeleted: false }
+    return { key: at.key, object: await this.write(at, { vclock: [], content }, fsmOptions, op) }
   }
 
   /** HTTP distinguishes the two outcomes; Protocol Buffers does not. */
@@ -268,17 +269,17 @@ export class EmbeddedRiakNode {
     const vclock = options.vclock === undefined ? undefined : decodeVclock(options.vclock)
     const settings = this.buckets.settings(of)
     if (settings === undefined) throw new RiakError('no_type')
-    const at = bkeyOf(of, key)
+    const at = toBkey(of, key)
     const steps: DeleteSteps = {
-      get: (how) => this.get(of, key, how),
-      putTombstone: async (seen, how) => {
+      get: (fsmOptions) => this.get(of, key, fsmOptions),
+      putTombstone: async (seen, fsmOptions) => {
         const tombstone = { vclock: seen, content: { value: noBytes } }
-        await this.write(at, tombstone, { ...how, isDeleted: true })
+        await this.write(at, tombstone, { ...fsmOptions, isDeleted: true })
       },
-      reapSoon: (how) => {
+      reapSoon: (fsmOptions) => {
         this.options.clock.after(tombstonePauseMs, () => {
           // Best effort: if this fails, a later read of all replicas reaps the tombstone.
-          if (this.stopping === undefined) this.get(of, key, how).catch(() => undefined)
+          if (this.stopping === undefined) this.get(of, key, fsmOptions).catch(() => undefined)
         })
       },
     }
@@ -288,7 +289,7 @@ export class EmbeddedRiakNode {
   /** Yields each key once, in batches. Call `return()` to cancel. */
   async *listKeys(of: BucketId, options: ListOptions): AsyncGenerator<readonly Uint8Array[], void> {
     const { timeoutMs = listTimeoutMsDefault } = options
-    yield* this.counted('list_fsm', timeoutMs, () => listKeys(this.queries, of, options))
+    yield* this.trackQuery('list_fsm', timeoutMs, () => listKeys(this.queries, of, options))
   }
 
   async *listBuckets(
@@ -296,7 +297,7 @@ export class EmbeddedRiakNode {
     options: ListOptions,
   ): AsyncGenerator<readonly Uint8Array[], void> {
     const { timeoutMs = listTimeoutMsDefault } = options
-    yield* this.counted('list_fsm', timeoutMs, () => listBuckets(this.queries, type, options))
+    yield* this.trackQuery('list_fsm', timeoutMs, () => listBuckets(this.queries, type, options))
   }
 
   /** Batches of results; the continuation (external term format, base64 text) is the return value. */
@@ -304,12 +305,16 @@ export class EmbeddedRiakNode {
     query: NodeIndexQuery,
   ): AsyncGenerator<readonly NodeIndexResult[], Uint8Array | undefined, undefined> {
     const { timeoutMs } = query
-    return yield* this.counted('index_fsm', timeoutMs, () => runIndexQuery(this.queries, query))
+    return yield* this.trackQuery('index_fsm', timeoutMs, () => runIndexQuery(this.queries, query))
   }
 
   preflist(of: BucketId, key: Uint8Array): readonly Replica[] {
     // Like Riak, names the primaries whether they are up or not.
-    const { preflist } = place({ ...this.cluster, isUp: () => true }, bkeyOf(of, key), {})
+    const { preflist } = resolvePlacement(
+      { ...this.cluster, isUp: () => true },
+      toBkey(of, key),
+      {},
+    )
     return preflist.map(({ partition, node, role }) => ({
       partition,
       node,
@@ -348,10 +353,10 @@ export class EmbeddedRiakNode {
   private async shutDown(): Promise<void> {
     // Tell other nodes to stop sending requests. In-flight requests still complete.
     await this.options.cluster?.peers.serve(false)
-    if (this.underWay() > 0) {
+    if (this.inFlightCount() > 0) {
       await new Promise<void>((resolve) => {
         const timer = this.options.clock.after(5_000, resolve)
-        this.whenQuiet = () => {
+        this.onIdle = () => {
           timer.cancel()
           resolve()
         }
@@ -366,11 +371,11 @@ export class EmbeddedRiakNode {
   }
 
   /** Runs a request under admission control and records its statistics. @throws RiakError `overload` */
-  private async admitted<T>(fsm: Fsm, bytes: number, run: () => Promise<T>): Promise<T> {
+  private async admit<T>(fsm: Fsm, bytes: number, run: () => Promise<T>): Promise<T> {
     if (this.stopping !== undefined) throw new RiakError('all_nodes_down')
     const stats = this.statistics
     const fits = this.putBytes === 0 || this.putBytes + bytes <= limits.putBytesInFlightMax
-    if (!fits || this.underWay() >= (this.options.fsmLimit ?? fsmLimitDefault)) {
+    if (!fits || this.inFlightCount() >= (this.options.fsmLimit ?? fsmLimitDefault)) {
       stats.add(`${fsm}_rejected`)
       throw new RiakError('overload')
     }
@@ -382,16 +387,16 @@ export class EmbeddedRiakNode {
     } finally {
       stats.active[fsm]--
       this.putBytes -= bytes
-      stats.took(fsm, startMs)
-      if (this.underWay() === 0) this.whenQuiet()
+      stats.recordDuration(fsm, startMs)
+      if (this.inFlightCount() === 0) this.onIdle()
     }
   }
 
-  private underWay(): number {
+  private inFlightCount(): number {
     return this.statistics.active.node_get_fsm + this.statistics.active.node_put_fsm
   }
 
-  private keyed({ type, bucket }: BucketId, key: Uint8Array | undefined): Bkey {
+  private ensureKey({ type, bucket }: BucketId, key: Uint8Array | undefined): Bkey {
     return { type, bucket, key: key ?? makeKey(this.options.random.bytes(20)) }
   }
 
@@ -406,19 +411,19 @@ export class EmbeddedRiakNode {
    */
   private write(
     at: Bkey,
-    given: RiakObject | { readonly vclock: Vclock; readonly content: ObjectContent },
+    input: RiakObject | { readonly vclock: Vclock; readonly content: ObjectContent },
     options: NodePutOptions,
     dataOp?: DataOp,
   ): Promise<RiakObject> {
-    const contents = 'content' in given ? [given.content] : given.values
+    const contents = 'content' in input ? [input.content] : input.values
     const bytes = contents.reduce((sum, { value }) => sum + value.length, 0)
     const makeObject = (): RiakObject => {
-      if (!('content' in given)) return given
-      const value = this.stamps.value(this.withIndexes(given.content), options.isDeleted === true)
-      return { vclock: given.vclock, values: [value] }
+      if (!('content' in input)) return input
+      const value = this.stamps.value(this.withIndexes(input.content), options.isDeleted === true)
+      return { vclock: input.vclock, values: [value] }
     }
-    return this.admitted('node_put_fsm', bytes, () =>
-      runPut(this.machinery, at, makeObject, options, dataOp),
+    return this.admit('node_put_fsm', bytes, () =>
+      runPut(this.fsmDeps, at, makeObject, options, dataOp),
     )
   }
 
@@ -426,13 +431,13 @@ export class EmbeddedRiakNode {
   private withIndexes(content: ObjectContent): ObjectContent {
     const { indexes } = content
     if (indexes === undefined) return content
-    const normal = normaliseIndexes(indexes)
-    if (normal.kind === 'ok') return { ...content, indexes: normal.indexes }
+    const normalised = normaliseIndexes(indexes)
+    if (normalised.kind === 'ok') return { ...content, indexes: normalised.indexes }
     this.statistics.add('precommit_fail')
-    throw new RiakError(printTerm(tuple(atom('precommit_fail'), normal.reasons)))
+    throw new RiakError(printTerm(tuple(atom('precommit_fail'), normalised.reasons)))
   }
 
-  private async *counted<T, R>(
+  private async *trackQuery<T, R>(
     fsm: 'list_fsm' | 'index_fsm',
     timeoutMs: number | undefined,
     query: () => AsyncGenerator<T, R, undefined>,
@@ -443,10 +448,10 @@ export class EmbeddedRiakNode {
     if (fsm === 'list_fsm') stats.add('list_fsm_create')
     stats.active[fsm]++
     try {
-      return yield* endedInTime(this.options.clock, timeoutMs, query())
+      return yield* withStreamTimeout(this.options.clock, timeoutMs, query())
     } finally {
       stats.active[fsm]--
-      if (fsm === 'index_fsm') stats.took(fsm, startMs)
+      if (fsm === 'index_fsm') stats.recordDuration(fsm, startMs)
     }
   }
 }

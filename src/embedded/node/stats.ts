@@ -13,7 +13,7 @@ const slots = 60
 const stepsPerDoubling = 8
 const buckets = 32 * stepsPerDoubling
 
-function bucketOf(value: number): number {
+function bucketIndex(value: number): number {
   if (value < 1) return 0
   return Math.min(buckets - 1, 1 + Math.floor(Math.log2(value) * stepsPerDoubling))
 }
@@ -31,7 +31,7 @@ interface Slot {
 }
 
 /** A histogram over a sliding 60-second window. */
-class Sliding {
+class SlidingHistogram {
   private readonly clock: Clock
   private readonly ring: Slot[] = []
   total = 0
@@ -42,16 +42,16 @@ class Sliding {
 
   add(value: number): void {
     const second = Math.floor(this.clock.monotonicMs() / 1_000)
-    const at = second % slots
-    let slot = this.ring[at]
+    const index = second % slots
+    let slot = this.ring[index]
     if (slot?.second !== second) {
       slot = { second, count: 0, sum: 0, max: 0, histogram: new Uint32Array(buckets) }
-      this.ring[at] = slot
+      this.ring[index] = slot
     }
     slot.count++
     slot.sum += value
     slot.max = Math.max(slot.max, value)
-    const bucket = bucketOf(value)
+    const bucket = bucketIndex(value)
     slot.histogram[bucket] = (slot.histogram[bucket] ?? 0) + 1
     this.total++
   }
@@ -77,13 +77,14 @@ class Sliding {
     const count = this.count()
     const merged = new Float64Array(buckets)
     for (const { histogram } of recent) {
-      for (const [at, n] of histogram.entries()) if (n > 0) merged[at] = (merged[at] ?? 0) + n
+      for (const [index, n] of histogram.entries())
+        if (n > 0) merged[index] = (merged[index] ?? 0) + n
     }
-    const max = recent.reduce((most, slot) => Math.max(most, slot.max), 0)
-    const percentile = (share: number): number => {
-      let left = Math.ceil(count * share)
-      const at = merged.findIndex((n) => (left -= n) <= 0)
-      return count === 0 ? 0 : Math.min(Math.round(max), bucketMiddle(at))
+    const max = recent.reduce((largest, slot) => Math.max(largest, slot.max), 0)
+    const percentile = (fraction: number): number => {
+      let remaining = Math.ceil(count * fraction)
+      const index = merged.findIndex((n) => (remaining -= n) <= 0)
+      return count === 0 ? 0 : Math.min(Math.round(max), bucketMiddle(index))
     }
     return {
       [`${name}_mean`]: count === 0 ? 0 : Math.round(this.sum() / count),
@@ -118,31 +119,32 @@ export class NodeStats {
     pipeline: 0,
   }
   readonly #clock: Clock
-  readonly #measures: { [M in Measure]?: Sliding } = {}
+  readonly #measures: { [M in Measure]?: SlidingHistogram } = {}
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   add(measure: Measure, value = 1): void {
-    this.#of(measure).add(value)
+    this.#histogram(measure).add(value)
   }
 
   /** @param startMs - a monotonic reading. */
-  took(fsm: Fsm | 'index_fsm', startMs: number): void {
+  recordDuration(fsm: Fsm | 'index_fsm', startMs: number): void {
     this.add(`${fsm}_time`, (this.#clock.monotonicMs() - startMs) * 1_000)
   }
 
   report(): Record<string, number> {
     const { active } = this
-    const summary = (measure: Measure): Record<string, number> => this.#of(measure).summary(measure)
+    const summary = (measure: Measure): Record<string, number> =>
+      this.#histogram(measure).summary(measure)
     const counts = (measure: Measure, name: string = measure): Record<string, number> => ({
-      [name]: this.#of(measure).count(),
-      [`${name}_total`]: this.#of(measure).total,
+      [name]: this.#histogram(measure).count(),
+      [`${name}_total`]: this.#histogram(measure).total,
     })
     return {
       index_fsm_active: active.index_fsm,
-      index_fsm_complete: this.#of('index_fsm_time').count(),
+      index_fsm_complete: this.#histogram('index_fsm_time').count(),
       ...summary('index_fsm_time'),
       list_fsm_active: active.list_fsm,
       ...counts('list_fsm_create'),
@@ -157,19 +159,19 @@ export class NodeStats {
       ...summary('node_put_fsm_time'),
       ...counts('node_put_fsm_time', 'node_puts'),
       pipeline_active: active.pipeline,
-      pipeline_create_count: this.#of('pipeline_create').total,
-      pipeline_create_error_count: this.#of('pipeline_create_error').total,
-      pipeline_create_error_one: this.#of('pipeline_create_error').count(),
-      pipeline_create_one: this.#of('pipeline_create').count(),
-      precommit_fail: this.#of('precommit_fail').total,
+      pipeline_create_count: this.#histogram('pipeline_create').total,
+      pipeline_create_error_count: this.#histogram('pipeline_create_error').total,
+      pipeline_create_error_one: this.#histogram('pipeline_create_error').count(),
+      pipeline_create_one: this.#histogram('pipeline_create').count(),
+      precommit_fail: this.#histogram('precommit_fail').total,
       ...counts('read_repairs'),
       ...counts('vnode_gets'),
-      vnode_index_writes_postings: this.#of('vnode_index_writes_postings').sum(),
+      vnode_index_writes_postings: this.#histogram('vnode_index_writes_postings').sum(),
       ...counts('vnode_puts'),
     }
   }
 
-  #of(measure: Measure): Sliding {
-    return (this.#measures[measure] ??= new Sliding(this.#clock))
+  #histogram(measure: Measure): SlidingHistogram {
+    return (this.#measures[measure] ??= new SlidingHistogram(this.#clock))
   }
 }

@@ -12,15 +12,15 @@ const batchRecords = 10_000
  *   cluster, which also deletes per-bucket properties.
  * @returns the number of records deleted.
  */
-export async function wipeDisk(disk: Disk, lacksCopies = true): Promise<number> {
+export async function wipeDisk(disk: Disk, needsRepair = true): Promise<number> {
   const objects = rangeUnder(Buffer.from('o'))
   const indexEntries = rangeUnder(Buffer.from('i'))
   // Write the marker first, so that an interrupted wipe also triggers repair.
-  const mark = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
-  if (lacksCopies) await disk.write([mark], { sync: true })
+  const marker = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
+  if (needsRepair) await disk.write([marker], { sync: true })
   let count = 0
   const ranges = [objects, indexEntries, metaKeys.allVnodes(), metaKeys.allTrees()]
-  if (!lacksCopies) ranges.push(metaKeys.allProps())
+  if (!needsRepair) ranges.push(metaKeys.allProps())
   for (const range of ranges) {
     let changes: DiskChange[] = []
     for await (const [key] of disk.scan({ ...range, keysOnly: true })) {

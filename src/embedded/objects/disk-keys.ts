@@ -22,7 +22,7 @@ export interface Bkey extends BucketId {
 }
 
 /** Ten times faster than an object spread. */
-export function bkeyOf({ type, bucket }: BucketId, key: Uint8Array): Bkey {
+export function toBkey({ type, bucket }: BucketId, key: Uint8Array): Bkey {
   return { type, bucket, key }
 }
 
@@ -40,18 +40,18 @@ function escapedLength(bytes: Uint8Array): number {
 
 /** @returns the offset after the terminator. */
 function writeEscaped(bytes: Uint8Array, into: Buffer, start: number): number {
-  let at = start
+  let offset = start
   for (const byte of bytes) {
-    into[at++] = byte
-    if (byte === 0) into[at++] = 0xff
+    into[offset++] = byte
+    if (byte === 0) into[offset++] = 0xff
   }
-  into[at++] = 0
-  into[at++] = 1
-  return at
+  into[offset++] = 0
+  into[offset++] = 1
+  return offset
 }
 
 /** Kind, partition, the escaped strings, and the rest unchanged. */
-function joined(
+function buildKey(
   kind: 'o' | 'i',
   partition: number,
   strings: readonly Uint8Array[],
@@ -63,9 +63,9 @@ function joined(
   key[0] = kind.charCodeAt(0)
   key[1] = partition >>> 8
   key[2] = partition & 255
-  let at = 3
-  for (const string of strings) at = writeEscaped(string, key, at)
-  key.set(rest, at)
+  let offset = 3
+  for (const string of strings) offset = writeEscaped(string, key, offset)
+  key.set(rest, offset)
   return key
 }
 
@@ -79,7 +79,7 @@ export function afterPrefix(start: Uint8Array): Buffer {
 }
 
 export function objectKey(partition: number, at: Bkey): Buffer {
-  return joined('o', partition, [at.type, at.bucket], at.key)
+  return buildKey('o', partition, [at.type, at.bucket], at.key)
 }
 
 /** Every key that begins with `prefix`. */
@@ -87,18 +87,18 @@ export function rangeUnder(prefix: Buffer): DiskRange {
   return { gte: prefix, lt: afterPrefix(prefix) }
 }
 
-export function bucketRange(partition: number, of: BucketId): DiskRange {
-  return rangeUnder(joined('o', partition, [of.type, of.bucket]))
+export function bucketRange(partition: number, bucketId: BucketId): DiskRange {
+  return rangeUnder(buildKey('o', partition, [bucketId.type, bucketId.bucket]))
 }
 
 /** Every object of a bucket type in a partition. */
 export function typeRange(partition: number, type: Uint8Array): DiskRange {
-  return rangeUnder(joined('o', partition, [type]))
+  return rangeUnder(buildKey('o', partition, [type]))
 }
 
 /** Everything in a partition: objects or index entries. */
 export function partitionRange(kind: 'o' | 'i', partition: number): DiskRange {
-  return rangeUnder(joined(kind, partition, []))
+  return rangeUnder(buildKey(kind, partition, []))
 }
 
 export interface IndexTerm {
@@ -108,19 +108,19 @@ export interface IndexTerm {
 }
 
 export function indexKey(partition: number, at: Bkey, entry: IndexTerm): Buffer {
-  return joined('i', partition, [at.type, at.bucket, entry.field, entry.term], at.key)
+  return buildKey('i', partition, [at.type, at.bucket, entry.field, entry.term], at.key)
 }
 
 /** Entries with `from` ≤ term ≤ `to`. */
 export function termRange(
   partition: number,
-  of: BucketId,
+  bucketId: BucketId,
   field: Uint8Array,
   from: Uint8Array,
   to: Uint8Array,
 ): DiskRange {
   const upTo = (term: Uint8Array): Buffer =>
-    joined('i', partition, [of.type, of.bucket, field, term])
+    buildKey('i', partition, [bucketId.type, bucketId.bucket, field, term])
   return { gte: upTo(from), lt: afterPrefix(upTo(to)) }
 }
 

@@ -36,7 +36,7 @@ export function normaliseIndexes(
   | { readonly kind: 'ok'; readonly indexes: Indexes }
   | { readonly kind: 'bad'; readonly reasons: readonly Term[] } {
   const reasons: Term[] = []
-  const normal = indexes.flatMap(({ field, value }) => {
+  const normalised = indexes.flatMap(({ field, value }) => {
     const name = field.toLowerCase()
     if (name.endsWith('_bin')) return [{ field: name, value }]
     if (!name.endsWith('_int')) {
@@ -50,7 +50,7 @@ export function normaliseIndexes(
     }
     return [{ field: name, value: Buffer.from(String(number)) }]
   })
-  return reasons.length > 0 ? { kind: 'bad', reasons } : { kind: 'ok', indexes: normal }
+  return reasons.length > 0 ? { kind: 'bad', reasons } : { kind: 'ok', indexes: normalised }
 }
 
 function hasIndexes(object: RiakObject | undefined): boolean {
@@ -59,7 +59,7 @@ function hasIndexes(object: RiakObject | undefined): boolean {
 }
 
 /** The distinct entries of all siblings; the key of the map identifies an entry. */
-export function indexTermsOf(object: RiakObject | undefined): ReadonlyMap<string, IndexTerm> {
+export function collectIndexTerms(object: RiakObject | undefined): ReadonlyMap<string, IndexTerm> {
   const terms = new Map<string, IndexTerm>()
   for (const sibling of object?.values ?? []) {
     for (const { field, value } of sibling.indexes ?? []) {
@@ -86,10 +86,10 @@ export function indexChanges(
   after: RiakObject | undefined,
 ): IndexChanges {
   if (!hasIndexes(before) && !hasIndexes(after)) return noChanges
-  const old = indexTermsOf(before)
-  const now = indexTermsOf(after)
+  const old = collectIndexTerms(before)
+  const current = collectIndexTerms(after)
   return {
-    added: [...now].filter(([id]) => !old.has(id)).map(([, term]) => term),
-    removed: [...old].filter(([id]) => !now.has(id)).map(([, term]) => term),
+    added: [...current].filter(([id]) => !old.has(id)).map(([, term]) => term),
+    removed: [...old].filter(([id]) => !current.has(id)).map(([, term]) => term),
   }
 }

@@ -35,9 +35,9 @@ export const metaKeys = {
   ring: (): Uint8Array => Buffer.from('m:ring'),
   joining: (): Uint8Array => Buffer.from('m:joining'),
   missingCopies: (): Uint8Array => Buffer.from('m:missing'),
-  vnode: (partition: number): Uint8Array => ofPartition(vnodePrefix, partition),
+  vnode: (partition: number): Uint8Array => partitionKey(vnodePrefix, partition),
   allVnodes: (): DiskRange => rangeUnder(vnodePrefix),
-  tree: (partition: number): Uint8Array => ofPartition(treePrefix, partition),
+  tree: (partition: number): Uint8Array => partitionKey(treePrefix, partition),
   allTrees: (): DiskRange => rangeUnder(treePrefix),
   /** Reads the partition from the key of a vnode, or of its trees. */
   partitionOf: (key: Uint8Array): number => Buffer.from(key).readUInt16BE(key.length - 2),
@@ -48,12 +48,12 @@ export const metaKeys = {
     startsWith(key, typePrefix)
       ? Buffer.from(key.subarray(typePrefix.length)).toString()
       : undefined,
-  props: (of: BucketId): Uint8Array =>
+  props: (bucketId: BucketId): Uint8Array =>
     Buffer.concat([
       propsPrefix,
-      Buffer.from(latin1(of.type).replaceAll('\0', '\0ÿ'), 'latin1'),
+      Buffer.from(latin1(bucketId.type).replaceAll('\0', '\0ÿ'), 'latin1'),
       Buffer.of(0, 1),
-      of.bucket,
+      bucketId.bucket,
     ]),
   allProps: (): DiskRange => rangeUnder(propsPrefix),
   propsBucket: (key: Uint8Array): BucketId => {
@@ -74,7 +74,7 @@ export const metaKeys = {
     [typePrefix, propsPrefix, securityPrefix].some((prefix) => startsWith(key, prefix)),
 } as const
 
-function ofPartition(prefix: Buffer, partition: number): Uint8Array {
+function partitionKey(prefix: Buffer, partition: number): Uint8Array {
   return Buffer.concat([prefix, Buffer.of(partition >>> 8, partition & 255)])
 }
 
@@ -83,12 +83,17 @@ function startsWith(key: Uint8Array, prefix: Buffer): boolean {
 }
 
 /** @throws OperationError if the record is corrupt, so that the node does not start with partial state. */
-export function parseRecord(value: Uint8Array, what: string): unknown {
+export function parseRecord(value: Uint8Array, description: string): unknown {
   try {
     return jsonFrom(value)
   } catch (cause) {
-    throw new OperationError('BLOG_UNREADABLE_VALUE', `the disk's ${what} is damaged`, 'definite', {
-      cause,
-    })
+    throw new OperationError(
+      'BLOG_UNREADABLE_VALUE',
+      `the disk's ${description} is damaged`,
+      'definite',
+      {
+        cause,
+      },
+    )
   }
 }

@@ -20,9 +20,9 @@ import {
   encodeTerm,
   tuple,
   type Term,
-  listOf,
-  binaryOf,
-  elementsOf,
+  expectList,
+  expectBinary,
+  expectTuple,
 } from '../terms/external-term.ts'
 import { vclockFromTerm, vclockToTerm, dotTerm, dotFromTerm } from './vclock.ts'
 import type { ObjectValue, RiakObject } from './riak-object.ts'
@@ -53,19 +53,19 @@ export function encodeObject({ vclock, values }: RiakObject): Buffer {
 function encodeMetadata(value: ObjectValue): Buffer {
   const { vtag, lastModified, links = [], userMeta = [], indexes = [], dot } = value
   const { seconds, micros } = lastModified
-  const to = new ByteWriter()
-  to.uint32(Math.floor(seconds / 1_000_000)).uint32(seconds % 1_000_000)
-  to.uint32(micros).uint8(vtag.length).raw(Buffer.from(vtag, 'latin1'))
-  to.uint8(value.isTombstone ? 1 : 0)
-  const tagged = (tag: number, bytes: Uint8Array): void => {
-    to.uint32(bytes.length + 1).uint8(tag)
-    to.raw(bytes)
+  const writer = new ByteWriter()
+  writer.uint32(Math.floor(seconds / 1_000_000)).uint32(seconds % 1_000_000)
+  writer.uint32(micros).uint8(vtag.length).raw(Buffer.from(vtag, 'latin1'))
+  writer.uint8(value.isTombstone ? 1 : 0)
+  const tagged = (typeTag: number, bytes: Uint8Array): void => {
+    writer.uint32(bytes.length + 1).uint8(typeTag)
+    writer.raw(bytes)
   }
-  const pair = (name: string, of: string | Term | undefined): void => {
-    if (of === undefined || (Array.isArray(of) && of.length === 0)) return
+  const pair = (name: string, data: string | Term | undefined): void => {
+    if (data === undefined || (Array.isArray(data) && data.length === 0)) return
     tagged(rawTag, Buffer.from(name))
-    if (typeof of === 'string') tagged(rawTag, Buffer.from(of))
-    else tagged(termTag, encodeTerm(of))
+    if (typeof data === 'string') tagged(rawTag, Buffer.from(data))
+    else tagged(termTag, encodeTerm(data))
   }
   pair('content-type', value.contentType)
   pair('charset', value.charset)
@@ -74,7 +74,7 @@ function encodeMetadata(value: ObjectValue): Buffer {
   pair('X-Riak-Meta', userMeta.map(metaTerm))
   pair('index', indexes.map(indexTerm))
   pair('dot', dot && dotTerm(dot))
-  return to.done()
+  return writer.done()
 }
 
 type Entry<Name extends 'links' | 'userMeta' | 'indexes'> = NonNullable<ObjectValue[Name]>[number]
@@ -85,7 +85,7 @@ export const metaTerm = ({ key, value }: Entry<'userMeta'>): Term => tuple(key, 
 const indexTerm = ({ field, value }: Entry<'indexes'>): Term => tuple(Buffer.from(field), value)
 
 /** @returns undefined if the bytes are not a valid object. */
-export function readableObject(bytes: Uint8Array): RiakObject | undefined {
+export function tryDecodeObject(bytes: Uint8Array): RiakObject | undefined {
   try {
     return decodeObject(bytes)
   } catch {
@@ -99,9 +99,9 @@ export function decodeObject(bytes: Uint8Array): RiakObject {
     return readObject(new ByteReader(bytes))
   } catch (cause) {
     if (cause instanceof ObjectCodecError) throw cause
-    const isCut = cause instanceof ByteFieldsError
-    const what = isCut ? 'the object is truncated' : 'a part of the object is unreadable'
-    throw new ObjectCodecError(what, { cause })
+    const isTruncated = cause instanceof ByteFieldsError
+    const message = isTruncated ? 'the object is truncated' : 'a part of the object is unreadable'
+    throw new ObjectCodecError(message, { cause })
   }
 }
 
@@ -114,7 +114,7 @@ function readObject(reader: ByteReader): RiakObject {
   if (count === 0) throw new ObjectCodecError('the object has no values')
   const values: ObjectValue[] = []
   for (let n = 0; n < count; n++) values.push(readValue(reader))
-  if (reader.left() > 0) throw new ObjectCodecError('bytes after the object')
+  if (reader.remaining() > 0) throw new ObjectCodecError('bytes after the object')
   return { vclock, values }
 }
 
@@ -135,7 +135,7 @@ function readValue(reader: ByteReader): ObjectValue {
     lastModified,
     dot: undefined,
   }
-  while (meta.left() > 0) {
+  while (meta.remaining() > 0) {
     // Its first byte is a tag.
     const name = meta.latin1(meta.uint32()).slice(1)
     const content = meta.block().subarray(1)
@@ -152,23 +152,23 @@ function readPair(value: Mutable, name: string, bytes: Buffer): void {
   else if (name === 'charset') value.charset = bytes.toString()
   else if (name === 'content-encoding') value.contentEncoding = bytes.toString()
   else if (name === 'Links') {
-    value.links = tuplesIn(bytes).map(([target, tag]) => {
-      const [bucket, key] = elementsOf(target)
-      return { bucket: binaryOf(bucket), key: binaryOf(key), tag: binaryOf(tag) }
+    value.links = decodeTuples(bytes).map(([target, tag]) => {
+      const [bucket, key] = expectTuple(target)
+      return { bucket: expectBinary(bucket), key: expectBinary(key), tag: expectBinary(tag) }
     })
   } else if (name === 'X-Riak-Meta') {
-    value.userMeta = tuplesIn(bytes).map(([key, of]) => ({
-      key: binaryOf(key),
-      value: binaryOf(of),
+    value.userMeta = decodeTuples(bytes).map(([key, data]) => ({
+      key: expectBinary(key),
+      value: expectBinary(data),
     }))
   } else if (name === 'index') {
-    value.indexes = tuplesIn(bytes).map(([field, of]) => ({
-      field: utf8(binaryOf(field)),
-      value: binaryOf(of),
+    value.indexes = decodeTuples(bytes).map(([field, data]) => ({
+      field: utf8(expectBinary(field)),
+      value: expectBinary(data),
     }))
   } else throw new ObjectCodecError(`unknown metadata ${name}`)
 }
 
-function tuplesIn(bytes: Uint8Array): readonly (readonly Term[])[] {
-  return listOf(decodeTerm(bytes)).map((element) => elementsOf(element))
+function decodeTuples(bytes: Uint8Array): readonly (readonly Term[])[] {
+  return expectList(decodeTerm(bytes)).map((element) => expectTuple(element))
 }

@@ -12,7 +12,7 @@ export interface BucketId {
   readonly bucket: Uint8Array
 }
 
-export type QuorumWord = number | 'one' | 'quorum' | 'all' | 'default'
+export type QuorumOption = number | 'one' | 'quorum' | 'all' | 'default'
 
 /** A failed request. `text` is the Erlang term or sentence, as a Protocol Buffers client reads it in `errmsg`. */
 export class RiakError extends Error {
@@ -37,13 +37,13 @@ export type ReplicaOptions = Options<'timeoutMs' | 'nVal', number> &
   Options<'sloppyQuorum', boolean>
 
 export type NodeGetOptions = ReplicaOptions &
-  Options<'r' | 'pr' | 'nodeConfirms', QuorumWord> &
+  Options<'r' | 'pr' | 'nodeConfirms', QuorumOption> &
   Options<'basicQuorum' | 'notFoundOk', boolean>
 
 export interface NodePutOptions
   extends
     ReplicaOptions,
-    Options<'w' | 'dw' | 'pw' | 'nodeConfirms', QuorumWord>,
+    Options<'w' | 'dw' | 'pw' | 'nodeConfirms', QuorumOption>,
     Options<'returnBody' | 'returnHead' | 'ifNotModified' | 'ifNoneMatch' | 'asis', boolean> {
   /** Stores a tombstone. This is the content's `deleted` field, which inter-cluster replication sets. */
   readonly isDeleted?: boolean | undefined
@@ -52,7 +52,7 @@ export interface NodePutOptions
 }
 
 export type NodeDeleteOptions = ReplicaOptions &
-  Options<'rw' | 'r' | 'w' | 'pr' | 'pw' | 'dw', QuorumWord> &
+  Options<'rw' | 'r' | 'w' | 'pr' | 'pw' | 'dw', QuorumOption> &
   Options<'vclock', Uint8Array>
 
 /** A 2i query; `$key` and `$bucket` are fields too. Range is inclusive at both ends. */
@@ -83,7 +83,7 @@ export type NodeGetResult =
   | { readonly kind: 'notfound' }
 
 /** A `catch` handler that turns a `RiakError` into undefined and rethrows anything else. */
-export function ignoreRefusal(error: unknown): undefined {
+export function ignoreRiakError(error: unknown): undefined {
   if (!(error instanceof RiakError)) throw error
   return undefined
 }

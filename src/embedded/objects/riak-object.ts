@@ -103,14 +103,14 @@ function isSameEvent(a: Dot | undefined, b: Dot | undefined): boolean {
 }
 
 function distinct(values: readonly ObjectValue[]): readonly ObjectValue[] {
-  const kept: ObjectValue[] = []
+  const unique: ObjectValue[] = []
   for (const value of values.toSorted(compareValues)) {
-    const isKnown = kept.some(
+    const isKnown = unique.some(
       (other) => isSameValue(other, value) || isSameEvent(other.dot, value.dot),
     )
-    if (!isKnown) kept.push(value)
+    if (!isKnown) unique.push(value)
   }
-  return kept
+  return unique
 }
 
 /** A value that the other side has seen and no longer holds was overwritten there. */
@@ -124,14 +124,14 @@ function mergeValues(a: RiakObject, b: RiakObject, dvvEnabled: boolean): readonl
   const all = [...a.values, ...b.values]
   if (!dvvEnabled) return distinct(all)
   // With equal clocks neither side can have overwritten the other's values; pruned clocks can become equal.
-  const isOneClock = descends(a.vclock, b.vclock) && descends(b.vclock, a.vclock)
-  if (isOneClock) return distinct(mergeDataValues(all))
-  const living = [
+  const clocksAreEqual = descends(a.vclock, b.vclock) && descends(b.vclock, a.vclock)
+  if (clocksAreEqual) return distinct(mergeDataValues(all))
+  const surviving = [
     ...a.values.filter((value) => survives(value, b)),
     ...b.values.filter((value) => survives(value, a)),
   ]
   // If each side appears to have overwritten the other's siblings, keep them all (riak_kv #1707).
-  return distinct(mergeDataValues(living.length > 0 ? living : all))
+  return distinct(mergeDataValues(surviving.length > 0 ? surviving : all))
 }
 
 /** Merges clocks and values. Commutative, associative and idempotent with dots. */
@@ -158,8 +158,8 @@ export function syntacticMerge(
 
 export function hasSameValues(a: RiakObject, b: RiakObject): boolean {
   if (a.values.length !== b.values.length) return false
-  return a.values.every((value, at) => {
-    const other = b.values[at]
+  return a.values.every((value, index) => {
+    const other = b.values[index]
     return other !== undefined && isSameValue(value, other)
   })
 }

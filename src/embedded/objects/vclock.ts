@@ -17,13 +17,13 @@ import {
   TermError,
   decodeTerm,
   encodeTerm,
-  isAtomOf,
+  isAtomNamed,
   isList,
   tuple,
   tupleElements,
   type Term,
 } from '../terms/external-term.ts'
-import { oneByActor } from '../datatype/pn-counter.ts'
+import { uniqueByActor } from '../datatype/pn-counter.ts'
 
 /** One event: the vnode's actor id (8 or 12 bytes), its counter, and its time (gregorian seconds). */
 export interface Dot {
@@ -47,13 +47,13 @@ export class VclockError extends Error {
   override readonly name = 'VclockError'
 }
 
-export function entryOf(clock: Vclock, actor: Uint8Array): Dot | undefined {
+export function findActorEntry(clock: Vclock, actor: Uint8Array): Dot | undefined {
   return clock.find((entry) => equalBytes(entry.actor, actor))
 }
 
 /** Whether the clock includes this event. */
 export function descendsDot(clock: Vclock, dot: Dot): boolean {
-  const entry = entryOf(clock, dot.actor)
+  const entry = findActorEntry(clock, dot.actor)
   return entry !== undefined && entry.counter >= dot.counter
 }
 
@@ -72,8 +72,8 @@ export function dominates(a: Vclock, b: Vclock): boolean {
 export function equalVclocks(a: Vclock, b: Vclock): boolean {
   if (a === b) return true
   if (a.length !== b.length) return false
-  return a.every((entry, at) => {
-    const other = b[at]
+  return a.every((entry, index) => {
+    const other = b[index]
     if (other === undefined) return false
     if (entry.counter !== other.counter || entry.timestamp !== other.timestamp) return false
     return equalBytes(entry.actor, other.actor)
@@ -88,7 +88,7 @@ function later(a: Dot, b: Dot): Dot {
 /** The smallest clock that descends both. */
 export function mergeVclocks(a: Vclock, b: Vclock): Vclock {
   if (a === b || b.length === 0) return a
-  return a.length === 0 ? b : oneByActor([...a, ...b], later)
+  return a.length === 0 ? b : uniqueByActor([...a, ...b], later)
 }
 
 /** Adds an event of `actor`. @param timestamp - gregorian seconds. */
@@ -97,14 +97,14 @@ export function increment(
   actor: Uint8Array,
   timestamp: number,
 ): { readonly clock: Vclock; readonly dot: Dot } {
-  const counter = (entryOf(clock, actor)?.counter ?? 0) + 1
+  const counter = (findActorEntry(clock, actor)?.counter ?? 0) + 1
   const dot = { actor, counter, timestamp }
   return { clock: mergeVclocks(clock, [dot]), dot }
 }
 
 /** Adds an entry without an event: a vnode that lost data announces its new epoch (kv679). */
 export function startEpoch(clock: Vclock, actor: Uint8Array, timestamp: number): Vclock {
-  const isKnown = entryOf(clock, actor) !== undefined
+  const isKnown = findActorEntry(clock, actor) !== undefined
   return isKnown ? clock : mergeVclocks(clock, [{ actor, counter: 0, timestamp }])
 }
 
@@ -129,10 +129,10 @@ export function prune(clock: Vclock, now: number, limits: PruneLimits): Vclock {
   )
   const dropped = new Set<Dot>()
   for (const oldest of byAge) {
-    const left = clock.length - dropped.size
+    const remaining = clock.length - dropped.size
     const age = now - oldest.timestamp
-    if (left <= limits.small || age < limits.young) break
-    if (left <= limits.big && age <= limits.old) break
+    if (remaining <= limits.small || age < limits.young) break
+    if (remaining <= limits.big && age <= limits.old) break
     dropped.add(oldest)
   }
   return clock.filter((entry) => !dropped.has(entry))
@@ -149,7 +149,7 @@ export function vclockToTerm(clock: Vclock): Term {
 /** @throws {VclockError} if the term is not a vector clock. */
 export function vclockFromTerm(term: Term): Vclock {
   if (!isList(term)) throw new VclockError('badarg')
-  return oneByActor(term.map(dotFromTerm), later)
+  return uniqueByActor(term.map(dotFromTerm), later)
 }
 
 /** @throws {VclockError} */
@@ -166,8 +166,8 @@ const encoded = new WeakMap<Vclock, Uint8Array>()
 
 /** @returns the opaque client form, a raw deflate of the term. The buffer is shared and must not be modified. */
 export function encodeVclock(clock: Vclock): Uint8Array {
-  const known = encoded.get(clock)
-  if (known !== undefined) return known
+  const cached = encoded.get(clock)
+  if (cached !== undefined) return cached
   const bytes = deflateLiterals(encodeTerm(vclockToTerm(clock)))
   encoded.set(clock, bytes)
   return bytes
@@ -196,7 +196,7 @@ function rawClock(bytes: Uint8Array): Term | undefined {
   if (bytes[0] !== 131) return undefined
   try {
     const [method, clock] = tupleElements(decodeTerm(bytes))
-    return isAtomOf(method, 'encode_raw') ? clock : undefined
+    return isAtomNamed(method, 'encode_raw') ? clock : undefined
   } catch {
     // 131 also begins some deflate streams.
     return undefined
@@ -228,21 +228,21 @@ const codes = Uint16Array.from({ length: 256 }, (_, byte) =>
 function deflateLiterals(bytes: Uint8Array): Uint8Array {
   // A 3-bit header, at most 9 bits per byte, and a 7-bit end marker.
   const out = new Uint8Array(Math.ceil((10 + bytes.length * 9) / 8))
-  let held = 0b011
-  let heldBits = 3
-  let at = 0
+  let bitBuffer = 0b011
+  let bitCount = 3
+  let index = 0
   for (const byte of bytes) {
-    held |= (codes[byte] ?? 0) << heldBits
-    heldBits += byte < 144 ? 8 : 9
-    while (heldBits >= 8) {
-      out[at++] = held & 255
-      held >>>= 8
-      heldBits -= 8
+    bitBuffer |= (codes[byte] ?? 0) << bitCount
+    bitCount += byte < 144 ? 8 : 9
+    while (bitCount >= 8) {
+      out[index++] = bitBuffer & 255
+      bitBuffer >>>= 8
+      bitCount -= 8
     }
   }
-  for (heldBits += 7; heldBits > 0; heldBits -= 8) {
-    out[at++] = held & 255
-    held >>>= 8
+  for (bitCount += 7; bitCount > 0; bitCount -= 8) {
+    out[index++] = bitBuffer & 255
+    bitBuffer >>>= 8
   }
-  return out.subarray(0, at)
+  return out.subarray(0, index)
 }

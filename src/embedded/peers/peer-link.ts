@@ -20,7 +20,7 @@ import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 const peerFrameBytesMax = 67_108_864
 /** Send buffer limit. The link is closed if it is exceeded. */
 const peerWaitingBytesMax = 268_435_456
-const peerGreetingMsMax = 5_000
+const handshakeTimeoutMs = 5_000
 
 export const linkCodes = { challenge: 1, introduction: 2, tick: 3, call: 4, answer: 5 } as const
 
@@ -33,15 +33,15 @@ export interface LinkOwner {
   /** Injected latency per frame, in both directions. */
   readonly lagMs: number
   /** Whether an injected network partition blocks this node. */
-  isCut(node: string): boolean
+  isPartitionedFrom(node: string): boolean
   onLinked(link: PeerLink, node: string): void
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void
   /** @param reason - undefined for a clean close by either side. */
-  onClosed(link: PeerLink, why: string | undefined): void
+  onClosed(link: PeerLink, reason: string | undefined): void
 }
 
 /** The number of heartbeats sent per `tickMs`. */
-const ticksPerSilence = 4
+const ticksPerTimeout = 4
 const handshakeBytesMax = 4_096
 
 export class PeerLink {
@@ -55,11 +55,11 @@ export class PeerLink {
   #challenge: Uint8Array = noBytes
   #waiting: Uint8Array[] = []
   #waitingBytes = 0
-  #isFlushAsked = false
+  #isFlushScheduled = false
   #isFull = false
   #isClosed = false
-  #heardMs: number
-  #ticking: Timer
+  #lastReceivedMs: number
+  #tickTimer: Timer
   /** When the last frame delayed by injected latency is due. */
   #lastDueMs = 0
 
@@ -69,8 +69,8 @@ export class PeerLink {
     this.#owner = owner
     this.#side = side
     this.#nonce = nonce
-    this.#heardMs = owner.clock.monotonicMs()
-    this.#ticking = owner.clock.after(peerGreetingMsMax, () => {
+    this.#lastReceivedMs = owner.clock.monotonicMs()
+    this.#tickTimer = owner.clock.after(handshakeTimeoutMs, () => {
       this.close('handshake timed out')
     })
     connection.onClose(() => this.close())
@@ -78,7 +78,7 @@ export class PeerLink {
       this.#isFull = false
       this.#flush()
     })
-    connection.onData((piece) => this.#receive(piece))
+    connection.onData((chunk) => this.#receive(chunk))
     if (side === 'listener') this.send(linkCodes.challenge, writeChallenge(nonce))
   }
 
@@ -89,7 +89,7 @@ export class PeerLink {
       this.#queue(code, body)
       return
     }
-    this.#later(clock.monotonicMs() + lagMs, () => this.#queue(code, body))
+    this.#delay(clock.monotonicMs() + lagMs, () => this.#queue(code, body))
   }
 
   /** Closes after everything has been written. */
@@ -99,13 +99,13 @@ export class PeerLink {
   }
 
   /** Closes immediately and discards unsent frames. Idempotent. */
-  close(why?: string): void {
+  close(reason?: string): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#ticking.cancel()
+    this.#tickTimer.cancel()
     this.#waiting = []
     this.#connection.destroy()
-    this.#owner.onClosed(this, why)
+    this.#owner.onClosed(this, reason)
   }
 
   #queue(code: number, body: Uint8Array): void {
@@ -119,11 +119,11 @@ export class PeerLink {
       this.close('send buffer limit exceeded')
       return
     }
-    if (this.#isFlushAsked || this.#isFull) return
+    if (this.#isFlushScheduled || this.#isFull) return
     // Frames of one turn of the event loop are sent together.
-    this.#isFlushAsked = true
+    this.#isFlushScheduled = true
     this.#owner.clock.afterTurn(() => {
-      this.#isFlushAsked = false
+      this.#isFlushScheduled = false
       this.#flush()
     })
   }
@@ -136,9 +136,9 @@ export class PeerLink {
     this.#isFull = !this.#connection.write(bytes)
   }
 
-  #receive(piece: Uint8Array): void {
-    this.#heardMs = this.#owner.clock.monotonicMs()
-    if (!this.#isClosed) this.#decoder.push(piece)
+  #receive(chunk: Uint8Array): void {
+    this.#lastReceivedMs = this.#owner.clock.monotonicMs()
+    if (!this.#isClosed) this.#decoder.push(chunk)
     // A frame may close the link.
     while (!this.#isClosed) {
       const event = this.#decoder.next()
@@ -155,22 +155,23 @@ export class PeerLink {
       }
       const { code, body } = event
       const { lagMs } = this.#owner
-      if (this.node === undefined || (lagMs === 0 && this.#lastDueMs === 0)) this.#take(code, body)
-      else this.#later(this.#heardMs + lagMs, () => this.#take(code, body))
+      if (this.node === undefined || (lagMs === 0 && this.#lastDueMs === 0))
+        this.#handleFrame(code, body)
+      else this.#delay(this.#lastReceivedMs + lagMs, () => this.#handleFrame(code, body))
     }
   }
 
-  #take(code: number, body: Uint8Array): void {
+  #handleFrame(code: number, body: Uint8Array): void {
     if (this.#isClosed || code === linkCodes.tick) return
     try {
-      if (this.node === undefined) this.#greet(code, body)
+      if (this.node === undefined) this.#handleHandshake(code, body)
       else this.#owner.onFrame(this, this.node, code, body)
     } catch (error) {
       this.close(`invalid message: ${String(error)}`)
     }
   }
 
-  #greet(code: number, body: Uint8Array): void {
+  #handleHandshake(code: number, body: Uint8Array): void {
     const { self, cookie } = this.#owner
     if (this.#side === 'caller' && code === linkCodes.challenge && this.#challenge === noBytes) {
       const challenge = readChallenge(body)
@@ -192,24 +193,24 @@ export class PeerLink {
       this.#side === 'listener' || equalBytes(greeting?.nonce ?? noBytes, this.#challenge)
     if (greeting === undefined || !isKnown) this.close('cookie mismatch')
     else if (greeting.name === self) this.close('duplicate node name')
-    else if (this.#owner.isCut(greeting.name)) this.close()
-    else this.#linked(greeting.name, greeting.nonce)
+    else if (this.#owner.isPartitionedFrom(greeting.name)) this.close()
+    else this.#completeHandshake(greeting.name, greeting.nonce)
   }
 
-  #linked(node: string, theirs: Uint8Array): void {
+  #completeHandshake(node: string, peerNonce: Uint8Array): void {
     const { self, cookie } = this.#owner
     if (this.#side === 'listener') {
       const own = { nonce: this.#nonce, name: self }
-      this.send(linkCodes.introduction, writeIntroduction(cookie, 'listener', theirs, own))
+      this.send(linkCodes.introduction, writeIntroduction(cookie, 'listener', peerNonce, own))
     }
     this.node = node
-    this.#ticking.cancel()
-    this.#ticking = this.#tickLater()
+    this.#tickTimer.cancel()
+    this.#tickTimer = this.#scheduleTick()
     this.#owner.onLinked(this, node)
   }
 
   /** Delays a task, preserving order even if the latency has since been reduced. */
-  #later(dueMs: number, task: () => void): void {
+  #delay(dueMs: number, task: () => void): void {
     const { clock } = this.#owner
     const atMs = Math.max(dueMs, this.#lastDueMs)
     this.#lastDueMs = atMs
@@ -219,15 +220,15 @@ export class PeerLink {
     })
   }
 
-  #tickLater(): Timer {
+  #scheduleTick(): Timer {
     const { clock, tickMs } = this.#owner
-    return clock.after(tickMs / ticksPerSilence, () => {
-      if (clock.monotonicMs() - this.#heardMs >= tickMs) {
+    return clock.after(tickMs / ticksPerTimeout, () => {
+      if (clock.monotonicMs() - this.#lastReceivedMs >= tickMs) {
         this.close('heartbeat timed out')
         return
       }
       this.send(linkCodes.tick, noBytes)
-      this.#ticking = this.#tickLater()
+      this.#tickTimer = this.#scheduleTick()
     })
   }
 }
@@ -251,17 +252,17 @@ export const nonceBytes = 32
 
 export type Side = 'caller' | 'listener'
 
-function macOf(
+function computeMac(
   cookie: Uint8Array,
   side: Side,
-  theirs: Uint8Array,
-  own: Uint8Array,
+  peerNonce: Uint8Array,
+  localNonce: Uint8Array,
   name: string,
 ): Buffer {
   return createHmac('sha256', cookie)
     .update(`ringpost ${protocolVersion} ${side}\0`)
-    .update(theirs)
-    .update(own)
+    .update(peerNonce)
+    .update(localNonce)
     .update(name)
     .digest()
 }
@@ -287,10 +288,10 @@ export interface Introduction {
 export function writeIntroduction(
   cookie: Uint8Array,
   side: Side,
-  theirs: Uint8Array,
+  peerNonce: Uint8Array,
   { nonce, name }: Introduction,
 ): Uint8Array {
-  const mac = macOf(cookie, side, theirs, nonce, name)
+  const mac = computeMac(cookie, side, peerNonce, nonce, name)
   return new ByteWriter().block(nonce).text(name).block(mac).done()
 }
 
@@ -298,14 +299,14 @@ export function writeIntroduction(
 export function readIntroduction(
   cookie: Uint8Array,
   side: Side,
-  own: Uint8Array,
+  localNonce: Uint8Array,
   body: Uint8Array,
 ): Introduction | undefined {
   const reader = new ByteReader(body)
   const nonce = reader.block()
   const name = reader.text()
   const mac = reader.block()
-  const expected = macOf(cookie, side, own, nonce, name)
-  const isRight = mac.length === expected.length && timingSafeEqual(mac, expected)
-  return isRight && nonce.length === nonceBytes && name !== '' ? { nonce, name } : undefined
+  const expected = computeMac(cookie, side, localNonce, nonce, name)
+  const isValid = mac.length === expected.length && timingSafeEqual(mac, expected)
+  return isValid && nonce.length === nonceBytes && name !== '' ? { nonce, name } : undefined
 }

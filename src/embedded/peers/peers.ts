@@ -33,7 +33,7 @@ import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './pe
 
 /** Inbound connections beyond this limit are closed. */
 const peerConnectionsMax = 256
-const peerConnectMsMax = 5_000
+const connectTimeoutMs = 5_000
 
 export interface PeerAddress {
   readonly host: string
@@ -96,7 +96,7 @@ export interface PeerOptions {
   readonly codec?: PeerCodec
 }
 
-interface Question {
+interface PendingCall {
   readonly link: PeerLink
   readonly node: string
   readonly resolve: (reply: unknown) => void
@@ -109,18 +109,18 @@ const serveService = service(
   z.object({ isServing: z.boolean(), isPartial: z.boolean() }),
 )
 /** A node that does not reply within this time will soon be considered down anyway. */
-const serveMsMax = 2_000
+const statusTimeoutMs = 2_000
 
 /** The ID of messages that expect no reply. */
-const unanswered = 0
+const noReplyId = 0
 /** Reconnects use linear backoff, from no delay up to `redialMs` in this many steps. */
 const redialSteps = 10
 
 /** @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
 export async function openPeers(options: PeerOptions): Promise<Peers> {
-  const hub = new Peers(options)
-  await hub.listen()
-  return hub
+  const peers = new Peers(options)
+  await peers.listen()
+  return peers
 }
 
 export class Peers implements LinkOwner {
@@ -133,8 +133,8 @@ export class Peers implements LinkOwner {
   readonly #codec: PeerCodec
   #listening: Listening | undefined
   #isClosed = false
-  #known: ReadonlyMap<string, PeerAddress> = new Map()
-  #cutNodes: ReadonlySet<string> = new Set()
+  #members: ReadonlyMap<string, PeerAddress> = new Map()
+  #partitionedNodes: ReadonlySet<string> = new Set()
   /** All links, including those still in the handshake. */
   readonly #open = new Set<PeerLink>()
   readonly #linked = new Map<string, PeerLink[]>()
@@ -144,9 +144,9 @@ export class Peers implements LinkOwner {
   readonly #partial = new Set<string>()
   #isPartial = false
   readonly #redials = new Map<string, Timer>()
-  readonly #answerers = new Map<string, (from: string, request: unknown) => unknown>()
-  readonly #questions = new Map<number, Question>()
-  #lastQuestion = 0
+  readonly #handlers = new Map<string, (from: string, request: unknown) => unknown>()
+  readonly #pendingCalls = new Map<number, PendingCall>()
+  #lastCallId = 0
   readonly #listeners = new Listeners<[node: string, isUp: boolean]>()
   /** Called when the first link to a node opens, and when the last one closes. */
   readonly onChange: Listeners<[node: string, isUp: boolean]>['add'] = this.#listeners.add
@@ -172,7 +172,7 @@ export class Peers implements LinkOwner {
     const { network, host, port } = this.#options
     this.#listening = await network.listen({ host, port }, (connection) => {
       if (this.#isClosed || this.#open.size >= peerConnectionsMax) connection.destroy()
-      else this.#begin(connection, 'listener')
+      else this.#createLink(connection, 'listener')
     })
   }
 
@@ -183,17 +183,17 @@ export class Peers implements LinkOwner {
 
   /** The nodes to keep links with; links to others are closed. */
   setMembers(nodes: ReadonlyMap<string, PeerAddress>): void {
-    const before = this.#known
-    this.#known = new Map([...nodes].filter(([node]) => node !== this.self))
+    const before = this.#members
+    this.#members = new Map([...nodes].filter(([node]) => node !== this.self))
     // Disconnect only removed members. A node that was never a member may be trying to join.
     for (const node of before.keys()) {
-      if (this.#known.has(node)) continue
+      if (this.#members.has(node)) continue
       for (const link of [...(this.#linked.get(node) ?? [])]) link.close()
     }
-    for (const node of this.#known.keys()) {
+    for (const node of this.#members.keys()) {
       this.#dialSoon(node, 0)
       const links = this.#linked.get(node)
-      if (links !== undefined && !before.has(node)) void this.#tellServing(node, links)
+      if (links !== undefined && !before.has(node)) void this.#sendStatus(node, links)
     }
   }
 
@@ -217,39 +217,43 @@ export class Peers implements LinkOwner {
   cover(isCovering: boolean): void {
     if (this.#isPartial === !isCovering) return
     this.#isPartial = !isCovering
-    for (const [node, links] of this.#linked) void this.#tellServing(node, links)
+    for (const [node, links] of this.#linked) void this.#sendStatus(node, links)
   }
 
   /** Announces whether this node accepts requests. Resolves when every peer has replied or failed. */
   async serve(isServing: boolean): Promise<void> {
     this.#isServing = isServing
-    await Promise.all([...this.#linked].map(([node, links]) => this.#tellServing(node, links)))
+    await Promise.all([...this.#linked].map(([node, links]) => this.#sendStatus(node, links)))
   }
 
   /**
    * Sends the status on every link, because messages are not ordered across links. Non-members are told that this node
    * is not serving, even if their ring includes it, as in riak_core_node_watcher.
    */
-  async #tellServing(node: string, links: readonly PeerLink[]): Promise<void> {
-    const isServing = this.#isServing && this.#known.has(node)
+  async #sendStatus(node: string, links: readonly PeerLink[]): Promise<void> {
+    const isServing = this.#isServing && this.#members.has(node)
     const request = { isServing, isPartial: this.#isPartial }
-    const told = links.map((link) => this.#ask(link, node, serveService, request, serveMsMax))
-    await Promise.allSettled(told)
+    const calls = links.map((link) =>
+      this.#callOnLink(link, node, serveService, request, statusTimeoutMs),
+    )
+    await Promise.allSettled(calls)
   }
 
   /** @returns false if there is no link. The message is then dropped, as in Erlang. */
   send<Request>(to: string, { name }: Service<Request>, request: NoInfer<Request>): boolean {
     const link = this.#linked.get(to)?.[0]
-    link?.send(linkCodes.call, this.#codec.serialize([unanswered, name, request]))
+    link?.send(linkCodes.call, this.#codec.serialize([noReplyId, name, request]))
     return link !== undefined
   }
 
   /** Registers the handler for a service. If it throws, the caller receives the error message. */
   answer<Request, Reply>(
     service: Service<Request, Reply>,
-    on: (from: string, request: Request) => NoInfer<Reply> | Promise<NoInfer<Reply>>,
+    handler: (from: string, request: Request) => NoInfer<Reply> | Promise<NoInfer<Reply>>,
   ): void {
-    this.#answerers.set(service.name, (from, request) => on(from, service.request.parse(request)))
+    this.#handlers.set(service.name, (from, request) =>
+      handler(from, service.request.parse(request)),
+    )
   }
 
   /** @throws PeerError */
@@ -259,10 +263,10 @@ export class Peers implements LinkOwner {
     request: NoInfer<Request>,
     timeoutMs: number,
   ): Promise<Reply> {
-    if (to === this.self) return (await this.#answerTo(to, service.name, request)) as Reply
+    if (to === this.self) return (await this.#dispatch(to, service.name, request)) as Reply
     const link = this.#linked.get(to)?.[0]
     if (link === undefined) throw new PeerError(to, 'nodedown')
-    return this.#ask(link, to, service, request, timeoutMs)
+    return this.#callOnLink(link, to, service, request, timeoutMs)
   }
 
   /** Calls a node by its address: one that is not a member yet. @throws PeerError */
@@ -280,22 +284,22 @@ export class Peers implements LinkOwner {
       throw new PeerError(`${address.host}:${address.port}`, 'nodedown')
     }
     try {
-      return { node, answer: await this.#ask(link, node, service, request, timeoutMs) }
+      return { node, answer: await this.#callOnLink(link, node, service, request, timeoutMs) }
     } finally {
-      if (!this.#known.has(node)) link.close()
+      if (!this.#members.has(node)) link.close()
     }
   }
 
   /** Fault injection: partitions this node from the given nodes until `heal`. */
   cut(nodes: readonly string[]): void {
-    this.#cutNodes = new Set([...this.#cutNodes, ...nodes])
+    this.#partitionedNodes = new Set([...this.#partitionedNodes, ...nodes])
     for (const node of nodes) for (const link of [...(this.#linked.get(node) ?? [])]) link.close()
   }
 
   heal(): void {
-    this.#cutNodes = new Set()
+    this.#partitionedNodes = new Set()
     this.lagMs = 0
-    for (const node of this.#known.keys()) this.#dialSoon(node, 0)
+    for (const node of this.#members.keys()) this.#dialSoon(node, 0)
   }
 
   /** Fault injection: delays every message to and from this node. */
@@ -305,7 +309,7 @@ export class Peers implements LinkOwner {
 
   /** Returns the currently injected faults. */
   faults(): { readonly cut: readonly string[]; readonly lagMs: number } {
-    return { cut: [...this.#cutNodes].toSorted(), lagMs: this.lagMs }
+    return { cut: [...this.#partitionedNodes].toSorted(), lagMs: this.lagMs }
   }
 
   async close(): Promise<void> {
@@ -316,8 +320,8 @@ export class Peers implements LinkOwner {
     await this.#listening?.close()
   }
 
-  isCut(node: string): boolean {
-    return this.#cutNodes.has(node)
+  isPartitionedFrom(node: string): boolean {
+    return this.#partitionedNodes.has(node)
   }
 
   onLinked(link: PeerLink, node: string): void {
@@ -325,26 +329,26 @@ export class Peers implements LinkOwner {
     this.#linked.set(node, [...links, link])
     this.#expecting.get(link)?.(node)
     this.#expecting.delete(link)
-    void this.#tellServing(node, [link])
+    void this.#sendStatus(node, [link])
     if (links.length === 0) this.#listeners.tell(node, true)
   }
 
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void {
     if (code === linkCodes.call) {
       const [id, name, request] = this.#codec.deserialize(body) as [number, string, unknown]
-      const reply = (isRight: boolean, answer: unknown): void => {
-        if (id !== unanswered)
-          link.send(linkCodes.answer, this.#codec.serialize([id, isRight, answer]))
+      const reply = (succeeded: boolean, result: unknown): void => {
+        if (id !== noReplyId)
+          link.send(linkCodes.answer, this.#codec.serialize([id, succeeded, result]))
       }
-      this.#answerTo(node, name, request).then(
-        (answer) => reply(true, answer),
+      this.#dispatch(node, name, request).then(
+        (result) => reply(true, result),
         (error: unknown) => reply(false, error instanceof PeerError ? error.reason : String(error)),
       )
     } else if (code === linkCodes.answer) {
-      const [id, isRight, answer] = this.#codec.deserialize(body) as [number, boolean, unknown]
-      const question = this.#end(id)
-      if (isRight) question?.resolve(answer)
-      else question?.reject(new PeerError(node, String(answer)))
+      const [id, succeeded, result] = this.#codec.deserialize(body) as [number, boolean, unknown]
+      const pending = this.#takePendingCall(id)
+      if (succeeded) pending?.resolve(result)
+      else pending?.reject(new PeerError(node, String(result)))
     }
   }
 
@@ -352,26 +356,27 @@ export class Peers implements LinkOwner {
     this.#open.delete(link)
     this.#expecting.get(link)?.(undefined)
     this.#expecting.delete(link)
-    for (const [id, question] of [...this.#questions]) {
-      if (question.link === link) this.#end(id)?.reject(new PeerError(question.node, 'nodedown'))
+    for (const [id, pending] of [...this.#pendingCalls]) {
+      if (pending.link === link)
+        this.#takePendingCall(id)?.reject(new PeerError(pending.node, 'nodedown'))
     }
     const { node } = link
     if (why !== undefined) {
       this.#options.log.write('warn', 'peer link closed', { node, why })
     }
     if (node === undefined) return
-    const left = (this.#linked.get(node) ?? []).filter((other) => other !== link)
-    if (left.length > 0) {
-      this.#linked.set(node, left)
+    const remaining = (this.#linked.get(node) ?? []).filter((other) => other !== link)
+    if (remaining.length > 0) {
+      this.#linked.set(node, remaining)
       return
     }
     this.#linked.delete(node)
     this.#serving.delete(node)
     this.#listeners.tell(node, false)
-    if (this.#known.has(node)) this.#dialSoon(node, 0)
+    if (this.#members.has(node)) this.#dialSoon(node, 0)
   }
 
-  #begin(connection: Connection, side: Side): PeerLink {
+  #createLink(connection: Connection, side: Side): PeerLink {
     const link = new PeerLink(connection, this, side, this.#options.random.bytes(nonceBytes))
     this.#open.add(link)
     return link
@@ -379,8 +384,8 @@ export class Peers implements LinkOwner {
 
   async #dial({ host, port }: PeerAddress): Promise<PeerLink> {
     const { network } = this.#options
-    const connection = await network.connect({ host, port, timeoutMs: peerConnectMsMax })
-    if (!this.#isClosed) return this.#begin(connection, 'caller')
+    const connection = await network.connect({ host, port, timeoutMs: connectTimeoutMs })
+    if (!this.#isClosed) return this.#createLink(connection, 'caller')
     connection.destroy()
     throw new PeerError(`${host}:${port}`, 'nodedown')
   }
@@ -388,24 +393,24 @@ export class Peers implements LinkOwner {
   /** @param tries - failed attempts before this one. */
   #dialSoon(node: string, tries: number): void {
     if (this.#isClosed || this.#redials.has(node) || this.isUp(node)) return
-    const share = Math.min(tries, redialSteps) / redialSteps
-    const timer = this.clock.after(this.#options.timers.redialMs * share, () => {
+    const fraction = Math.min(tries, redialSteps) / redialSteps
+    const timer = this.clock.after(this.#options.timers.redialMs * fraction, () => {
       this.#redials.delete(node)
-      const address = this.#known.get(node)
+      const address = this.#members.get(node)
       if (this.#isClosed || address === undefined || this.isUp(node)) return
-      if (this.isCut(node)) return
+      if (this.isPartitionedFrom(node)) return
       // A failed handshake ends in `onClosed` without a name: try again.
-      const again = (): void => this.#dialSoon(node, tries + 1)
+      const retry = (): void => this.#dialSoon(node, tries + 1)
       this.#dial(address).then((link) => {
         this.#expecting.set(link, (name) => {
-          if (name !== node) again()
+          if (name !== node) retry()
         })
-      }, again)
+      }, retry)
     })
     this.#redials.set(node, timer)
   }
 
-  #ask<Request, Reply>(
+  #callOnLink<Request, Reply>(
     link: PeerLink,
     node: string,
     { name }: Service<Request, Reply>,
@@ -413,14 +418,14 @@ export class Peers implements LinkOwner {
     timeoutMs: number,
   ): Promise<Reply> {
     return new Promise((resolve, reject) => {
-      const id = ++this.#lastQuestion
+      const id = ++this.#lastCallId
       const timer = this.clock.after(timeoutMs, () => {
-        this.#end(id)?.reject(new PeerError(node, 'timeout'))
+        this.#takePendingCall(id)?.reject(new PeerError(node, 'timeout'))
       })
-      this.#questions.set(id, {
+      this.#pendingCalls.set(id, {
         link,
         node,
-        resolve: resolve as Question['resolve'],
+        resolve: resolve as PendingCall['resolve'],
         reject,
         timer,
       })
@@ -429,15 +434,15 @@ export class Peers implements LinkOwner {
   }
 
   /** Removes a pending call, so that it settles only once. */
-  #end(id: number): Question | undefined {
-    const question = this.#questions.get(id)
-    question?.timer.cancel()
-    this.#questions.delete(id)
-    return question
+  #takePendingCall(id: number): PendingCall | undefined {
+    const pending = this.#pendingCalls.get(id)
+    pending?.timer.cancel()
+    this.#pendingCalls.delete(id)
+    return pending
   }
 
-  async #answerTo(from: string, service: string, request: unknown): Promise<unknown> {
-    const handler = this.#answerers.get(service)
+  async #dispatch(from: string, service: string, request: unknown): Promise<unknown> {
+    const handler = this.#handlers.get(service)
     if (handler === undefined) throw new PeerError(this.self, `undef ${service}`)
     try {
       return await handler(from, request)

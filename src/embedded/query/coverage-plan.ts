@@ -21,18 +21,18 @@ export interface CoveredVnode {
 export type CoveragePlan = readonly CoveredVnode[] | undefined
 
 /** Caches plans by N and the set of live nodes, since computing one takes as long as a query. */
-const knownPlans = new WeakMap<Ring, Map<string, CoveragePlan>>()
+const planCache = new WeakMap<Ring, Map<string, CoveragePlan>>()
 const plansMax = 100
 
 /** @returns `undefined` where some partition's replicas are all down: `insufficient_vnodes_available`. */
 export function planCoverage(ring: Ring, n: number, isUp: IsUp): CoveragePlan {
   const up = [...new Set(ring.owners)].filter(isUp)
   const id = [n, ...up].join(' ')
-  const known = knownPlans.get(ring) ?? new Map<string, CoveragePlan>()
-  if (known.has(id)) return known.get(id)
-  if (known.size >= plansMax) known.clear()
+  const cached = planCache.get(ring) ?? new Map<string, CoveragePlan>()
+  if (cached.has(id)) return cached.get(id)
+  if (cached.size >= plansMax) cached.clear()
   const plan = makePlan(ring, n, (node) => up.includes(node))
-  knownPlans.set(ring, known.set(id, plan))
+  planCache.set(ring, cached.set(id, plan))
   return plan
 }
 
@@ -41,7 +41,7 @@ function makePlan(ring: Ring, n: number, isUp: IsUp): CoveragePlan {
   const plan: CoveredVnode[] = []
   // A client may set `n_val` far above the number of partitions.
   const reach = Math.min(n, ring.size)
-  const held = (partition: number): number[] =>
+  const newlyCovered = (partition: number): number[] =>
     Array.from({ length: reach }, (_, back) => (partition - back + ring.size) % ring.size).filter(
       (first) => missing.has(first),
     )
@@ -49,7 +49,7 @@ function makePlan(ring: Ring, n: number, isUp: IsUp): CoveragePlan {
     let best: { partition: number; node: string; firsts: number[] } | undefined
     for (const [partition, node] of ring.owners.entries()) {
       if (!isUp(node)) continue
-      const firsts = held(partition)
+      const firsts = newlyCovered(partition)
       if (firsts.length > (best?.firsts.length ?? 0)) best = { partition, node, firsts }
     }
     if (best === undefined) return undefined

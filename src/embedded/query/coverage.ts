@@ -19,7 +19,7 @@ import type { Cluster } from '../quorum/request.ts'
 import type { VnodeFolds } from '../vnode/vnode-transport.ts'
 import { planCoverage, type CoveredVnode } from './coverage-plan.ts'
 
-export interface QueryMachinery {
+export interface QueryDeps {
   readonly cluster: Cluster
   readonly folds: VnodeFolds
   readonly clock: Clock
@@ -54,23 +54,23 @@ export class Deadline {
 /**
  * Applies an overall timeout to a stream. @param timeoutMs - 0 or undefined disables it. @throws RiakError `timeout`.
  */
-export async function* endedInTime<T, R>(
+export async function* withStreamTimeout<T, R>(
   clock: Clock,
   timeoutMs: number | undefined,
   batches: AsyncGenerator<T, R, undefined>,
 ): AsyncGenerator<T, R, undefined> {
   if (timeoutMs === undefined || timeoutMs === 0) return yield* batches
   // Replaced for each batch. Racing against one long-lived promise would retain every batch until it settled.
-  let giveUp = (): void => undefined
-  let isLate = false
+  let onTimeout = (): void => undefined
+  let timedOut = false
   const timer = clock.after(timeoutMs, () => {
-    isLate = true
-    giveUp()
+    timedOut = true
+    onTimeout()
   })
   const next = (): Promise<IteratorResult<T, R>> =>
     new Promise((resolve, reject) => {
-      giveUp = () => reject(new RiakError('timeout'))
-      if (isLate) giveUp()
+      onTimeout = () => reject(new RiakError('timeout'))
+      if (timedOut) onTimeout()
       else batches.next().then(resolve, reject)
     })
   try {
@@ -87,16 +87,16 @@ export async function* endedInTime<T, R>(
 }
 
 /** @throws RiakError if the bucket type is unknown. */
-export function settingsFor(machinery: QueryMachinery, of: BucketId): BucketSettings {
-  const settings = machinery.cluster.buckets.settings(of)
+export function settingsFor(deps: QueryDeps, of: BucketId): BucketSettings {
+  const settings = deps.cluster.buckets.settings(of)
   if (settings === undefined) throw noSuchType(of.type)
   return settings
 }
 
 /** @throws RiakError if the available nodes do not cover every partition. */
-export function coverageFor(machinery: QueryMachinery, n: number): readonly CoveredVnode[] {
-  const { ring, isUp } = machinery.cluster
-  const { isCovering = isUp } = machinery
+export function coverageFor(deps: QueryDeps, n: number): readonly CoveredVnode[] {
+  const { ring, isUp } = deps.cluster
+  const { isCovering = isUp } = deps
   const plan = planCoverage(ring, n, isCovering)
   if (plan === undefined) throw new RiakError('insufficient_vnodes_available')
   return plan
@@ -104,29 +104,29 @@ export function coverageFor(machinery: QueryMachinery, n: number): readonly Cove
 
 /** Whether the plan reads this key from this vnode. */
 export function isCovered(
-  machinery: QueryMachinery,
+  deps: QueryDeps,
   of: BucketId,
   settings: BucketSettings,
   covered: CoveredVnode,
 ): (key: Uint8Array) => boolean {
-  const { size } = machinery.cluster.ring
+  const { size } = deps.cluster.ring
   return (key) => covered.firsts.has(firstPrimary(hashKey(of, key, settings.keyFun), size))
 }
 
 /** Lists each key in a bucket once, unordered. Includes tombstones that have not been reaped. */
 export async function* listKeys(
-  machinery: QueryMachinery,
+  deps: QueryDeps,
   of: BucketId,
   options: ListOptions,
 ): AsyncGenerator<readonly Uint8Array[], undefined, undefined> {
-  const settings = settingsFor(machinery, of)
-  const deadline = new Deadline(machinery.clock, options.timeoutMs ?? listTimeoutMsDefault)
-  for (const covered of coverageFor(machinery, settings.nVal)) {
-    const isOurs = isCovered(machinery, of, settings, covered)
+  const settings = settingsFor(deps, of)
+  const deadline = new Deadline(deps.clock, options.timeoutMs ?? listTimeoutMsDefault)
+  for (const covered of coverageFor(deps, settings.nVal)) {
+    const coversKey = isCovered(deps, of, settings, covered)
     for await (const batch of inBatches(
-      machinery.folds.keys(covered.vnode, { of }),
+      deps.folds.keys(covered.vnode, { of }),
       batchSize,
-      isOurs,
+      coversKey,
     )) {
       yield batch
       deadline.check()
@@ -153,18 +153,18 @@ export async function* inBatches<T>(
 
 /** Lists each non-empty bucket of a type once. It queries all live vnodes, because buckets may differ in N. */
 export async function* listBuckets(
-  machinery: QueryMachinery,
+  deps: QueryDeps,
   type: Uint8Array,
   options: ListOptions,
 ): AsyncGenerator<readonly Uint8Array[], undefined, undefined> {
-  settingsFor(machinery, { type, bucket: noBytes })
-  const deadline = new Deadline(machinery.clock, options.timeoutMs ?? listTimeoutMsDefault)
+  settingsFor(deps, { type, bucket: noBytes })
+  const deadline = new Deadline(deps.clock, options.timeoutMs ?? listTimeoutMsDefault)
   const seen = new Set<string>()
-  const { ring, isUp } = machinery.cluster
+  const { ring, isUp } = deps.cluster
   for (const [partition, node] of ring.owners.entries()) {
     if (!isUp(node)) continue
     const fresh: Uint8Array[] = []
-    for await (const bucket of machinery.folds.buckets({ partition, node }, { type })) {
+    for await (const bucket of deps.folds.buckets({ partition, node }, { type })) {
       const id = latin1(bucket)
       if (seen.has(id)) continue
       seen.add(id)

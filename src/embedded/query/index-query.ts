@@ -21,8 +21,8 @@ import {
   encodeTerm,
   isInteger,
   tuple,
-  binaryOf,
-  elementsOf,
+  expectBinary,
+  expectTuple,
 } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -36,7 +36,7 @@ import {
   coverageFor,
   isCovered,
   settingsFor,
-  type QueryMachinery,
+  type QueryDeps,
   inBatches,
 } from './coverage.ts'
 import type { CoveredVnode } from './coverage-plan.ts'
@@ -64,7 +64,7 @@ interface Plan {
   readonly accepts: TermFilter | undefined
 }
 
-function kindOf(field: string, original: Uint8Array): Kind {
+function classifyField(field: string, original: Uint8Array): Kind {
   if (field === '$key') return 'key'
   if (field === '$bucket') return 'bucket'
   if (field.endsWith('_bin')) return 'bin'
@@ -81,7 +81,7 @@ function storedTerm(kind: Kind, field: Uint8Array, value: Uint8Array): Uint8Arra
   return encodeIntTerm(number)
 }
 
-function filterOf(query: NodeIndexQuery, kind: Kind, clock: Clock): TermFilter | undefined {
+function createTermFilter(query: NodeIndexQuery, kind: Kind, clock: Clock): TermFilter | undefined {
   const { termRegex } = query
   if (termRegex === undefined || termRegex === '') return undefined
   const filter = termFilter(termRegex, clock)
@@ -91,7 +91,7 @@ function filterOf(query: NodeIndexQuery, kind: Kind, clock: Clock): TermFilter |
 
 function makePlan(query: NodeIndexQuery, clock: Clock): Plan {
   const field = utf8(query.field).toLowerCase()
-  const kind = kindOf(field, query.field)
+  const kind = classifyField(field, query.field)
   const { match } = query
   const isRange = match.kind === 'range'
   const first = isRange ? match.from : match.value
@@ -103,7 +103,7 @@ function makePlan(query: NodeIndexQuery, clock: Clock): Plan {
     from: storedTerm(kind, query.field, first),
     to: storedTerm(kind, query.field, last),
     after: readContinuation(query.continuation, kind, first),
-    accepts: filterOf(query, kind, clock),
+    accepts: createTermFilter(query, kind, clock),
   }
 }
 
@@ -119,9 +119,12 @@ function readContinuation(
     if (bytes.toString('base64') !== text) throw new TermError('invalid base64')
     const last = decodeTerm(bytes)
     if (last instanceof Uint8Array) return { term: storedTerm(kind, exact, exact), key: last }
-    const [term, key] = elementsOf(last)
+    const [term, key] = expectTuple(last)
     const isNumber = kind === 'int' && isInteger(term)
-    return { term: isNumber ? encodeIntTerm(BigInt(term)) : binaryOf(term), key: binaryOf(key) }
+    return {
+      term: isNumber ? encodeIntTerm(BigInt(term)) : expectBinary(term),
+      key: expectBinary(key),
+    }
   } catch (error) {
     throw error instanceof TermError ? new ContinuationError('bad continuation') : error
   }
@@ -137,31 +140,31 @@ function writeContinuation(plan: Plan, last: FoldedTerm): Uint8Array {
 
 /** One vnode's matches, in order of (term, key). */
 async function* matches(
-  machinery: QueryMachinery,
+  deps: QueryDeps,
   query: NodeIndexQuery,
   plan: Plan,
   covered: CoveredVnode,
   deadline: Deadline,
 ): AsyncGenerator<FoldedTerm> {
-  const { folds } = machinery
+  const { folds } = deps
   const { of } = query
-  const isOurs = isCovered(machinery, of, settingsFor(machinery, of), covered)
+  const coversKey = isCovered(deps, of, settingsFor(deps, of), covered)
   const { kind, field, from, to, after } = plan
   const bounds = kind === 'key' ? { from, to } : {}
   const found =
     kind === 'key' || kind === 'bucket'
       ? keysAsTerms(folds.keys(covered.vnode, { of, ...bounds, after: after?.key }))
       : folds.terms(covered.vnode, { of, field, from, to, after })
-  const wanted = plan.accepts === undefined ? found : accepted(found, plan.accepts, deadline)
-  let passed = 0
-  for await (const entry of wanted) {
-    if (++passed % entriesBetweenChecks === 0) deadline.check()
-    if (isOurs(entry.key)) yield entry
+  const matching = plan.accepts === undefined ? found : filterTerms(found, plan.accepts, deadline)
+  let scanned = 0
+  for await (const entry of matching) {
+    if (++scanned % entriesBetweenChecks === 0) deadline.check()
+    if (coversKey(entry.key)) yield entry
   }
 }
 
 /** Filters in batches, because starting a time-limited match costs more than testing one term. */
-async function* accepted(
+async function* filterTerms(
   found: AsyncIterable<FoldedTerm>,
   accepts: TermFilter,
   deadline: Deadline,
@@ -189,18 +192,18 @@ function toResult(plan: Plan, returnTerms: boolean, entry: FoldedTerm): NodeInde
 
 /** @returns a continuation if the page is full. */
 export async function* runIndexQuery(
-  machinery: QueryMachinery,
+  deps: QueryDeps,
   query: NodeIndexQuery,
 ): AsyncGenerator<readonly NodeIndexResult[], Uint8Array | undefined, undefined> {
-  const plan = makePlan(query, machinery.clock)
-  const settings = settingsFor(machinery, query.of)
-  const deadline = new Deadline(machinery.clock, query.timeoutMs)
-  const sources = coverageFor(machinery, settings.nVal).map((covered) =>
-    matches(machinery, query, plan, covered, deadline),
+  const plan = makePlan(query, deps.clock)
+  const settings = settingsFor(deps, query.of)
+  const deadline = new Deadline(deps.clock, query.timeoutMs)
+  const sources = coverageFor(deps, settings.nVal).map((covered) =>
+    matches(deps, query, plan, covered, deadline),
   )
   const { maxResults } = query
   const isSorted = maxResults !== undefined || query.paginationSort === true
-  const entries = isSorted ? mergeSorted(sources, compareEntries) : oneAfterAnother(sources)
+  const entries = isSorted ? mergeSorted(sources, compareEntries) : concatStreams(sources)
   let batch: NodeIndexResult[] = []
   let count = 0
   for await (const entry of entries) {
@@ -219,7 +222,7 @@ export async function* runIndexQuery(
   return undefined
 }
 
-async function* oneAfterAnother<T>(sources: readonly AsyncIterable<T>[]): AsyncGenerator<T> {
+async function* concatStreams<T>(sources: readonly AsyncIterable<T>[]): AsyncGenerator<T> {
   for (const source of sources) yield* source
 }
 
@@ -263,11 +266,11 @@ export interface IndexBatch {
 }
 
 export async function* indexBatches(
-  answer: ReturnType<typeof runIndexQuery>,
+  results: ReturnType<typeof runIndexQuery>,
 ): AsyncGenerator<IndexBatch, void> {
   try {
     for (;;) {
-      const step = await answer.next()
+      const step = await results.next()
       if (step.done !== true) {
         yield { results: step.value }
         continue
@@ -276,6 +279,6 @@ export async function* indexBatches(
       return
     }
   } finally {
-    await answer.return(undefined)
+    await results.return(undefined)
   }
 }

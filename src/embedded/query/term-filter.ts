@@ -27,19 +27,19 @@ const turnMsMax = 250
 const queryMsMax = 1_000
 
 /** The VM context holds only the current callback. Client input is never evaluated as code. */
-const bench: { work: () => unknown } = { work: () => undefined }
+const contextGlobals: { work: () => unknown } = { work: () => undefined }
 /** Created lazily, because it takes about a tenth of the time of a page request. */
 let context: Context | undefined
-const atWork = new Script('work()')
+const workScript = new Script('work()')
 
 /** @throws Error `ERR_SCRIPT_EXECUTION_TIMEOUT`, or what `work` throws. */
 function runWithin<T>(ms: number, work: () => T): T {
-  bench.work = work
+  contextGlobals.work = work
   try {
-    context ??= createContext(bench)
-    return atWork.runInContext(context, { timeout: ms }) as T
+    context ??= createContext(contextGlobals)
+    return workScript.runInContext(context, { timeout: ms }) as T
   } finally {
-    bench.work = () => undefined
+    contextGlobals.work = () => undefined
   }
 }
 
@@ -48,30 +48,30 @@ export function termFilter(text: string, clock: Clock): TermFilter {
   if (text.length > charsMax) {
     throw new InvalidQueryError('Invalid term regular expression: too long')
   }
-  const refused = `Invalid term regular expression ${JSON.stringify(text)}`
+  const message = `Invalid term regular expression ${JSON.stringify(text)}`
   let pattern: RegExp
   try {
     pattern = new RegExp(text)
   } catch {
-    throw new InvalidQueryError(refused)
+    throw new InvalidQueryError(message)
   }
   let spentMs = 0
   return (terms) => {
-    const beganMs = clock.monotonicMs()
-    const leftMs = Math.ceil(Math.min(turnMsMax, queryMsMax - spentMs))
-    if (leftMs <= 0) throw new InvalidQueryError(`${refused}: takes too long`)
+    const startMs = clock.monotonicMs()
+    const remainingMs = Math.ceil(Math.min(turnMsMax, queryMsMax - spentMs))
+    if (remainingMs <= 0) throw new InvalidQueryError(`${message}: takes too long`)
     try {
-      return runWithin(leftMs, () => terms.map((term) => pattern.test(latin1(term))))
+      return runWithin(remainingMs, () => terms.map((term) => pattern.test(latin1(term))))
     } catch (error) {
       // The time limit, or a pattern too large for the engine, which only shows when it runs.
-      throw new InvalidQueryError(`${refused}: ${whyNot(error)}`)
+      throw new InvalidQueryError(`${message}: ${describeFailure(error)}`)
     } finally {
-      spentMs += clock.monotonicMs() - beganMs
+      spentMs += clock.monotonicMs() - startMs
     }
   }
 }
 
-function whyNot(error: unknown): string {
+function describeFailure(error: unknown): string {
   // An error from the other context is not an instance of our `Error`.
   const isObject = typeof error === 'object' && error !== null
   const code = isObject && 'code' in error ? error.code : undefined

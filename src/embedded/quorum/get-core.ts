@@ -10,7 +10,7 @@
  */
 
 import { dominates } from '../objects/vclock.ts'
-import { primariesIn, nodesIn, type PreflistEntry } from '../ring/preflist.ts'
+import { countPrimaries, countNodes, type PreflistEntry } from '../ring/preflist.ts'
 import type { NodeGetResult } from '../objects/requests.ts'
 import {
   hasSameValues,
@@ -19,7 +19,7 @@ import {
   type MergeRules,
   type RiakObject,
 } from '../objects/riak-object.ts'
-import type { GetAnswer } from '../vnode/vnode-transport.ts'
+import type { GetReply } from '../vnode/vnode-transport.ts'
 
 /** The resolved requirements of one read, all as numbers. */
 export interface ReadQuorum {
@@ -32,12 +32,12 @@ export interface ReadQuorum {
   readonly rules: MergeRules
 }
 
-export interface VnodeAnswer {
+export interface VnodeReply {
   readonly from: PreflistEntry
-  readonly answer: GetAnswer
+  readonly answer: GetReply
 }
 
-export type ReadVerdict =
+export type ReadOutcome =
   | { readonly kind: 'pending' }
   | { readonly kind: 'answer'; readonly result: NodeGetResult }
   /** Riak's printed term. */
@@ -63,15 +63,15 @@ interface Counts {
   readonly failed: number
 }
 
-function countAnswers(quorum: ReadQuorum, answers: readonly VnodeAnswer[]): Counts {
-  const failed = answers.filter(({ answer }) => answer.kind === 'failed').length
-  const ok = answers
+function countReplies(quorum: ReadQuorum, replies: readonly VnodeReply[]): Counts {
+  const failed = replies.filter(({ answer }) => answer.kind === 'failed').length
+  const ok = replies
     .filter(
       ({ answer: { kind } }) => kind === 'object' || (kind === 'notfound' && quorum.notFoundOk),
     )
     .map(({ from }) => from)
-  const notFound = answers.length - ok.length - failed
-  return { ok: ok.length, primaryOk: primariesIn(ok), nodes: nodesIn(ok), notFound, failed }
+  const notFound = replies.length - ok.length - failed
+  return { ok: ok.length, primaryOk: countPrimaries(ok), nodes: countNodes(ok), notFound, failed }
 }
 
 function isMet(quorum: ReadQuorum, counts: Counts): boolean {
@@ -86,9 +86,9 @@ export function failThreshold(quorum: ReadQuorum): number {
   return quorum.basicQuorum ? Math.min(threshold, majority) : threshold
 }
 
-function mergeAnswers(answers: readonly VnodeAnswer[], rules: MergeRules): RiakObject | undefined {
+function mergeReplies(replies: readonly VnodeReply[], rules: MergeRules): RiakObject | undefined {
   const objects: RiakObject[] = []
-  for (const { answer } of answers) if (answer.kind === 'object') objects.push(answer.object)
+  for (const { answer } of replies) if (answer.kind === 'object') objects.push(answer.object)
   return objects.length === 0 ? undefined : reconcile(objects, rules)
 }
 
@@ -98,25 +98,25 @@ function toResult(object: RiakObject | undefined): NodeGetResult {
 }
 
 /** Evaluates the replies so far. @param replies - non-empty, in arrival order, at most one per vnode. */
-export function judgeRead(quorum: ReadQuorum, answers: readonly VnodeAnswer[]): ReadVerdict {
-  const counts = countAnswers(quorum, answers)
+export function evaluateRead(quorum: ReadQuorum, replies: readonly VnodeReply[]): ReadOutcome {
+  const counts = countReplies(quorum, replies)
   if (isMet(quorum, counts)) {
-    return { kind: 'answer', result: toResult(mergeAnswers(answers, quorum.rules)) }
+    return { kind: 'answer', result: toResult(mergeReplies(replies, quorum.rules)) }
   }
-  const isHopeless = counts.notFound + counts.failed >= failThreshold(quorum)
-  if (!isHopeless && answers.length < quorum.n) return { kind: 'pending' }
-  return judgeUnmet(quorum, counts, answers)
+  const cannotSucceed = counts.notFound + counts.failed >= failThreshold(quorum)
+  if (!cannotSucceed && replies.length < quorum.n) return { kind: 'pending' }
+  return unmetQuorumOutcome(quorum, counts, replies)
 }
 
-function judgeUnmet(
+function unmetQuorumOutcome(
   quorum: ReadQuorum,
   counts: Counts,
-  answers: readonly VnodeAnswer[],
-): ReadVerdict {
-  if (answers.some(({ answer }) => answer.kind === 'failed' && answer.reason === 'overload')) {
+  replies: readonly VnodeReply[],
+): ReadOutcome {
+  if (replies.some(({ answer }) => answer.kind === 'failed' && answer.reason === 'overload')) {
     return { kind: 'error', text: 'overload' }
   }
-  const merged = mergeAnswers(answers, quorum.rules)
+  const merged = mergeReplies(replies, quorum.rules)
   const isLive = merged !== undefined && !isDeleted(merged)
   // With no live value and no failure, the result is `notfound` whatever the quorum.
   if (!isLive && counts.failed === 0 && counts.notFound > 0) {
@@ -132,27 +132,27 @@ function judgeUnmet(
   return { kind: 'error', text: `{insufficient_nodes,${counts.nodes},need,${nodeConfirms}}` }
 }
 
-function isStale(held: RiakObject, merged: RiakObject): boolean {
+function isStale(replica: RiakObject, merged: RiakObject): boolean {
   // Fast path: identical replicas are the same instance.
-  if (held === merged) return false
+  if (replica === merged) return false
   // Clocks that were pruned differently can become equal over different siblings; Riak leaves those, too.
-  return dominates(merged.vclock, held.vclock) || !hasSameValues(merged, held)
+  return dominates(merged.vclock, replica.vclock) || !hasSameValues(merged, replica)
 }
 
 /** Decides what to do once all vnodes have replied or the request has timed out. */
-export function finalAction(quorum: ReadQuorum, answers: readonly VnodeAnswer[]): FinalAction {
-  const merged = mergeAnswers(answers, quorum.rules)
+export function finalAction(quorum: ReadQuorum, replies: readonly VnodeReply[]): FinalAction {
+  const merged = mergeReplies(replies, quorum.rules)
   if (merged === undefined) return { kind: 'none' }
-  const stale = answers.filter(({ answer }) => {
+  const stale = replies.filter(({ answer }) => {
     if (answer.kind === 'notfound') return true
     return answer.kind === 'object' && isStale(answer.object, merged)
   })
   if (stale.length > 0) {
     return { kind: 'repair', object: merged, stale: stale.map(({ from }) => from) }
   }
-  const held = answers.filter(({ answer, from }) => {
+  const primaries = replies.filter(({ answer, from }) => {
     return answer.kind === 'object' && from.role === 'primary'
   })
-  const isAgreed = isDeleted(merged) && held.length === quorum.n
-  return isAgreed ? { kind: 'reap', object: merged } : { kind: 'none' }
+  const canReap = isDeleted(merged) && primaries.length === quorum.n
+  return canReap ? { kind: 'reap', object: merged } : { kind: 'none' }
 }

@@ -15,10 +15,10 @@ import type { Clock } from '../../kernel/ports.ts'
 import { RiakError, type NodeGetOptions, type NodeGetResult } from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import type { VnodeTransport } from '../vnode/vnode-transport.ts'
-import { finalAction, judgeRead, type VnodeAnswer } from './get-core.ts'
-import { checkRead, place, timeoutMsDefault, type Cluster } from './request.ts'
+import { finalAction, evaluateRead, type VnodeReply } from './get-core.ts'
+import { checkRead, resolvePlacement, timeoutMsDefault, type Cluster } from './request.ts'
 
-export interface GetMachinery {
+export interface GetFsmDeps {
   readonly cluster: Cluster
   readonly transport: VnodeTransport
   readonly clock: Clock
@@ -28,16 +28,16 @@ export interface GetMachinery {
 
 /** @throws RiakError */
 export function runGet(
-  machinery: GetMachinery,
+  deps: GetFsmDeps,
   at: Bkey,
   options: NodeGetOptions,
 ): Promise<NodeGetResult> {
-  const placed = place(machinery.cluster, at, options)
-  const quorum = checkRead(placed, options)
-  const { transport, clock, onRepair } = machinery
-  const { preflist, settings, n } = placed
+  const placement = resolvePlacement(deps.cluster, at, options)
+  const quorum = checkRead(placement, options)
+  const { transport, clock, onRepair } = deps
+  const { preflist, settings, n } = placement
   return new Promise((resolve, reject) => {
-    const answers: VnodeAnswer[] = []
+    const replies: VnodeReply[] = []
     let state: 'waiting' | 'responded' | 'done' = 'waiting'
     const { timeoutMs = timeoutMsDefault } = options
     // A timeout of 0 expires before the first reply.
@@ -53,7 +53,7 @@ export function runGet(
       if (state !== 'responded') return
       state = 'done'
       timer.cancel()
-      const action = finalAction(quorum, answers)
+      const action = finalAction(quorum, replies)
       if (action.kind === 'repair') {
         const { object, stale } = action
         onRepair(stale.length)
@@ -68,14 +68,14 @@ export function runGet(
 
     transport.get(preflist, at, (from, answer) => {
       if (state === 'done') return
-      answers.push({ from, answer })
-      const verdict = state === 'waiting' ? judgeRead(quorum, answers) : undefined
-      if (verdict?.kind === 'error') fail(verdict.text)
-      if (verdict?.kind === 'answer') {
+      replies.push({ from, answer })
+      const outcome = state === 'waiting' ? evaluateRead(quorum, replies) : undefined
+      if (outcome?.kind === 'error') fail(outcome.text)
+      if (outcome?.kind === 'answer') {
         state = 'responded'
-        resolve(verdict.result)
+        resolve(outcome.result)
       }
-      if (answers.length === preflist.length) finish()
+      if (replies.length === preflist.length) finish()
     })
   })
 }

@@ -8,7 +8,7 @@
  * Source: basho/riak_kv src/riak_kv_put_core.erl `enough/1`, `response/1`.
  */
 
-import { primariesIn, nodesIn, type PreflistEntry } from '../ring/preflist.ts'
+import { countPrimaries, countNodes, type PreflistEntry } from '../ring/preflist.ts'
 import type { PutEvent } from '../vnode/vnode-transport.ts'
 
 /** The resolved requirements of one write, all as numbers; dw ≥ 1. */
@@ -25,34 +25,34 @@ export interface VnodeEvent {
   readonly event: PutEvent
 }
 
-export type WriteVerdict =
+export type WriteOutcome =
   | { readonly kind: 'pending' }
   | { readonly kind: 'met' }
   /** Riak's printed term. */
   | { readonly kind: 'error'; readonly text: string }
 
 /** @param events - in order of arrival; at most one `received` and one final event for each vnode. */
-export function judgeWrite(quorum: WriteQuorum, events: readonly VnodeEvent[]): WriteVerdict {
+export function evaluateWrite(quorum: WriteQuorum, events: readonly VnodeEvent[]): WriteOutcome {
   const { n, w, dw, pw, nodeConfirms } = quorum
   const vnodesThat = (kind: PutEvent['kind']): PreflistEntry[] =>
     events.filter(({ event }) => event.kind === kind).map(({ from }) => from)
   const holders = vnodesThat('stored')
-  const [stored, primaries, nodes] = [holders.length, primariesIn(holders), nodesIn(holders)]
+  const [stored, primaries, nodes] = [holders.length, countPrimaries(holders), countNodes(holders)]
   const [received, failed] = [vnodesThat('received').length, vnodesThat('failed').length]
   const isStored = stored >= dw && primaries >= pw && nodes >= nodeConfirms
   if (isStored && received >= w) return { kind: 'met' }
   const hasEnded = stored + failed >= n
   if (failed > n - pw || (hasEnded && primaries < pw)) {
-    return unmet(events, `{pw_val_unsatisfied,${pw},${primaries}}`)
+    return unmetQuorumOutcome(events, `{pw_val_unsatisfied,${pw},${primaries}}`)
   }
   if (failed > n - nodeConfirms || (hasEnded && nodes < nodeConfirms)) {
-    return unmet(events, `{node_confirms_val_unsatisfied,${nodeConfirms},${nodes}}`)
+    return unmetQuorumOutcome(events, `{node_confirms_val_unsatisfied,${nodeConfirms},${nodes}}`)
   }
-  if (failed > n - dw) return unmet(events, `{dw_val_unsatisfied,${dw},${stored}}`)
+  if (failed > n - dw) return unmetQuorumOutcome(events, `{dw_val_unsatisfied,${dw},${stored}}`)
   return { kind: 'pending' }
 }
 
-function unmet(events: readonly VnodeEvent[], text: string): WriteVerdict {
+function unmetQuorumOutcome(events: readonly VnodeEvent[], text: string): WriteOutcome {
   const isOverload = events.some(
     ({ event }) => event.kind === 'failed' && event.reason === 'overload',
   )

@@ -26,10 +26,10 @@ import {
 import type { Bkey } from '../objects/disk-keys.ts'
 import { reconcile, type RiakObject } from '../objects/riak-object.ts'
 import type { OnPutEvent, VnodePut, VnodeTransport } from '../vnode/vnode-transport.ts'
-import { judgeWrite, type VnodeEvent } from './put-core.ts'
-import { checkWrite, place, timeoutMsDefault, type Cluster } from './request.ts'
+import { evaluateWrite, type VnodeEvent } from './put-core.ts'
+import { checkWrite, resolvePlacement, timeoutMsDefault, type Cluster } from './request.ts'
 
-export interface PutMachinery {
+export interface PutFsmDeps {
   readonly cluster: Cluster
   readonly transport: VnodeTransport
   readonly clock: Clock
@@ -50,19 +50,19 @@ const coordinatorMsDefault = 3_000
  * @throws RiakError
  */
 export function runPut(
-  machinery: PutMachinery,
+  deps: PutFsmDeps,
   at: Bkey,
   makeObject: () => RiakObject,
   options: NodePutOptions,
   dataOp?: DataOp,
 ): Promise<RiakObject> {
-  const { transport, clock, node, coordinatorMs = coordinatorMsDefault } = machinery
-  const placed = place(machinery.cluster, at, options)
-  const quorum = checkWrite(placed, options)
-  const given: VnodePut = {
+  const { transport, clock, node, coordinatorMs = coordinatorMsDefault } = deps
+  const placement = resolvePlacement(deps.cluster, at, options)
+  const quorum = checkWrite(placement, options)
+  const request: VnodePut = {
     at,
     object: makeObject(),
-    settings: placed.settings,
+    settings: placement.settings,
     startedAt: gregorianSeconds(clock),
     isRepair: false,
     dataOp,
@@ -86,55 +86,55 @@ export function runPut(
     }
     const add: OnPutEvent = (from, event) => {
       if (isDone) return
-      const entry = placed.preflist.find(
+      const entry = placement.preflist.find(
         ({ partition, node }) => partition === from.partition && node === from.node,
       )
       if (entry === undefined) return
       events.push({ from: entry, event })
-      const verdict = judgeWrite(quorum, events)
-      if (verdict.kind === 'error') fail(verdict.text)
-      if (verdict.kind !== 'met') return
+      const outcome = evaluateWrite(quorum, events)
+      if (outcome.kind === 'error') fail(outcome.text)
+      if (outcome.kind !== 'met') return
       end()
       const stored = events.flatMap(({ event }) => (event.kind === 'stored' ? [event.object] : []))
-      resolve(reconcile(stored, placed.settings))
+      resolve(reconcile(stored, placement.settings))
     }
-    const spread = (to: readonly PreflistEntry[], put: VnodePut): void => {
+    const replicate = (to: readonly PreflistEntry[], put: VnodePut): void => {
       for (const vnode of to) transport.put(vnode, put, add)
     }
     /** @param excluded - nodes that have already failed as coordinator. */
-    const coordinate = (silent: readonly string[]): void => {
-      const preflist = placed.preflist.filter((entry) => !silent.includes(entry.node))
+    const coordinate = (excluded: readonly string[]): void => {
+      const preflist = placement.preflist.filter((entry) => !excluded.includes(entry.node))
       const coordinator = preflist.find((entry) => entry.node === node) ?? preflist[0]
       // `checkWrite` rejects an empty preflist, so every node has been tried. Wait for the timeout.
       if (coordinator === undefined) return
-      const others = placed.preflist.filter((entry) => entry !== coordinator)
+      const others = placement.preflist.filter((entry) => entry !== coordinator)
       const otherReplicasOnNode = others.filter((entry) => entry.node === coordinator.node)
       const remote = others.filter((entry) => entry.node !== coordinator.node)
-      const asked = [...silent, coordinator.node]
-      let isGivenUp = false
-      const passOn = (): void => {
-        isGivenUp = true
-        if (!isDone) coordinate(asked)
+      const tried = [...excluded, coordinator.node]
+      let isAbandoned = false
+      const failOver = (): void => {
+        isAbandoned = true
+        if (!isDone) coordinate(tried)
       }
-      const mayBeSilent = coordinator.node !== node && dataOp === undefined
-      const patience = mayBeSilent ? clock.after(coordinatorMs, passOn) : undefined
-      transport.coordinate(coordinator, otherReplicasOnNode, given, (from, event) => {
+      const needsFailoverTimer = coordinator.node !== node && dataOp === undefined
+      const failoverTimer = needsFailoverTimer ? clock.after(coordinatorMs, failOver) : undefined
+      transport.coordinate(coordinator, otherReplicasOnNode, request, (from, event) => {
         // Ignore late replies from a replaced coordinator.
-        if (isGivenUp) return
-        patience?.cancel()
+        if (isAbandoned) return
+        failoverTimer?.cancel()
         const isCoordinator = from.partition === coordinator.partition
         if (isCoordinator && event.kind === 'failed') {
-          const isLeft = preflist.some((entry) => !asked.includes(entry.node))
-          if (isLeft && mayPassOn(given, event.reason)) {
+          const hasCandidate = preflist.some((entry) => !tried.includes(entry.node))
+          if (hasCandidate && canFailOver(request, event.reason)) {
             // Drops the events of the coordinator that failed.
             events = []
-            passOn()
+            failOver()
             return
           }
           fail(event.reason)
         }
         if (isCoordinator && event.kind === 'stored') {
-          spread(remote, { ...given, object: event.object })
+          replicate(remote, { ...request, object: event.object })
         }
         add(from, event)
       })
@@ -142,7 +142,7 @@ export function runPut(
 
     if (timeoutMs <= 0) fail('timeout')
     if (timeoutMs < 0) return
-    if (options.asis === true) spread(placed.preflist, given)
+    if (options.asis === true) replicate(placement.preflist, request)
     else coordinate([])
   })
 }
@@ -151,7 +151,7 @@ export function runPut(
  * Whether the failure is specific to the node, so that another may coordinate. CRDT updates are excluded because an
  * increment could count twice.
  */
-function mayPassOn(put: VnodePut, reason: string): boolean {
+function canFailOver(put: VnodePut, reason: string): boolean {
   return put.dataOp === undefined && /^(?:disk_failure|overload)\b/.test(reason)
 }
 
@@ -165,20 +165,20 @@ function mayPassOn(put: VnodePut, reason: string): boolean {
 
 /** @throws RiakError `notfound`, `modified`, `match_found`. */
 export async function checkConditions(
-  get: (how: NodeGetOptions) => Promise<NodeGetResult>,
+  get: (getOptions: NodeGetOptions) => Promise<NodeGetResult>,
   vclock: Vclock,
   options: NodePutOptions,
 ): Promise<void> {
   const { timeoutMs, sloppyQuorum, nVal } = options
-  const how = { timeoutMs, sloppyQuorum, nVal }
+  const getOptions = { timeoutMs, sloppyQuorum, nVal }
   if (options.ifNotModified === true) {
-    const found = await get(how)
+    const found = await get(getOptions)
     if (found.kind !== 'found') throw new RiakError('notfound')
     if (!equalVclocks(found.object.vclock, vclock)) throw new RiakError('modified')
   }
   if (options.ifNoneMatch === true) {
     // Any read failure, including a timeout, counts as not found.
-    const found = await get(how).catch(() => undefined)
+    const found = await get(getOptions).catch(() => undefined)
     if (found?.kind === 'found') throw new RiakError('match_found')
   }
 }

@@ -13,8 +13,8 @@ import {
   hashKey,
   activePreflist,
   activePrimaries,
-  primariesIn,
-  nodesIn,
+  countPrimaries,
+  countNodes,
   type IsUp,
   type PreflistEntry,
 } from '../ring/preflist.ts'
@@ -23,7 +23,7 @@ import {
   RiakError,
   type NodeGetOptions,
   type NodePutOptions,
-  type QuorumWord,
+  type QuorumOption,
   type ReplicaOptions,
 } from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
@@ -47,7 +47,7 @@ export interface Placement {
 }
 
 /** @throws RiakError `no_type`, `key_too_large`, `unavailable`, or `{n_val_violation,…}`. */
-export function place(cluster: Cluster, at: Bkey, options: ReplicaOptions): Placement {
+export function resolvePlacement(cluster: Cluster, at: Bkey, options: ReplicaOptions): Placement {
   if (at.key.length > limits.keyBytesMax) throw new RiakError('key_too_large')
   const settings = cluster.buckets.settings(at)
   if (settings === undefined) throw new RiakError('no_type')
@@ -64,17 +64,17 @@ function requireAtMost(n: number, ...values: readonly number[]): void {
 }
 
 /** @throws RiakError in Riak's order: r, pr, primaries, vnodes, nodes. */
-export function checkRead(placed: Placement, options: NodeGetOptions): ReadQuorum {
-  const { settings, n, preflist } = placed
+export function checkRead(placement: Placement, options: NodeGetOptions): ReadQuorum {
+  const { settings, n, preflist } = placement
   const r = resolveQuorum('r', options.r, settings, n)
   requireAtMost(n, r)
   const pr = resolveQuorum('pr', options.pr, settings, n)
   requireAtMost(n, pr)
-  const up = primariesIn(preflist)
+  const up = countPrimaries(preflist)
   if (pr > up) throw new RiakError(`{pr_val_unsatisfied,${pr},${up}}`)
   if (r > preflist.length) throw new RiakError(`{insufficient_vnodes,${preflist.length},need,${r}}`)
   const nodeConfirms = resolveQuorum('node_confirms', options.nodeConfirms, settings, n)
-  const nodes = nodesIn(preflist)
+  const nodes = countNodes(preflist)
   if (nodeConfirms > nodes) {
     throw new RiakError(`{insufficient_nodes,${nodes},need,${nodeConfirms}}`)
   }
@@ -90,8 +90,8 @@ export function checkRead(placed: Placement, options: NodeGetOptions): ReadQuoru
 }
 
 /** @throws RiakError in Riak's order: symbolic quorum values, N, primaries, vnodes, hooks. */
-export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuorum {
-  const { settings, n, preflist } = placed
+export function checkWrite(placement: Placement, options: NodePutOptions): WriteQuorum {
+  const { settings, n, preflist } = placement
   const pw = resolveQuorum('pw', options.pw, settings, n)
   const nodeConfirms = resolveQuorum('node_confirms', options.nodeConfirms, settings, n)
   const w = resolveQuorum('w', options.w, settings, n)
@@ -99,7 +99,7 @@ export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuo
   const dw = Math.max(1, resolveQuorum('dw', options.dw, settings, n))
   requireAtMost(n, pw, nodeConfirms, w, dw)
   if (preflist.length === 0) throw new RiakError('all_nodes_down')
-  const up = primariesIn(preflist)
+  const up = countPrimaries(preflist)
   if (pw > up) throw new RiakError(`{pw_val_unsatisfied,${pw},${up}}`)
   const needed = Math.max(1, w, dw, pw)
   if (preflist.length < needed) {
@@ -124,11 +124,12 @@ export function checkWrite(placed: Placement, options: NodePutOptions): WriteQuo
  */
 export function resolveQuorum(
   name: QuorumName,
-  asked: QuorumWord | undefined,
+  requested: QuorumOption | undefined,
   settings: BucketSettings,
   n: number,
 ): number {
-  const value = asked === undefined || asked === 'default' ? settings.quorums[name] : asked
+  const value =
+    requested === undefined || requested === 'default' ? settings.quorums[name] : requested
   if (typeof value === 'number') return value
   if (value === 'one') return 1
   if (value === 'quorum') return Math.floor(n / 2) + 1
@@ -137,8 +138,9 @@ export function resolveQuorum(
 }
 
 /** How many replicas a request wants: N of the bucket, or fewer. @throws RiakError `{n_val_violation,N}` */
-export function resolveN(asked: number | undefined, settings: BucketSettings): number {
-  if (asked === undefined) return settings.nVal
-  if (asked < 1 || asked > settings.nVal) throw new RiakError(`{n_val_violation,${asked}}`)
-  return asked
+export function resolveN(requested: number | undefined, settings: BucketSettings): number {
+  if (requested === undefined) return settings.nVal
+  if (requested < 1 || requested > settings.nVal)
+    throw new RiakError(`{n_val_violation,${requested}}`)
+  return requested
 }

@@ -110,18 +110,18 @@ const booleans = new Set([
   'stat_tracked',
   'write_once',
 ])
-const fromOne = new Set(['n_val', 'small_vclock', 'big_vclock', 'old_vclock', 'r', 'w', 'rw'])
-const fromZero = new Set(['young_vclock', 'pr', 'pw', 'dw', 'node_confirms'])
+const positiveProps = new Set(['n_val', 'small_vclock', 'big_vclock', 'old_vclock', 'r', 'w', 'rw'])
+const nonNegativeProps = new Set(['young_vclock', 'pr', 'pw', 'dw', 'node_confirms'])
 
 /** @returns why the property cannot have this value. */
-function refusalOf(name: string, value: PropValue): string | undefined {
+function validateValue(name: string, value: PropValue): string | undefined {
   if (booleans.has(name)) return typeof value === 'boolean' ? undefined : 'not_boolean'
   if (name === 'datatype') return datatypes.includes(value) ? undefined : unsupported(value)
-  const isWithin = (least: number, most = Infinity): boolean =>
-    Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= most
+  const isWithin = (min: number, max = Infinity): boolean =>
+    Number.isSafeInteger(value) && Number(value) >= min && Number(value) <= max
   if (name === 'hll_precision') return isWithin(4, 16) ? undefined : 'not_integer'
-  if (!fromOne.has(name) && !fromZero.has(name)) return undefined
-  if (isWithin(fromOne.has(name) ? 1 : 0)) return undefined
+  if (!positiveProps.has(name) && !nonNegativeProps.has(name)) return undefined
+  if (isWithin(positiveProps.has(name) ? 1 : 0)) return undefined
   if (!quorumNames.some((quorum) => quorum === name)) return 'not_integer'
   return value === 'one' || value === 'quorum' || value === 'all' ? undefined : 'not_valid_quorum'
 }
@@ -132,7 +132,11 @@ function unsupported(datatype: PropValue): string {
 }
 
 /** Rejects changes to properties that are immutable once the type is active. */
-function checkFixed(name: string, value: PropValue, before: BucketPropsMap): string | undefined {
+function checkImmutable(
+  name: string,
+  value: PropValue,
+  before: BucketPropsMap,
+): string | undefined {
   const old = before.get(name)
   if (name === 'datatype' && value !== old) return unsupported(value)
   const isChanged = value !== (old ?? false)
@@ -142,7 +146,7 @@ function checkFixed(name: string, value: PropValue, before: BucketPropsMap): str
   return isRaised ? 'hll_precision can only be decreased' : undefined
 }
 
-function* checkTogether(props: BucketPropsMap): Generator<PropError> {
+function* checkCombinations(props: BucketPropsMap): Generator<PropError> {
   const is = (name: string): boolean => props.get(name) === true
   if (is('last_write_wins') && is('dvv_enabled')) {
     yield {
@@ -178,23 +182,23 @@ export function validateProps(
   | { readonly kind: 'invalid'; readonly errors: readonly PropError[] } {
   const accepted = new Map<string, PropValue>()
   const errors: PropError[] = []
-  for (const [name, given] of props) {
+  for (const [name, rawValue] of props) {
     if (internal.has(name)) continue
-    const isWord = booleans.has(name) && (given === 'true' || given === 'false')
-    const value = isWord ? given === 'true' : given
-    const fixed = phase === 'update' ? checkFixed(name, given, before) : undefined
-    const reason = fixed ?? refusalOf(name, value)
+    const isBooleanString = booleans.has(name) && (rawValue === 'true' || rawValue === 'false')
+    const value = isBooleanString ? rawValue === 'true' : rawValue
+    const fixed = phase === 'update' ? checkImmutable(name, rawValue, before) : undefined
+    const reason = fixed ?? validateValue(name, value)
     if (reason === undefined) accepted.set(name, value)
     else errors.push({ property: name, reason })
   }
   const isHyperLogLog = phase === 'create' && accepted.get('datatype') === 'hll'
   if (isHyperLogLog && !accepted.has('hll_precision')) accepted.set('hll_precision', 14)
-  errors.push(...checkTogether(new Map([...before, ...accepted])))
+  errors.push(...checkCombinations(new Map([...before, ...accepted])))
   return errors.length > 0 ? { kind: 'invalid', errors } : { kind: 'valid', props: accepted }
 }
 
 /** Maps Riak's validation atoms to riak-admin's messages. */
-const demands = new Map([
+const reasonMessages = new Map([
   ['not_integer', 'must be an integer'],
   ['not_boolean', 'should be "true" or "false"'],
   ['not_valid_quorum', 'must be an integer or (one|quorum|all)'],
@@ -202,13 +206,14 @@ const demands = new Map([
 
 /** Formats errors for Protocol Buffers: `[{n_val,not_integer}]`. */
 export function printPropErrors(errors: readonly PropError[]): string {
-  const term = (reason: string): Term => (demands.has(reason) ? atom(reason) : [...toBytes(reason)])
+  const term = (reason: string): Term =>
+    reasonMessages.has(reason) ? atom(reason) : [...toBytes(reason)]
   return printTerm(errors.map(({ property, reason }) => tuple(atom(property), term(reason))))
 }
 
 /** As riak-admin prints it under `Error creating bucket type T:`. */
 export function describePropError({ property, reason }: PropError): string {
-  return demands.has(reason) ? `${property} ${demands.get(reason)}` : reason
+  return reasonMessages.has(reason) ? `${property} ${reasonMessages.get(reason)}` : reason
 }
 
 /**
@@ -229,10 +234,10 @@ function hookFailure(props: BucketPropsMap): string | undefined {
 }
 
 /** @param props - with all defaults. */
-export function settingsOf(props: BucketPropsMap): BucketSettings {
-  const number = (name: string, otherwise: number): number => {
+export function resolveBucketSettings(props: BucketPropsMap): BucketSettings {
+  const number = (name: string, fallback: number): number => {
     const value = props.get(name)
-    return typeof value === 'number' ? value : otherwise
+    return typeof value === 'number' ? value : fallback
   }
   const quorums = quorumNames.map((name) => {
     const value = props.get(name)

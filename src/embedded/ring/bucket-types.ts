@@ -43,8 +43,8 @@ export async function ensureBucketTypes(
   wanted: ReadonlyMap<string, BucketPropsMap>,
 ): Promise<void> {
   for (const [type, props] of wanted) {
-    const why = await ensureBucketType(types, type, props)
-    if (why !== undefined) throw new Error(`the bucket type ${type} was refused: ${why}`)
+    const reason = await ensureBucketType(types, type, props)
+    if (reason !== undefined) throw new Error(`the bucket type ${type} was refused: ${reason}`)
   }
 }
 
@@ -56,12 +56,14 @@ async function ensureBucketType(
   const status = await types.status(type)
   if (status.kind === 'active') {
     const changed = [...props].filter(([name, value]) => status.props.get(name) !== value)
-    return changed.length === 0 ? undefined : whyNot(await types.update(type, new Map(changed)))
+    return changed.length === 0
+      ? undefined
+      : failureReason(await types.update(type, new Map(changed)))
   }
-  return whyNot(await types.create(type, props)) ?? whyNot(await types.activate(type))
+  return failureReason(await types.create(type, props)) ?? failureReason(await types.activate(type))
 }
 
-function whyNot(change: BucketTypeChange): string | undefined {
+function failureReason(change: BucketTypeChange): string | undefined {
   if (change.kind === 'done') return undefined
   if (change.kind === 'refused') return change.reason
   return change.errors.map(({ property, reason }) => `${property}: ${reason}`).join(', ')
@@ -76,7 +78,7 @@ export class BucketTypes {
   private readonly claimant: () => string
   private readonly types = new Map<string, BucketPropsMap>()
   /** Serialises changes to prevent lost updates. */
-  private readonly inTurn = atATime(1)
+  private readonly serially = atATime(1)
 
   /** @param claimant - returns the cluster's claimant: a new type stores its name. */
   constructor(metadata: ClusterMetadata, claimant: () => string) {
@@ -104,7 +106,7 @@ export class BucketTypes {
     if (active !== undefined) return { kind: 'active', props: active }
     const props = this.types.get(type)
     if (props === undefined) return { kind: 'undefined' }
-    const isReady = await this.metadata.isEverywhere(metaKeys.type(type))
+    const isReady = await this.metadata.isPropagated(metaKeys.type(type))
     return { kind: isReady ? 'ready' : 'created', props }
   }
 
@@ -122,25 +124,25 @@ export class BucketTypes {
 
   /** May be repeated until the type is active; the node sets the property `claimant`. */
   create(type: string, props: BucketPropsMap): Promise<BucketTypeChange> {
-    return this.inTurn(async () => {
+    return this.serially(async () => {
       const { length } = Buffer.from(type)
       if (type === 'default') return refused('default_type')
       if (length === 0 || length > nameBytesMax) return refused('bad_name')
       if (this.activeProps(type) !== undefined) return refused('already_active')
       const checked = validateProps('create', newTypeProps, props)
       if (checked.kind === 'invalid') return checked
-      const own: [string, PropValue][] = [
+      const internalProps: [string, PropValue][] = [
         ['active', false],
         ['claimant', this.claimant()],
       ]
-      await this.store(type, new Map([...newTypeProps, ...checked.props, ...own]))
+      await this.store(type, new Map([...newTypeProps, ...checked.props, ...internalProps]))
       return { kind: 'done' }
     })
   }
 
   /** Activating an active type again succeeds without a change, as in Riak. */
   activate(type: string): Promise<BucketTypeChange> {
-    return this.inTurn(async () => {
+    return this.serially(async () => {
       const status = await this.status(type)
       if (status.kind === 'undefined') return refused('undefined')
       if (status.kind === 'created') return refused('not_ready')
@@ -152,7 +154,7 @@ export class BucketTypes {
   }
 
   update(type: string, props: BucketPropsMap): Promise<BucketTypeChange> {
-    return this.inTurn(async () => {
+    return this.serially(async () => {
       if (type === 'default') return refused('default_type')
       const status = await this.status(type)
       if (status.kind === 'undefined') return refused('undefined')

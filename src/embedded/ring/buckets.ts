@@ -12,7 +12,7 @@ import { RiakError, type BucketId } from '../objects/requests.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import {
   printPropErrors,
-  settingsOf,
+  resolveBucketSettings,
   sortedProps,
   validateProps,
   type BucketPropsMap,
@@ -35,9 +35,9 @@ export class BucketPropsError extends RiakError {
   }
 }
 
-function idOf(of: BucketId): string {
-  const type = latin1(of.type)
-  return `${type.length}:${type}${latin1(of.bucket)}`
+function overrideKey(bucketId: BucketId): string {
+  const type = latin1(bucketId.type)
+  return `${type.length}:${type}${latin1(bucketId.bucket)}`
 }
 
 export class Buckets {
@@ -46,7 +46,7 @@ export class Buckets {
   private readonly overrides = new Map<string, BucketPropsMap>()
   /** Resolved settings by type; by bucket where the bucket has properties of its own. */
   private readonly resolved = new Map<string, BucketSettings>()
-  private readonly inTurn = atATime(1)
+  private readonly serially = atATime(1)
 
   /** @param metadata - already loaded. @param claimant - returns the cluster's claimant. */
   constructor(metadata: ClusterMetadata, claimant: () => string) {
@@ -57,45 +57,50 @@ export class Buckets {
   }
 
   /** @returns undefined if the type is unknown or inactive. */
-  settings(of: BucketId): BucketSettings | undefined {
-    const typeName = utf8(of.type)
-    const id = this.overrides.size > 0 ? idOf(of) : ''
+  settings(bucketId: BucketId): BucketSettings | undefined {
+    const typeName = utf8(bucketId.type)
+    const id = this.overrides.size > 0 ? overrideKey(bucketId) : ''
     const override = this.overrides.get(id)
     const cacheKey = override === undefined ? `type ${typeName}` : `bucket ${id}`
     const cached = this.resolved.get(cacheKey)
     if (cached !== undefined) return cached
     const props = this.types.activeProps(typeName)
     if (props === undefined) return undefined
-    const settings = settingsOf(override === undefined ? props : new Map([...props, ...override]))
+    const settings = resolveBucketSettings(
+      override === undefined ? props : new Map([...props, ...override]),
+    )
     this.resolved.set(cacheKey, settings)
     return settings
   }
 
   /** @throws RiakError if the type is unknown. */
-  props(of: BucketId): BucketPropsMap {
-    const typeName = utf8(of.type)
+  props(bucketId: BucketId): BucketPropsMap {
+    const typeName = utf8(bucketId.type)
     const props = this.types.activeProps(typeName)
-    if (props === undefined) throw noSuchType(of.type)
-    const override = this.overrides.get(idOf(of))
-    const name: [string, PropValue] = ['name', utf8(of.bucket)]
+    if (props === undefined) throw noSuchType(bucketId.type)
+    const override = this.overrides.get(overrideKey(bucketId))
+    const name: [string, PropValue] = ['name', utf8(bucketId.bucket)]
     if (override === undefined) return new Map([name, ...props])
     return sortedProps(new Map([...props, ...override, name]))
   }
 
   /** @throws BucketPropsError listing every invalid property. */
-  setProps(of: BucketId, props: BucketPropsMap): Promise<void> {
-    return this.inTurn(async () => {
-      const checked = validateProps('update', this.props(of), props)
+  setProps(bucketId: BucketId, props: BucketPropsMap): Promise<void> {
+    return this.serially(async () => {
+      const checked = validateProps('update', this.props(bucketId), props)
       if (checked.kind === 'invalid') throw new BucketPropsError(checked.errors)
-      const own = new Map([...(this.overrides.get(idOf(of)) ?? []), ...checked.props])
-      await this.metadata.put(metaKeys.props(of), own)
+      const overrides = new Map([
+        ...(this.overrides.get(overrideKey(bucketId)) ?? []),
+        ...checked.props,
+      ])
+      await this.metadata.put(metaKeys.props(bucketId), overrides)
     })
   }
 
-  resetProps(of: BucketId): Promise<void> {
-    return this.inTurn(async () => {
-      this.props(of)
-      await this.metadata.put(metaKeys.props(of), undefined)
+  resetProps(bucketId: BucketId): Promise<void> {
+    return this.serially(async () => {
+      this.props(bucketId)
+      await this.metadata.put(metaKeys.props(bucketId), undefined)
     })
   }
 
@@ -119,7 +124,7 @@ export class Buckets {
         continue
       }
       if (metaKeys.securityNames(key) !== undefined) continue
-      const id = idOf(metaKeys.propsBucket(key))
+      const id = overrideKey(metaKeys.propsBucket(key))
       const props = this.metadata.get(key)
       if (props === undefined) this.overrides.delete(id)
       else this.overrides.set(id, props)

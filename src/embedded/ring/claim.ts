@@ -23,17 +23,17 @@ const targetN = 4
 const replicas = 3
 /** Two replicas on one node cost more than two in one location (`cluster location`). */
 const nodeWeight = 100
-const placeWeight = 10
+const locationWeight = 10
 const moveWeight = 4
 /** The search ends after this many swaps without an improvement. */
-const patience = 200
+const stallStepsMax = 200
 /** Tabu search: a swapped partition is frozen for this many steps to avoid cycles. */
-const restSteps = 9
+const tabuSteps = 9
 /** Misplaced partitions that are tried in each step; the best swap is taken. */
-const triedAtOnce = 4
+const candidatesPerStep = 4
 
 /** Each member's location (rack or room); a member without one counts as a location of its own. */
-export type Places = ReadonlyMap<string, string>
+export type MemberLocations = ReadonlyMap<string, string>
 
 /**
  * Assigns the partitions of an empty ring.
@@ -41,12 +41,12 @@ export type Places = ReadonlyMap<string, string>
  * It starts with four members and simulates the others joining one by one. Unlike plain round-robin, this lets a member
  * leave later without moving much data.
  */
-export function divided(size: number, members: readonly string[]): string[] {
-  let owners = inRounds(size, members.slice(0, targetN))
+export function initialClaim(size: number, members: readonly string[]): string[] {
+  let owners = roundRobin(size, members.slice(0, targetN))
   for (let count = targetN + 1; count <= members.length; count++) {
     const assignment = new Assignment({ owners, members: members.slice(0, count) })
-    assignment.even()
-    if (assignment.cost() > 0) return inRounds(size, members)
+    assignment.balance()
+    if (assignment.cost() > 0) return roundRobin(size, members)
     owners = assignment.owners
   }
   return owners
@@ -56,7 +56,7 @@ export function divided(size: number, members: readonly string[]): string[] {
  * Assigns partitions round-robin. If they do not divide evenly, evenly spaced rounds skip one member. With three or
  * fewer members the last round is short instead.
  */
-function inRounds(size: number, members: readonly string[]): string[] {
+function roundRobin(size: number, members: readonly string[]): string[] {
   const count = members.length
   if (count <= replicas) return Array.from({ length: size }, (_, id) => members[id % count] ?? '')
   const rounds = Math.ceil(size / count)
@@ -65,7 +65,7 @@ function inRounds(size: number, members: readonly string[]): string[] {
   return Array.from({ length: rounds }, (_, round) => {
     const from = count - leftOut(round + 1)
     const to = count - leftOut(round)
-    return members.filter((_member, at) => at < from || at >= to)
+    return members.filter((_member, index) => index < from || index >= to)
   }).flat()
 }
 
@@ -76,47 +76,53 @@ export interface Claim {
   readonly members: readonly string[]
   /** Members that are down: they keep what they own and get nothing new. */
   readonly away?: readonly string[]
-  readonly places?: Places
+  readonly places?: MemberLocations
 }
 
 /** @returns the owners after a membership change, moving as few partitions as possible. */
-export function claim(of: Claim): readonly string[] {
-  const { owners, members, away = [] } = of
+export function claim(request: Claim): readonly string[] {
+  const { owners, members, away = [] } = request
   assert(members.length > 0, 'at least one member must be able to own partitions')
-  const now = new Assignment(of)
+  const current = new Assignment(request)
   if (away.length > 0) {
-    now.even()
-    now.spread()
-    return now.owners
+    current.balance()
+    current.spread()
+    return current.owners
   }
-  const { size: placed } = of.places ?? new Map()
+  const { size: locationCount } = request.places ?? new Map()
   const patterns = [
-    relabelled(divided(owners.length, members), owners, members),
-    ...(placed > 0 ? [inRounds(owners.length, byTurns(members, of.places))] : []),
+    relabel(initialClaim(owners.length, members), owners, members),
+    ...(locationCount > 0
+      ? [roundRobin(owners.length, interleaveByLocation(members, request.places))]
+      : []),
   ]
-  const anew = patterns.map((pattern) => {
-    const assignment = new Assignment(of)
-    assignment.take(pattern)
+  const rebalanced = patterns.map((pattern) => {
+    const assignment = new Assignment(request)
+    assignment.setOwners(pattern)
     return assignment
   })
-  if (now.isEven() && anew.every((assignment) => now.cost() <= assignment.cost())) return owners
-  now.even()
-  now.spread()
-  const [best = now] = [...anew, now].toSorted(
+  if (current.isBalanced() && rebalanced.every((assignment) => current.cost() <= assignment.cost()))
+    return owners
+  current.balance()
+  current.spread()
+  const [best = current] = [...rebalanced, current].toSorted(
     (a, b) => a.cost() - b.cost() || a.moved() - b.moved(),
   )
   return best.owners
 }
 
 /** Orders the members so that those of one location are far apart. */
-function byTurns(members: readonly string[], places: Places = new Map()): string[] {
+function interleaveByLocation(
+  members: readonly string[],
+  places: MemberLocations = new Map(),
+): string[] {
   const groups = groupBy(members, (member) => places.get(member) ?? `of ${member}`)
   const largestFirst = [...groups.values()].toSorted((a, b) => b.length - a.length)
   return members.flatMap((_, turn) => largestFirst.flatMap((group) => group[turn] ?? []))
 }
 
 /** Renames a pattern's members so that most partitions keep their owner. */
-function relabelled(
+function relabel(
   pattern: readonly string[],
   owners: readonly string[],
   members: readonly string[],
@@ -142,7 +148,7 @@ function relabelled(
 class Assignment {
   owners: string[]
   private readonly before: readonly string[]
-  private readonly places: Places
+  private readonly places: MemberLocations
   private readonly members: readonly string[]
   private readonly away: ReadonlySet<string>
   /** The cost of two partitions of the same member, indexed by their distance. */
@@ -164,22 +170,26 @@ class Assignment {
       return distance > 0 && distance < nodes ? 1 : 0
     })
     this.count()
-    const kept = away.map((member) => [member, this.ownedBy(member)] as const)
-    const left = kept.reduce((size, [, count]) => size - count, before.length)
-    const most = members.toSorted((a, b) => this.ownedBy(b) - this.ownedBy(a) || compareText(a, b))
-    const each = Math.floor(left / members.length)
-    const over = left % members.length
-    const shares = most.map((member, at) => [member, each + (at < over ? 1 : 0)] as const)
-    this.share = new Map([...kept, ...shares])
+    const fixedShares = away.map((member) => [member, this.ownedBy(member)] as const)
+    const left = fixedShares.reduce((size, [, count]) => size - count, before.length)
+    const largestFirst = members.toSorted(
+      (a, b) => this.ownedBy(b) - this.ownedBy(a) || compareText(a, b),
+    )
+    const baseShare = Math.floor(left / members.length)
+    const remainder = left % members.length
+    const shares = largestFirst.map(
+      (member, index) => [member, baseShare + (index < remainder ? 1 : 0)] as const,
+    )
+    this.share = new Map([...fixedShares, ...shares])
   }
 
-  take(owners: string[]): void {
+  setOwners(owners: string[]): void {
     this.owners = owners
     this.count()
   }
 
-  isEven(): boolean {
-    return this.owners.every((owner) => this.spareOf(owner) <= 0)
+  isBalanced(): boolean {
+    return this.owners.every((owner) => this.surplus(owner) <= 0)
   }
 
   moved(): number {
@@ -188,37 +198,37 @@ class Assignment {
 
   /** The total cost; each pair counts twice. */
   cost(): number {
-    return this.owners.reduce((sum, owner, id) => sum + ruleCost(this.costOf(id, owner)), 0)
+    return this.owners.reduce((sum, owner, id) => sum + ruleCost(this.partitionCost(id, owner)), 0)
   }
 
   /** Greedily moves partitions away from members that have left or exceed their share. */
-  even(): void {
+  balance(): void {
     for (;;) {
       const best = this.bestHandover()
       if (best === undefined) return
-      this.give(best.id, best.to)
+      this.assign(best.id, best.to)
     }
   }
 
   /** Swaps partitions until no member's partitions are too close together, or no swap helps. */
   spread(): void {
-    const restedAt = new Map<number, number>()
+    const tabuUntil = new Map<number, number>()
     let sum = 0
-    let least = 0
+    let lowestCost = 0
     let best = [...this.owners]
-    for (let step = 0, bestAt = 0; step - bestAt < patience; step++) {
-      const isFree = (id: number): boolean => (restedAt.get(id) ?? 0) <= step
+    for (let step = 0, bestAt = 0; step - bestAt < stallStepsMax; step++) {
+      const isFree = (id: number): boolean => (tabuUntil.get(id) ?? 0) <= step
       const swap = this.bestSwap(isFree)
       if (swap === undefined) break
       this.swap(swap.one, swap.other)
-      restedAt.set(swap.one, step + restSteps).set(swap.other, step + restSteps)
+      tabuUntil.set(swap.one, step + tabuSteps).set(swap.other, step + tabuSteps)
       sum += swap.gain
-      if (sum >= least) continue
-      least = sum
+      if (sum >= lowestCost) continue
+      lowestCost = sum
       best = [...this.owners]
       bestAt = step
     }
-    this.take(best)
+    this.setOwners(best)
   }
 
   private count(): void {
@@ -230,12 +240,12 @@ class Assignment {
     return this.owned.get(member) ?? 0
   }
 
-  private spareOf(owner: string): number {
+  private surplus(owner: string): number {
     const share = this.share.get(owner)
     return share === undefined ? Infinity : this.ownedBy(owner) - share
   }
 
-  private give(id: number, to: string): void {
+  private assign(id: number, to: string): void {
     const from = this.owners[id] ?? ''
     this.owned.set(from, this.ownedBy(from) - 1).set(to, this.ownedBy(to) + 1)
     this.owners[id] = to
@@ -247,35 +257,35 @@ class Assignment {
   }
 
   /** The cost if `owner` had this partition, with its present neighbours. */
-  private costOf(id: number, owner: string): number {
+  private partitionCost(id: number, owner: string): number {
     const { owners, weights, places } = this
     const size = owners.length
-    const place = places.size === 0 ? undefined : places.get(owner)
+    const location = places.size === 0 ? undefined : places.get(owner)
     let cost = 0
     for (let distance = 1; distance < targetN; distance++) {
       const weight = weights[distance] ?? 0
       const neighbours = [owners[(id + distance) % size], owners[(id - distance + size) % size]]
       for (const neighbour of neighbours) {
         if (neighbour === owner) cost += weight
-        else if (place === undefined || distance >= replicas) continue
-        else if (places.get(neighbour ?? '') === place) cost += placeWeight
+        else if (location === undefined || distance >= replicas) continue
+        else if (places.get(neighbour ?? '') === location) cost += locationWeight
       }
     }
     return cost
   }
 
   private bestHandover(): { readonly id: number; readonly to: string } | undefined {
-    const takers = this.members.filter((member) => this.spareOf(member) < 0)
+    const recipients = this.members.filter((member) => this.surplus(member) < 0)
     let best: { readonly id: number; readonly to: string } | undefined
-    let least = Infinity
-    if (takers.length === 0) return undefined
+    let lowestCost = Infinity
+    if (recipients.length === 0) return undefined
     for (const [id, owner] of this.owners.entries()) {
-      if (this.spareOf(owner) <= 0) continue
-      const old = this.share.has(owner) ? this.costOf(id, owner) : 0
-      for (const to of takers) {
-        const cost = this.costOf(id, to) - old
-        if (cost >= least) continue
-        least = cost
+      if (this.surplus(owner) <= 0) continue
+      const old = this.share.has(owner) ? this.partitionCost(id, owner) : 0
+      for (const to of recipients) {
+        const cost = this.partitionCost(id, to) - old
+        if (cost >= lowestCost) continue
+        lowestCost = cost
         best = { id, to }
       }
     }
@@ -288,12 +298,12 @@ class Assignment {
     const free = [...this.owners.keys()].filter(
       (id) => isFree(id) && !this.away.has(this.owners[id] ?? ''),
     )
-    const broken = free.filter((id) => ruleCost(this.costOf(id, this.owners[id] ?? '')) > 0)
+    const broken = free.filter((id) => ruleCost(this.partitionCost(id, this.owners[id] ?? '')) > 0)
     let best: { readonly one: number; readonly other: number; readonly gain: number } | undefined
-    for (const one of broken.slice(0, triedAtOnce)) {
+    for (const one of broken.slice(0, candidatesPerStep)) {
       for (const other of free) {
         if (this.owners[one] === this.owners[other]) continue
-        const gain = this.gainOf(one, other)
+        const gain = this.swapCostDelta(one, other)
         if (best === undefined || gain < best.gain) best = { one, other, gain }
       }
     }
@@ -301,12 +311,12 @@ class Assignment {
   }
 
   /** Change of the cost if both swap owners; negative is an improvement. */
-  private gainOf(one: number, other: number): number {
+  private swapCostDelta(one: number, other: number): number {
     const costNow = (): number => {
       let cost = 0
       for (const id of [one, other]) {
         const owner = this.owners[id] ?? ''
-        cost += this.costOf(id, owner) + (owner === this.before[id] ? 0 : moveWeight)
+        cost += this.partitionCost(id, owner) + (owner === this.before[id] ? 0 : moveWeight)
       }
       return cost
     }
@@ -320,5 +330,5 @@ class Assignment {
 
 /** Returns the part of a cost that comes from hard constraints, ignoring preferences. */
 function ruleCost(cost: number): number {
-  return cost - (cost % placeWeight)
+  return cost - (cost % locationWeight)
 }

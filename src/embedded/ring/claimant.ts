@@ -18,11 +18,11 @@ import { compareText } from '../../kernel/text.ts'
 import { claim } from './claim.ts'
 import {
   tickClock,
-  changedBy,
+  recordRingChange,
   futureState,
   isReady,
-  membersOf,
-  statusOf,
+  ringMembers,
+  getMemberStatus,
   withMember,
   type MemberStatus,
   type RingState,
@@ -39,7 +39,7 @@ export type Change =
 /** Member → its change; joins are staged in the ring itself. */
 export type Staged = ReadonlyMap<string, Change>
 
-export type StageRefusal =
+export type StagingError =
   | 'not-member'
   | 'only-member'
   | 'already-leaving'
@@ -63,64 +63,64 @@ export interface Plan {
 const transitionsMax = 16
 
 /** @returns why the change is not possible, or undefined. */
-export function refusal(
+export function validateStagedChange(
   state: RingState,
   staged: Staged,
   node: string,
   change: Exclude<Change, { readonly kind: 'join' }>,
-): StageRefusal | undefined {
-  const status = statusOf(state, node)
+): StagingError | undefined {
+  const status = getMemberStatus(state, node)
   const isClaimant = state.claimant === node
   const isForced = change.kind === 'force-remove' || change.kind === 'force-replace'
   if (isForced && isClaimant) return 'is-claimant'
   if (status === 'invalid') return 'not-member'
   if (change.kind === 'set-location') return undefined
   if (change.kind === 'leave' || change.kind === 'force-remove') {
-    if (membersOf(state).length === 1) return 'only-member'
+    if (ringMembers(state).length === 1) return 'only-member'
     const mayLeave = status === 'valid' || status === 'joining'
     return change.kind === 'leave' && !mayLeave ? 'already-leaving' : undefined
   }
   if (change.kind === 'replace' && status === 'leaving') return 'already-leaving'
   const isTaken = [...staged].some(([, other]) => 'by' in other && other.by === change.by)
   if (isTaken) return 'already-replacement'
-  const isNew = statusOf(state, change.by) === 'joining' && !staged.has(change.by)
+  const isNew = getMemberStatus(state, change.by) === 'joining' && !staged.has(change.by)
   return isNew ? undefined : 'invalid-replacement'
 }
 
 /** Drops changes that have become impossible since they were staged. */
-export function stillPossible(state: RingState, staged: Staged): Staged {
+export function pruneStaged(state: RingState, staged: Staged): Staged {
   const isPossible = ([node, change]: readonly [string, Change]): boolean => {
-    if (statusOf(state, node) === 'invalid') return false
+    if (getMemberStatus(state, node) === 'invalid') return false
     if (!('by' in change)) return true
-    return statusOf(state, change.by) === 'joining' && !staged.has(change.by)
+    return getMemberStatus(state, change.by) === 'joining' && !staged.has(change.by)
   }
   return new Map([...staged].filter(isPossible))
 }
 
 /** @param state - every member must have seen it. */
 export function makePlan(state: RingState, staged: Staged): Plan {
-  const joins = membersOf(state, 'joining').map((node) => [node, { kind: 'join' }] as const)
-  const changes = [
-    ...new Map<string, Change>([...joins, ...stillPossible(state, staged)]),
-  ].toSorted(([a], [b]) => compareText(a, b))
+  const joins = ringMembers(state, 'joining').map((node) => [node, { kind: 'join' }] as const)
+  const changes = [...new Map<string, Change>([...joins, ...pruneStaged(state, staged)])].toSorted(
+    ([a], [b]) => compareText(a, b),
+  )
   const transitions: Transition[] = []
   if (changes.length === 0) return { changes, transitions }
   let before = state
-  let after = committed(state, staged)
+  let after = commitStaged(state, staged)
   while (!isSamePlan(before, after) && transitions.length < transitionsMax) {
     transitions.push({ before, after })
     before = futureState(after)
-    after = nextRing(before, claimantOf(before))
+    after = nextRing(before, chooseClaimant(before))
   }
   return { changes, transitions }
 }
 
 /** The ring after a commit of the staged changes, joins included. */
-export function committed(state: RingState, staged: Staged): RingState {
+export function commitStaged(state: RingState, staged: Staged): RingState {
   const { claimant } = state
-  const possible = [...stillPossible(state, staged)]
-  const changed = possible.reduce((ring, [node, change]) => applied(ring, node, change), state)
-  const joined = membersOf(changed, 'joining').reduce(
+  const possible = [...pruneStaged(state, staged)]
+  const changed = possible.reduce((ring, [node, change]) => applyChange(ring, node, change), state)
+  const joined = ringMembers(changed, 'joining').reduce(
     (ring, node) => withMember(ring, claimant, node, { status: 'valid' }),
     changed,
   )
@@ -134,7 +134,7 @@ export function committed(state: RingState, staged: Staged): RingState {
 export function isSamePlan(a: RingState, b: RingState): boolean {
   const summary = (state: RingState): string =>
     JSON.stringify([
-      membersOf(state).map((name) => [name, statusOf(state, name)]),
+      ringMembers(state).map((name) => [name, getMemberStatus(state, name)]),
       state.owners,
       state.transfers,
     ])
@@ -151,7 +151,7 @@ function nextRing(state: RingState, self: string): RingState {
   const claimed = withClaimant(state, self)
   if (claimed.claimant !== self) return claimed
   const owned = withOwners(claimed, self, new Map())
-  return membersOf(owned, 'exiting')
+  return ringMembers(owned, 'exiting')
     .filter((name) => name !== self)
     .reduce((ring, name) => withMember(ring, self, name, { status: 'invalid' }), owned)
 }
@@ -160,38 +160,42 @@ function nextRing(state: RingState, self: string): RingState {
 export function advanceRing(state: RingState, self: string): RingState {
   if (!isReady(state)) return state
   const next = nextRing(state, self)
-  return next === state ? state : changedBy(next, self)
+  return next === state ? state : recordRingChange(next, self)
 }
 
 /** Returns the current claimant, or the first eligible member if it is down or removed. */
-function claimantOf(state: RingState): string {
-  const able = membersOf(state, 'valid', 'leaving')
-  return able.includes(state.claimant) ? state.claimant : (able[0] ?? state.claimant)
+function chooseClaimant(state: RingState): string {
+  const eligible = ringMembers(state, 'valid', 'leaving')
+  return eligible.includes(state.claimant) ? state.claimant : (eligible[0] ?? state.claimant)
 }
 
 function withClaimant(state: RingState, self: string): RingState {
-  const claimant = claimantOf(state)
+  const claimant = chooseClaimant(state)
   if (claimant === state.claimant || claimant !== self) return state
   return { ...state, claimant, version: tickClock(state.version, self) }
 }
 
-function applied(state: RingState, node: string, change: Change): RingState {
+function applyChange(state: RingState, node: string, change: Change): RingState {
   const by = state.claimant
-  const become = (ring: RingState, name: string, status: MemberStatus): RingState =>
+  const setStatus = (ring: RingState, name: string, status: MemberStatus): RingState =>
     withMember(ring, by, name, { status })
   switch (change.kind) {
     case 'join':
-      return become(state, node, 'valid')
+      return setStatus(state, node, 'valid')
     case 'leave':
     case 'replace':
       // A member that is still joining owns nothing, so it needs no handoff.
-      return become(state, node, statusOf(state, node) === 'joining' ? 'invalid' : 'leaving')
+      return setStatus(
+        state,
+        node,
+        getMemberStatus(state, node) === 'joining' ? 'invalid' : 'leaving',
+      )
     case 'force-remove':
-      return become(state, node, 'invalid')
+      return setStatus(state, node, 'invalid')
     case 'force-replace': {
       const owners = state.owners.map((owner) => (owner === node ? change.by : owner))
       const version = tickClock(state.version, by)
-      return become({ ...state, owners, version }, node, 'invalid')
+      return setStatus({ ...state, owners, version }, node, 'invalid')
     }
     case 'set-location': {
       const place = change.place === '' ? undefined : change.place
@@ -206,18 +210,20 @@ function withOwners(
   by: string,
   replaced: ReadonlyMap<string, string>,
 ): RingState {
-  const isGone = (name: string): boolean => statusOf(state, name) === 'invalid'
-  const isHere = (name: string): boolean => !isGone(name) && statusOf(state, name) !== 'down'
+  const isRemoved = (name: string): boolean => getMemberStatus(state, name) === 'invalid'
+  const isAvailable = (name: string): boolean =>
+    !isRemoved(name) && getMemberStatus(state, name) !== 'down'
   const owners = [...state.owners]
   for (const { partition, to, isComplete } of state.transfers) {
-    if (isComplete && !isGone(to)) owners[partition] = to
+    if (isComplete && !isRemoved(to)) owners[partition] = to
   }
   let transfers = state.transfers.filter(
-    ({ from, to, isComplete }) => !isComplete && isHere(from) && isHere(to),
+    ({ from, to, isComplete }) => !isComplete && isAvailable(from) && isAvailable(to),
   )
-  if (transfers.length === 0 || owners.some(isGone)) {
-    const target = wantedOwners(state, owners, transfers, replaced)
-    for (const [id, owner] of owners.entries()) if (isGone(owner)) owners[id] = target[id] ?? owner
+  if (transfers.length === 0 || owners.some(isRemoved)) {
+    const target = targetOwners(state, owners, transfers, replaced)
+    for (const [id, owner] of owners.entries())
+      if (isRemoved(owner)) owners[id] = target[id] ?? owner
     if (transfers.length === 0) transfers = transfersTo(state, owners, target)
   }
   const isSame =
@@ -226,13 +232,13 @@ function withOwners(
 }
 
 /** The owners after all staged changes and transfers. */
-function wantedOwners(
+function targetOwners(
   state: RingState,
   owners: readonly string[],
   transfers: readonly Transfer[],
   replaced: ReadonlyMap<string, string>,
 ): readonly string[] {
-  const members = membersOf(state, 'valid')
+  const members = ringMembers(state, 'valid')
   if (members.length === 0) return owners
   const moved = owners.map((owner) => replaced.get(owner) ?? owner)
   for (const { partition, to } of transfers) moved[partition] = to
@@ -241,7 +247,7 @@ function wantedOwners(
       place === undefined ? [] : [[name, place] as const],
     ),
   )
-  return claim({ owners: moved, members, away: membersOf(state, 'down'), places })
+  return claim({ owners: moved, members, away: ringMembers(state, 'down'), places })
 }
 
 function transfersTo(
@@ -251,7 +257,8 @@ function transfersTo(
 ): Transfer[] {
   return [...owners.entries()].flatMap(([partition, from]) => {
     const to = target[partition] ?? from
-    const isPossible = statusOf(state, from) !== 'down' && statusOf(state, to) !== 'down'
+    const isPossible =
+      getMemberStatus(state, from) !== 'down' && getMemberStatus(state, to) !== 'down'
     return to === from || !isPossible ? [] : [{ partition, from, to, isComplete: false }]
   })
 }

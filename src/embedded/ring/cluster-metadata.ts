@@ -21,8 +21,8 @@ import {
   entryFromJson,
   entryToJson,
   mergeEntries,
-  replaced,
-  settled,
+  overwriteEntry,
+  resolveEntry,
   type MetadataEntry,
   metadataEntrySchema,
 } from './metadata-entry.ts'
@@ -30,7 +30,7 @@ import { atATime, Listeners } from '../../kernel/async.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 /** Long enough for a healthy member to write a record, and short enough for an operator to wait. */
-const tellMs = 2_000
+const callTimeoutMs = 2_000
 /** Prevents a member from writing another node's private records. */
 const sharedName = z.string().refine((name) => metaKeys.isShared(toBytes(name)))
 const entriesService = service(
@@ -50,7 +50,7 @@ const hashesService = service(
 type GossipedEntries = readonly (readonly [key: string, entry: MetadataEntry])[]
 
 /** The members that metadata is shared with. */
-export interface MetadataSharers {
+export interface MetadataPeers {
   readonly peers: Peers
   /** All members but this node, up or not. */
   others(): readonly string[]
@@ -63,9 +63,9 @@ export class ClusterMetadata {
   /** Keyed by the disk key, as latin1. */
   private readonly entries = new Map<string, MetadataEntry>()
   private readonly listeners = new Listeners<[keys: readonly Uint8Array[]]>()
-  private sharers: MetadataSharers | undefined
+  private sharers: MetadataPeers | undefined
   /** Serialises changes to prevent lost updates. */
-  private readonly inTurn = atATime(1)
+  private readonly serially = atATime(1)
 
   /** @param node - this node's name. */
   constructor(disk: Disk, random: Random, node: string) {
@@ -86,14 +86,14 @@ export class ClusterMetadata {
   /** Every key that has properties. */
   *[Symbol.iterator](): Generator<readonly [key: Uint8Array, props: BucketPropsMap]> {
     for (const [name, entry] of this.entries) {
-      const props = settled(entry)
+      const props = resolveEntry(entry)
       if (props !== undefined) yield [toBytes(name), props]
     }
   }
 
   get(key: Uint8Array): BucketPropsMap | undefined {
     const entry = this.entries.get(latin1(key))
-    return entry === undefined ? undefined : settled(entry)
+    return entry === undefined ? undefined : resolveEntry(entry)
   }
 
   /** Calls `listener` after every change, made here or by another member. */
@@ -104,29 +104,34 @@ export class ClusterMetadata {
   /** Resolves once this node and all live members have stored the entry. @param props - undefined deletes it. */
   async put(key: Uint8Array, props: BucketPropsMap | undefined): Promise<void> {
     const name = latin1(key)
-    const told = await this.inTurn(async () => {
-      const entry = replaced(this.entries.get(name), this.actor, props)
+    const updates = await this.serially(async () => {
+      const entry = overwriteEntry(this.entries.get(name), this.actor, props)
       await this.store([[name, entry]])
       return [[name, entry]] as const
     })
-    await this.tell(told)
+    await this.broadcast(updates)
   }
 
   /** Whether every other member has the same entry for `key`. False if any member does not reply. */
-  async isEverywhere(key: Uint8Array): Promise<boolean> {
+  async isPropagated(key: Uint8Array): Promise<boolean> {
     const { sharers } = this
     if (sharers === undefined) return true
     const request = { hashes: this.hashes([latin1(key)]), isAll: false }
-    const answers = sharers.others().map(async (node) => {
-      const { entries, wanted } = await sharers.peers.call(node, hashesService, request, tellMs)
+    const replies = sharers.others().map(async (node) => {
+      const { entries, wanted } = await sharers.peers.call(
+        node,
+        hashesService,
+        request,
+        callTimeoutMs,
+      )
       return entries.length === 0 && wanted.length === 0
     })
-    const same = await Promise.allSettled(answers)
-    return same.every((answer) => answer.status === 'fulfilled' && answer.value)
+    const results = await Promise.allSettled(replies)
+    return results.every((reply) => reply.status === 'fulfilled' && reply.value)
   }
 
   /** Starts replicating changes to and from the other members. */
-  share(sharers: MetadataSharers): void {
+  share(sharers: MetadataPeers): void {
     this.sharers = sharers
     const { peers } = sharers
     const requireMember = (from: string): void => {
@@ -139,10 +144,10 @@ export class ClusterMetadata {
     peers.answer(hashesService, (from, { hashes, isAll }) => {
       requireMember(from)
       const names = [...new Set([...hashes.keys(), ...(isAll ? this.entries.keys() : [])])]
-      const mine = this.hashes(names)
-      const differing = names.filter((name) => mine.get(name) !== hashes.get(name))
+      const local = this.hashes(names)
+      const differing = names.filter((name) => local.get(name) !== hashes.get(name))
       return {
-        entries: this.named(differing),
+        entries: this.entriesByName(differing),
         wanted: differing.filter((name) => hashes.has(name)),
       }
     })
@@ -157,47 +162,47 @@ export class ClusterMetadata {
     if (sharers === undefined || !sharers.others().includes(node)) return
     try {
       const all = { hashes: this.hashes([...this.entries.keys()]), isAll: true }
-      const { entries, wanted } = await sharers.peers.call(node, hashesService, all, tellMs)
+      const { entries, wanted } = await sharers.peers.call(node, hashesService, all, callTimeoutMs)
       await this.merge(entries)
       if (wanted.length === 0) return
-      await sharers.peers.call(node, entriesService, this.named(wanted), tellMs)
+      await sharers.peers.call(node, entriesService, this.entriesByName(wanted), callTimeoutMs)
     } catch {
       // The link closed. The next connection or gossip round retries.
     }
   }
 
-  private async tell(entries: GossipedEntries): Promise<void> {
+  private async broadcast(entries: GossipedEntries): Promise<void> {
     const { sharers } = this
     if (sharers === undefined) return
     const up = sharers.others().filter((node) => sharers.peers.isUp(node))
     await Promise.allSettled(
-      up.map((node) => sharers.peers.call(node, entriesService, entries, tellMs)),
+      up.map((node) => sharers.peers.call(node, entriesService, entries, callTimeoutMs)),
     )
   }
 
-  private merge(told: GossipedEntries): Promise<void> {
-    if (told.length === 0) return Promise.resolve()
-    return this.inTurn(async () => {
-      const news = told.flatMap(([name, theirs]) => {
-        const mine = this.entries.get(name)
-        const entry = mine === undefined ? theirs : mergeEntries(mine, theirs)
-        const isNew = mine === undefined || print(entry) !== print(mine)
+  private merge(updates: GossipedEntries): Promise<void> {
+    if (updates.length === 0) return Promise.resolve()
+    return this.serially(async () => {
+      const changed = updates.flatMap(([name, remote]) => {
+        const local = this.entries.get(name)
+        const entry = local === undefined ? remote : mergeEntries(local, remote)
+        const isNew = local === undefined || serialiseEntry(entry) !== serialiseEntry(local)
         return isNew ? [[name, entry] as const] : []
       })
-      if (news.length > 0) await this.store(news)
+      if (changed.length > 0) await this.store(changed)
     })
   }
 
   private async store(entries: GossipedEntries): Promise<void> {
     const changes = entries.map(([name, entry]): DiskChange => {
-      return { kind: 'put', key: toBytes(name), value: Buffer.from(print(entry)) }
+      return { kind: 'put', key: toBytes(name), value: Buffer.from(serialiseEntry(entry)) }
     })
     await this.disk.write(changes, { sync: true })
     for (const [name, entry] of entries) this.entries.set(name, entry)
     this.listeners.tell(entries.map(([name]) => toBytes(name)))
   }
 
-  private named(names: readonly string[]): GossipedEntries {
+  private entriesByName(names: readonly string[]): GossipedEntries {
     return names.flatMap((name) => {
       const entry = this.entries.get(name)
       return entry === undefined ? [] : [[name, entry] as const]
@@ -206,11 +211,14 @@ export class ClusterMetadata {
 
   private hashes(names: readonly string[]): Map<string, string> {
     return new Map(
-      this.named(names).map(([name, entry]) => [name, hash('sha1', print(entry), 'base64')]),
+      this.entriesByName(names).map(([name, entry]) => [
+        name,
+        hash('sha1', serialiseEntry(entry), 'base64'),
+      ]),
     )
   }
 }
 
-function print(entry: MetadataEntry): string {
+function serialiseEntry(entry: MetadataEntry): string {
   return JSON.stringify(entryToJson(entry))
 }

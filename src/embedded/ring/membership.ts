@@ -9,8 +9,8 @@ import type { ClusterTimers } from './cluster-timers.ts'
 import { type PeerAddress, type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
 import { compareText } from '../../kernel/text.ts'
 import { hash } from 'node:crypto'
-import { isReady, membersOf, type RingState, type MemberStatus } from './ring-state.ts'
-import type { ClaimantRequest, ClaimantAnswer } from './staged-changes.ts'
+import { isReady, ringMembers, type RingState, type MemberStatus } from './ring-state.ts'
+import type { ClaimantRequest, ClaimantResponse } from './staged-changes.ts'
 
 export interface RingManagerOptions {
   readonly name: string
@@ -38,7 +38,7 @@ export interface RingCluster {
 /** `down` and `removed` tell the receiver how the ring lists it. */
 export type GossipKind = 'ring' | 'down' | 'removed'
 
-export function kindFor(status: MemberStatus): GossipKind {
+export function gossipKindFor(status: MemberStatus): GossipKind {
   return status === 'invalid' ? 'removed' : status === 'down' ? 'down' : 'ring'
 }
 
@@ -58,22 +58,22 @@ export const joinService: Service<JoinRequest, RingState | undefined> = service(
   z.object({ node: z.string(), address, ringSize: z.int() }),
 )
 
-export const claimantService: Service<ClaimantRequest, ClaimantAnswer> = service(
+export const claimantService: Service<ClaimantRequest, ClaimantResponse> = service(
   'ring-claimant',
   z.custom<ClaimantRequest>(),
 )
 
-export type JoinAnswer =
+export type JoinResult =
   | 'done'
   | 'self-join'
   | 'not-reachable'
   | 'not-single-node'
   | 'different-ring-sizes'
 
-export type DownAnswer = 'done' | 'is-up' | 'not-member' | 'only-member'
+export type MarkDownResult = 'done' | 'is-up' | 'not-member' | 'only-member'
 
 /** The claimant cannot be reached. */
-export class ClaimantAwayError extends Error {
+export class ClaimantUnreachableError extends Error {
   override readonly name = 'ClaimantUnreachableError'
 }
 
@@ -92,20 +92,20 @@ export interface RingSurvey {
   readonly differing: readonly [string, string] | undefined
 }
 
-interface Look {
+interface RingDigest {
   readonly owners: string
   readonly isReady: boolean
 }
 
-const lookService = service('ring-look', z.undefined(), z.custom<Look>())
-const lookMsMax = 5_000
+const digestService = service('ring-look', z.undefined(), z.custom<RingDigest>())
+const surveyTimeoutMs = 5_000
 
-function lookAt(ring: RingState): Look {
+function digestRing(ring: RingState): RingDigest {
   return { owners: hash('sha1', ring.owners.join(), 'base64'), isReady: isReady(ring) }
 }
 
-export function answerSurveys(peers: Peers, ring: () => RingState): void {
-  peers.answer(lookService, () => lookAt(ring()))
+export function serveSurveys(peers: Peers, ring: () => RingState): void {
+  peers.answer(digestService, () => digestRing(ring()))
 }
 
 export async function surveyRing(
@@ -113,21 +113,23 @@ export async function surveyRing(
   self: string,
   peers: Peers | undefined,
 ): Promise<RingSurvey> {
-  const looks = new Map<string, Look>([[self, lookAt(ring)]])
+  const digests = new Map<string, RingDigest>([[self, digestRing(ring)]])
   const down: string[] = []
-  const asked = membersOf(ring).map(async (name) => {
+  const calls = ringMembers(ring).map(async (name) => {
     if (name === self) return
-    const look = await peers?.call(name, lookService, undefined, lookMsMax).catch(() => undefined)
-    if (look === undefined) down.push(name)
-    else looks.set(name, look)
+    const digest = await peers
+      ?.call(name, digestService, undefined, surveyTimeoutMs)
+      .catch(() => undefined)
+    if (digest === undefined) down.push(name)
+    else digests.set(name, digest)
   })
-  await Promise.all(asked)
-  const told = [...looks].toSorted(([a], [b]) => compareText(a, b))
-  const [first] = told
-  const other = told.find(([, { owners }]) => owners !== first?.[1].owners)
+  await Promise.all(calls)
+  const sortedDigests = [...digests].toSorted(([a], [b]) => compareText(a, b))
+  const [first] = sortedDigests
+  const other = sortedDigests.find(([, { owners }]) => owners !== first?.[1].owners)
   return {
     down: down.toSorted(),
-    isReady: looks.get(ring.claimant)?.isReady,
+    isReady: digests.get(ring.claimant)?.isReady,
     differing: first === undefined || other === undefined ? undefined : [first[0], other[0]],
   }
 }

@@ -31,15 +31,15 @@ export interface MetadataEntry {
   readonly values: readonly MetadataValue[]
 }
 
-const nothing: MetadataEntry = { clock: new Map(), values: [] }
+const emptyEntry: MetadataEntry = { clock: new Map(), values: [] }
 
 /** The entry after a change that replaces all values of `entry`. */
-export function replaced(
+export function overwriteEntry(
   entry: MetadataEntry | undefined,
   actor: string,
   props: BucketPropsMap | undefined,
 ): MetadataEntry {
-  const clock = tickClock((entry ?? nothing).clock, actor)
+  const clock = tickClock((entry ?? emptyEntry).clock, actor)
   return { clock, values: [{ actor, count: clock.get(actor) ?? 1, props }] }
 }
 
@@ -47,11 +47,11 @@ export function mergeEntries(a: MetadataEntry, b: MetadataEntry): MetadataEntry 
   const holds = (entry: MetadataEntry, { actor, count }: MetadataValue): boolean =>
     entry.values.some((value) => value.actor === actor && value.count === count)
   /** The other side knows this change and no longer holds it: it was overwritten there. */
-  const isOver = (entry: MetadataEntry, value: MetadataValue): boolean =>
+  const isSuperseded = (entry: MetadataEntry, value: MetadataValue): boolean =>
     !holds(entry, value) && (entry.clock.get(value.actor) ?? 0) >= value.count
   const values = [
-    ...a.values.filter((value) => !isOver(b, value)),
-    ...b.values.filter((value) => !isOver(a, value) && !holds(a, value)),
+    ...a.values.filter((value) => !isSuperseded(b, value)),
+    ...b.values.filter((value) => !isSuperseded(a, value) && !holds(a, value)),
   ]
   return {
     clock: mergeClocks(a.clock, b.clock),
@@ -60,27 +60,29 @@ export function mergeEntries(a: MetadataEntry, b: MetadataEntry): MetadataEntry 
 }
 
 /** Resolves concurrent values into one set of properties. @returns undefined if the entry was deleted. */
-export function settled({ values }: MetadataEntry): BucketPropsMap | undefined {
+export function resolveEntry({ values }: MetadataEntry): BucketPropsMap | undefined {
   const live = values.flatMap(({ props }) => (props === undefined ? [] : [props]))
   const [only] = live
   if (only === undefined || live.length === 1) return only
   return live.reduce((a, b) => {
     const names = new Set([...a.keys(), ...b.keys()])
-    return sortedProps([...names].map((name) => [name, settleProp(name, a.get(name), b.get(name))]))
+    return sortedProps(
+      [...names].map((name) => [name, resolveProp(name, a.get(name), b.get(name))]),
+    )
   })
 }
 
 /** Flags whose conflicts resolve by logical OR. */
-const either = new Set(['active', 'allow_mult', 'dvv_enabled', 'notfound_ok'])
+const orFlags = new Set(['active', 'allow_mult', 'dvv_enabled', 'notfound_ok'])
 /** Flags whose conflicts resolve by logical AND. */
-const both = new Set(['basic_quorum', 'last_write_wins'])
+const andFlags = new Set(['basic_quorum', 'last_write_wins'])
 const hooks = new Set(['precommit', 'postcommit'])
 const syncs: readonly PropValue[] = ['backend', 'one', 'all']
 
-function settleProp(name: string, a: PropValue | undefined, b: PropValue | undefined): PropValue {
+function resolveProp(name: string, a: PropValue | undefined, b: PropValue | undefined): PropValue {
   if (a === undefined || b === undefined) return a ?? b ?? false
-  if (either.has(name)) return a === true || b === true
-  if (both.has(name)) return a === true && b === true
+  if (orFlags.has(name)) return a === true || b === true
+  if (andFlags.has(name)) return a === true && b === true
   if (hooks.has(name) && isHooks(a) && isHooks(b)) return union([...a, ...b])
   if (name === 'sync_on_write') return syncs.indexOf(a) > syncs.indexOf(b) ? a : b
   return isAfter(a, b) ? a : b

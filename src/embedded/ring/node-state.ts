@@ -11,9 +11,9 @@ import { OperationError } from '../../kernel/errors.ts'
 import { jsonBytes } from '../../kernel/json.ts'
 import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
 import type { PropValue } from './bucket-props.ts'
-import { entryToJson, replaced } from './metadata-entry.ts'
+import { entryToJson, overwriteEntry } from './metadata-entry.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
-import { changedBy, freshState, type MemberAddress, type RingState } from './ring-state.ts'
+import { recordRingChange, freshState, type MemberAddress, type RingState } from './ring-state.ts'
 import { isRingSize } from './ring.ts'
 import { diskFormat, metaKeys, parseRecord } from '../objects/meta-keys.ts'
 
@@ -35,7 +35,7 @@ export interface NodeState {
   readonly joining: RingState | undefined
 }
 
-function refuse(message: string): OperationError {
+function badRequest(message: string): OperationError {
   return new OperationError('BLOG_BAD_REQUEST', message)
 }
 
@@ -51,24 +51,24 @@ export async function loadNodeState(
 ): Promise<NodeState> {
   const { name, ringSize } = identity
   if (ringSize !== undefined && !isRingSize(ringSize)) {
-    throw refuse(`ring size ${ringSize} is not a power of two from 8 to 1024`)
+    throw badRequest(`ring size ${ringSize} is not a power of two from 8 to 1024`)
   }
   const stored = await disk.get(metaKeys.node())
   if (stored === undefined) {
-    const blank = ringOfOne(random, identity, ringSize ?? ringSizeDefault)
+    const blank = createSingleNodeRing(random, identity, ringSize ?? ringSizeDefault)
     // A ring that has never changed is replaced by that of any cluster that lists this node.
-    const ring = identity.isAlone === true ? changedBy(blank, name) : blank
+    const ring = identity.isAlone === true ? recordRingChange(blank, name) : blank
     await disk.write([nodeRecord(name), ringRecord(ring)], { sync: true })
     return { ring, joining: undefined }
   }
   const record = parseNodeRecord(stored)
-  if (record.name !== name) throw refuse(`the data belongs to node ${record.name}, not ${name}`)
+  if (record.name !== name) throw badRequest(`the data belongs to node ${record.name}, not ${name}`)
   if (record.format === 1) await upgrade(disk, random, identity, record.owners?.length ?? 0)
   const ring = await readRing(disk, metaKeys.ring())
-  if (ring === undefined) throw damaged('ring')
+  if (ring === undefined) throw corruptRecord('ring')
   const size = ring.owners.length
   if (ringSize !== undefined && ringSize !== size) {
-    throw refuse(
+    throw badRequest(
       `the data has a ring of ${size} partitions, not ${ringSize}: the ring size cannot be changed`,
     )
   }
@@ -76,7 +76,7 @@ export async function loadNodeState(
 }
 
 /** A new cluster with one member and an id of its own. */
-export function ringOfOne(
+export function createSingleNodeRing(
   random: Random,
   { name, address }: Omit<NodeIdentity, 'ringSize'>,
   size: number,
@@ -110,9 +110,9 @@ function nodeRecord(name: string): DiskChange {
 function parseNodeRecord(value: Uint8Array): NodeRecord {
   const record = parseRecord(value, 'node record')
   const hasFormat = typeof record === 'object' && record !== null && 'format' in record
-  if (!hasFormat || typeof record.format !== 'number') throw damaged('node record')
+  if (!hasFormat || typeof record.format !== 'number') throw corruptRecord('node record')
   if (record.format > diskFormat) {
-    throw refuse(
+    throw badRequest(
       `the data was written by a newer version (format ${record.format}, this one reads ${diskFormat})`,
     )
   }
@@ -124,12 +124,12 @@ async function readRing(disk: Disk, key: Uint8Array): Promise<RingState | undefi
   const value = await disk.get(key)
   if (value === undefined) return undefined
   const ring = decodeRing(value)
-  if (ring === undefined) throw damaged('ring')
+  if (ring === undefined) throw corruptRecord('ring')
   return ring
 }
 
-function damaged(what: string): OperationError {
-  return new OperationError('BLOG_UNREADABLE_VALUE', `the disk's ${what} is damaged`)
+function corruptRecord(description: string): OperationError {
+  return new OperationError('BLOG_UNREADABLE_VALUE', `the disk's ${description} is damaged`)
 }
 
 /** Upgrades format 1 to 2 in a single atomic write. */
@@ -139,12 +139,15 @@ async function upgrade(
   identity: NodeIdentity,
   size: number,
 ): Promise<void> {
-  const changes = [nodeRecord(identity.name), ringRecord(ringOfOne(random, identity, size))]
+  const changes = [
+    nodeRecord(identity.name),
+    ringRecord(createSingleNodeRing(random, identity, size)),
+  ]
   for (const range of [metaKeys.allTypes(), metaKeys.allProps()]) {
     for await (const [key, value] of disk.scan(range)) {
       // Format 1 stored the entries of a map, already validated.
       const props = parseRecord(value, 'bucket properties') as readonly [string, PropValue][]
-      const entry = replaced(undefined, identity.name, new Map(props))
+      const entry = overwriteEntry(undefined, identity.name, new Map(props))
       changes.push({ kind: 'put', key, value: jsonBytes(entryToJson(entry)) })
     }
   }

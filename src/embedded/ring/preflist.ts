@@ -32,8 +32,10 @@ export function isDefaultType(type: Uint8Array): boolean {
 }
 
 /** @returns the 20 bytes of the hash, the first byte most significant. */
-export function hashKey(of: BucketId, key: Uint8Array, keyFun: KeyFun): Buffer {
-  const bucket = isDefaultType(of.type) ? of.bucket : tuple(of.type, of.bucket)
+export function hashKey(bucketId: BucketId, key: Uint8Array, keyFun: KeyFun): Buffer {
+  const bucket = isDefaultType(bucketId.type)
+    ? bucketId.bucket
+    : tuple(bucketId.type, bucketId.bucket)
   const term = keyFun === 'chash_std_keyfun' ? tuple(bucket, key) : bucket
   return hash('sha1', encodeTerm(term), 'buffer')
 }
@@ -60,11 +62,11 @@ export interface PreflistEntry extends VnodeRef {
   readonly role: 'primary' | 'fallback'
 }
 
-export function nodesIn(entries: readonly PreflistEntry[]): number {
+export function countNodes(entries: readonly PreflistEntry[]): number {
   return new Set(entries.map(({ node }) => node)).size
 }
 
-export function primariesIn(entries: readonly PreflistEntry[]): number {
+export function countPrimaries(entries: readonly PreflistEntry[]): number {
   return entries.filter(({ role }) => role === 'primary').length
 }
 
@@ -72,10 +74,10 @@ export type IsUp = (node: string) => boolean
 
 /** All N primaries, up or not. */
 export function primaries(ring: Ring, first: number, n: number): readonly VnodeRef[] {
-  return Array.from({ length: Math.min(n, ring.size) }, (_, step) => at(ring, first + step))
+  return Array.from({ length: Math.min(n, ring.size) }, (_, step) => vnodeAt(ring, first + step))
 }
 
-function at(ring: Ring, id: number): VnodeRef {
+function vnodeAt(ring: Ring, id: number): VnodeRef {
   const partition = id % ring.size
   return { partition, node: ring.owners[partition] ?? ring.claimant }
 }
@@ -91,15 +93,15 @@ export function activePreflist(
   const missing: number[] = []
   const count = Math.min(n, ring.size)
   for (let step = 0; step < count; step++) {
-    const { partition, node } = at(ring, first + step)
+    const { partition, node } = vnodeAt(ring, first + step)
     if (isUp(node)) list.push({ partition, node, role: 'primary' })
     else missing.push(partition)
   }
   let step = count
   for (const partition of missing) {
-    while (step < ring.size && !isUp(at(ring, first + step).node)) step++
+    while (step < ring.size && !isUp(vnodeAt(ring, first + step).node)) step++
     if (step >= ring.size) break
-    const { node } = at(ring, first + step++)
+    const { node } = vnodeAt(ring, first + step++)
     list.push({ partition, node, role: 'fallback' })
   }
   return list

@@ -24,12 +24,12 @@ const statuses: readonly MemberStatus[] = [
 ]
 
 export function encodeRing(state: RingState): Uint8Array {
-  const names = namesIn(state)
-  const places = new Map(names.map((name, at) => [name, at]))
-  const at = (name: string): number => places.get(name) ?? -1
+  const names = collectNames(state)
+  const nameIndexes = new Map(names.map((name, index) => [name, index]))
+  const index = (name: string): number => nameIndexes.get(name) ?? -1
   const counts = (clock: RingClock): number[] => names.map((name) => clock.get(name) ?? 0)
   const members = [...state.members].map(([name, { status, clock, address, place }]) => [
-    at(name),
+    index(name),
     statuses.indexOf(status),
     counts(clock),
     address.host,
@@ -42,21 +42,21 @@ export function encodeRing(state: RingState): Uint8Array {
       names,
       clock: counts(state.clock),
       version: counts(state.version),
-      claimant: at(state.claimant),
-      owners: state.owners.map(at),
+      claimant: index(state.claimant),
+      owners: state.owners.map(index),
       members,
       transfers: state.transfers.map(({ partition, from, to, isComplete }) => [
         partition,
-        at(from),
-        at(to),
+        index(from),
+        index(to),
         isComplete ? 1 : 0,
       ]),
-      seen: [...state.seen].map(([name, clock]) => [at(name), counts(clock)]),
+      seen: [...state.seen].map(([name, clock]) => [index(name), counts(clock)]),
     }),
   )
 }
 
-function namesIn(state: RingState): string[] {
+function collectNames(state: RingState): string[] {
   const clocks = [state.clock, state.version, ...state.seen.values()]
   const actors = [...clocks, ...[...state.members.values()].map(({ clock }) => clock)].flatMap(
     (clock) => [...clock.keys()],
@@ -83,21 +83,23 @@ export function decodeRing(bytes: Uint8Array): RingState | undefined {
   const { data } = ringSchema.safeParse(parsedJson(utf8(bytes)))
   if (data === undefined) return undefined
   const { names, transfers } = data
-  let isWhole = isRingSize(data.owners.length)
+  let isValid = isRingSize(data.owners.length)
   /** `fallback` only satisfies the type checker: an incomplete ring is never returned. */
-  const needed = <T>(value: T | undefined, otherwise: T): T => {
-    isWhole &&= value !== undefined
-    return value ?? otherwise
+  const required = <T>(value: T | undefined, fallback: T): T => {
+    isValid &&= value !== undefined
+    return value ?? fallback
   }
-  const name = (at: number): string => needed(names[at], '')
+  const name = (index: number): string => required(names[index], '')
   const clock = (all: readonly number[]): RingClock => {
-    isWhole &&= all.length === names.length
-    return new Map(names.flatMap((actor, at) => (all[at] === 0 ? [] : [[actor, all[at] ?? 0]])))
+    isValid &&= all.length === names.length
+    return new Map(
+      names.flatMap((actor, index) => (all[index] === 0 ? [] : [[actor, all[index] ?? 0]])),
+    )
   }
-  const members = data.members.map(([at, status, seen, host, port, place]): [string, Member] => [
-    name(at),
+  const members = data.members.map(([index, status, seen, host, port, place]): [string, Member] => [
+    name(index),
     {
-      status: needed(statuses[status], 'invalid'),
+      status: required(statuses[status], 'invalid'),
       clock: clock(seen),
       address: { host, port },
       place: place ?? undefined,
@@ -113,10 +115,10 @@ export function decodeRing(bytes: Uint8Array): RingState | undefined {
     transfers: transfers.map(([partition, from, to, isComplete]) => {
       return { partition, from: name(from), to: name(to), isComplete: isComplete === 1 }
     }),
-    seen: new Map(data.seen.map(([at, seen]) => [name(at), clock(seen)])),
+    seen: new Map(data.seen.map(([index, seen]) => [name(index), clock(seen)])),
   }
-  isWhole &&= transfers.every(([partition]) => partition < ring.owners.length)
-  return isWhole && [...ring.owners, ring.claimant].every((of) => ring.members.has(of))
+  isValid &&= transfers.every(([partition]) => partition < ring.owners.length)
+  return isValid && [...ring.owners, ring.claimant].every((node) => ring.members.has(node))
     ? ring
     : undefined
 }

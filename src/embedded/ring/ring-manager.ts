@@ -22,22 +22,22 @@ import type { Timer } from '../../kernel/ports.ts'
 import {
   joiningRecord,
   loadNodeState,
-  ringOfOne,
+  createSingleNodeRing,
   ringRecord,
   type NodeState,
 } from './node-state.ts'
 import type { PeerAddress } from '../peers/peers.ts'
-import { StagedChanges, type ClaimantAnswer, type ClaimantRequest } from './staged-changes.ts'
+import { StagedChanges, type ClaimantResponse, type ClaimantRequest } from './staged-changes.ts'
 import { advanceRing } from './claimant.ts'
 import { ClusterMetadata } from './cluster-metadata.ts'
 import {
-  ClaimantAwayError,
-  type DownAnswer,
-  type JoinAnswer,
+  ClaimantUnreachableError,
+  type MarkDownResult,
+  type JoinResult,
   type JoinRequest,
   type RingManagerOptions,
-  kindFor,
-  answerSurveys,
+  gossipKindFor,
+  serveSurveys,
   surveyRing,
   type RingSurvey,
   type GossipKind,
@@ -46,15 +46,15 @@ import {
   joinService,
 } from './membership.ts'
 import {
-  changedBy,
+  recordRingChange,
   awaitedMembers,
   isReady,
-  membersOf,
+  ringMembers,
   mergeMembers,
   isLargerSide,
   reconcile,
-  rejoined,
-  statusOf,
+  rejoinRing,
+  getMemberStatus,
   withMember,
   type RingState,
   type Transfer,
@@ -63,11 +63,11 @@ import { makeRing, type Ring } from './ring.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
 
 /** Timeout for peer calls made on behalf of an admin command. */
-const askMsMax = 10_000
+const callTimeoutMs = 10_000
 /** How long a plan waits until every member has seen the changes that were just staged. */
 const convergeMsMax = 5_000
-const lookMs = 20
-const nothing = (): undefined => undefined
+const pollMs = 20
+const ignoreError = (): undefined => undefined
 
 /** @throws OperationError as `loadNodeState` does. */
 export async function openRingManager(options: RingManagerOptions): Promise<RingManager> {
@@ -91,7 +91,7 @@ export class RingManager {
   readonly #listeners = new Listeners()
   /** Its listener is called after every change of `ring` or `state`. */
   readonly onChange: Listeners['add'] = this.#listeners.add
-  #own: RingState
+  #local: RingState
   #joining: RingState | undefined
   /** `#local` in the form that requests use. */
   #ring: Ring
@@ -99,23 +99,23 @@ export class RingManager {
   readonly #timers = new Map<string, Timer>()
   #isStopped = false
   /** Completed transfers, batched into one ring change. */
-  readonly #arrived = new Set<number>()
+  readonly #transferred = new Set<number>()
   /** The recipients of the gossip scheduled for the end of this event loop turn. */
   #gossipTo: 'claimant' | 'all' | undefined
   #isDrained: () => boolean = () => true
   /** Discovered member addresses, which override those in the ring. */
-  readonly #elsewhere = new Map<string, PeerAddress>()
+  readonly #addressOverrides = new Map<string, PeerAddress>()
 
   constructor(options: RingManagerOptions, state: NodeState, metadata: ClusterMetadata) {
     this.#options = options
     this.self = options.name
     this.metadata = metadata
-    this.#own = state.ring
+    this.#local = state.ring
     this.#joining = state.joining
     this.#ring = ringFor(state.ring)
     this.#staged = new StagedChanges({
       self: this.self,
-      ring: () => this.#own,
+      ring: () => this.#local,
       converged: () => this.#until(() => this.#isConverged()),
       change: (next) => this.#change(next),
     })
@@ -126,14 +126,14 @@ export class RingManager {
     if (cluster === undefined) return
     const { peers, timers } = cluster
     peers.answer(gossipService, (from, { kind, ring }) => {
-      void this.#inTurn(() => this.#heard(from, kind, decodeRing(ring)))
+      void this.#enqueue(() => this.#onGossip(from, kind, decodeRing(ring)))
     })
-    answerSurveys(peers, () => this.state())
-    peers.answer(joinService, (_from, wish) => this.#admit(wish))
-    peers.answer(claimantService, (_from, request) => this.#staged.answer(request))
+    serveSurveys(peers, () => this.state())
+    peers.answer(joinService, (_from, request) => this.#admit(request))
+    peers.answer(claimantService, (_from, request) => this.#staged.handle(request))
     peers.onChange((node, isUp) => {
-      if (isUp) this.#tell(node)
-      else this.#knowMembers()
+      if (isUp) this.#sendRing(node)
+      else this.#syncPeers()
     })
     this.metadata.share({ peers, others: () => this.#others() })
     await this.#change((ring) => {
@@ -141,9 +141,9 @@ export class RingManager {
       const known = ring.members.get(this.self)?.address
       if (known?.host === host && known.port === port) return ring
       const moved = withMember(ring, this.self, this.self, { address: { host, port } })
-      return changedBy(moved, this.self)
+      return recordRingChange(moved, this.self)
     })
-    this.#knowMembers()
+    this.#syncPeers()
     this.#every('gossip', timers.gossipMs, () => this.#gossip())
     this.#every('duties', timers.claimantTickMs, () => {
       void this.#change((ring) => this.#withExit(ring))
@@ -157,7 +157,7 @@ export class RingManager {
 
   /** For the console: the ring of this node's cluster, or of the one that it has asked to join. */
   state(): RingState {
-    return this.#joining ?? this.#own
+    return this.#joining ?? this.#local
   }
 
   /** Polls all members for reachability and agreement on ownership. */
@@ -167,30 +167,30 @@ export class RingManager {
 
   /** Partitions that this node has to hand over; each is listed until the ring names its new owner. */
   transfers(): readonly { readonly partition: number; readonly to: string }[] {
-    return this.#own.transfers.filter(({ from }) => from === this.self)
+    return this.#local.transfers.filter(({ from }) => from === this.self)
   }
 
   /** Whether this node will own a partition that it does not own yet. */
   isComing(partition: number): boolean {
-    return this.#own.transfers.some(
+    return this.#local.transfers.some(
       (transfer) => transfer.partition === partition && transfer.to === this.self,
     )
   }
 
   /** Marks a transfer as complete, so that the claimant can change the owner. */
   transferred(partition: number): void {
-    this.#arrived.add(partition)
-    if (this.#arrived.size > 1) return
+    this.#transferred.add(partition)
+    if (this.#transferred.size > 1) return
     this.#options.clock.afterTurn(() => {
       void this.#change((ring) => {
-        const isNews = ({ partition, from, isComplete }: Transfer): boolean =>
-          from === this.self && !isComplete && this.#arrived.has(partition)
-        const hasNews = ring.transfers.some(isNews)
+        const isNewlyDone = ({ partition, from, isComplete }: Transfer): boolean =>
+          from === this.self && !isComplete && this.#transferred.has(partition)
+        const hasChanges = ring.transfers.some(isNewlyDone)
         const transfers = ring.transfers.map((transfer) =>
-          isNews(transfer) ? { ...transfer, isComplete: true } : transfer,
+          isNewlyDone(transfer) ? { ...transfer, isComplete: true } : transfer,
         )
-        this.#arrived.clear()
-        return hasNews ? changedBy({ ...ring, transfers }, this.self) : ring
+        this.#transferred.clear()
+        return hasChanges ? recordRingChange({ ...ring, transfers }, this.self) : ring
       })
     })
   }
@@ -201,44 +201,48 @@ export class RingManager {
   }
 
   /** Stages a join to the cluster of `target`, a node name or address. */
-  async join(toward: string | PeerAddress): Promise<JoinAnswer> {
+  async join(target: string | PeerAddress): Promise<JoinResult> {
     const { cluster } = this.#options
-    if (toward === this.self) return 'self-join'
-    if (membersOf(this.state()).length > 1) return 'not-single-node'
-    const address = typeof toward === 'string' ? await cluster?.directory?.(toward) : toward
+    if (target === this.self) return 'self-join'
+    if (ringMembers(this.state()).length > 1) return 'not-single-node'
+    const address = typeof target === 'string' ? await cluster?.directory?.(target) : target
     if (cluster === undefined || address === undefined) return 'not-reachable'
     const { peers } = cluster
-    const wish = { node: this.self, address: peers.address, ringSize: this.#own.owners.length }
-    const reply = await peers.callAt(address, joinService, wish, askMsMax).catch(nothing)
+    const request = { node: this.self, address: peers.address, ringSize: this.#local.owners.length }
+    const reply = await peers
+      .callAt(address, joinService, request, callTimeoutMs)
+      .catch(ignoreError)
     if (reply === undefined) return 'not-reachable'
     const { node, answer: ring } = reply
     if (ring === undefined) return 'different-ring-sizes'
     if (node === this.self) return 'self-join'
-    await this.#inTurn(() => this.#heardOfCluster(ring))
+    await this.#enqueue(() => this.#onJoiningRing(ring))
     // A subsequent plan request goes to the claimant, so wait for a link to it.
     await this.#until(() => cluster.peers.isUp(this.state().claimant))
     return 'done'
   }
 
   /** Marks a stopped member as down, so that the others can change the ring without it. */
-  async down(node: string): Promise<DownAnswer> {
+  async down(node: string): Promise<MarkDownResult> {
     if (this.#isUp(node)) return 'is-up'
-    if (statusOf(this.#own, node) === 'invalid') return 'not-member'
-    if (membersOf(this.#own).length === 1) return 'only-member'
+    if (getMemberStatus(this.#local, node) === 'invalid') return 'not-member'
+    if (ringMembers(this.#local).length === 1) return 'only-member'
     await this.#change((ring) =>
-      changedBy(withMember(ring, this.self, node, { status: 'down' }), this.self),
+      recordRingChange(withMember(ring, this.self, node, { status: 'down' }), this.self),
     )
     return 'done'
   }
 
   /** Routes a stage, plan, commit or clear request to the claimant. @throws ClaimantUnreachableError */
-  async ask(request: ClaimantRequest): Promise<ClaimantAnswer> {
+  async callClaimant(request: ClaimantRequest): Promise<ClaimantResponse> {
     const { claimant } = this.state()
-    if (claimant === this.self) return this.#staged.answer(request)
+    if (claimant === this.self) return this.#staged.handle(request)
     const { peers } = this.#options.cluster ?? {}
-    const answer = await peers?.call(claimant, claimantService, request, askMsMax).catch(nothing)
-    if (answer === undefined) throw new ClaimantAwayError(`${claimant} is unreachable`)
-    return answer
+    const response = await peers
+      ?.call(claimant, claimantService, request, callTimeoutMs)
+      .catch(ignoreError)
+    if (response === undefined) throw new ClaimantUnreachableError(`${claimant} is unreachable`)
+    return response
   }
 
   async stop(): Promise<void> {
@@ -252,10 +256,10 @@ export class RingManager {
   }
 
   #others(): readonly string[] {
-    return membersOf(this.#own).filter((name) => name !== this.self)
+    return ringMembers(this.#local).filter((name) => name !== this.self)
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     const run = this.#tail.then(async () => {
       if (!this.#isStopped) await work()
     })
@@ -267,34 +271,37 @@ export class RingManager {
 
   /** Applies a change to the local ring, followed by any claimant step. */
   #change(next: (ring: RingState) => RingState): Promise<void> {
-    return this.#inTurn(async () => {
-      const changed = advanceRing(next(this.#own), this.self)
-      if (changed !== this.#own) await this.#keep(changed, 'all')
+    return this.#enqueue(async () => {
+      const changed = advanceRing(next(this.#local), this.self)
+      if (changed !== this.#local) await this.#installRing(changed, 'all')
     })
   }
 
-  async #keep(ring: RingState, gossipTo: 'claimant' | 'all'): Promise<void> {
-    const before = this.#own
+  async #installRing(ring: RingState, gossipTo: 'claimant' | 'all'): Promise<void> {
+    const before = this.#local
     if (gossipTo === 'all') await this.#options.disk.write([ringRecord(ring)], { sync: false })
-    this.#own = ring
-    const isOwned = isDeepStrictEqual(ring.owners, before.owners)
-    const isLed =
-      ring.claimant === before.claimant && isDeepStrictEqual(membersOf(ring), membersOf(before))
-    if (!isOwned || !isLed) this.#ring = ringFor(ring)
+    this.#local = ring
+    const sameOwners = isDeepStrictEqual(ring.owners, before.owners)
+    const sameMembers =
+      ring.claimant === before.claimant && isDeepStrictEqual(ringMembers(ring), ringMembers(before))
+    if (!sameOwners || !sameMembers) this.#ring = ringFor(ring)
     if (before.claimant === this.self && ring.claimant !== this.self) this.#staged.reset()
-    if (gossipTo === 'all') this.#knowMembers()
+    if (gossipTo === 'all') this.#syncPeers()
     // The claimant is the first to learn that all members have seen the ring, and broadcasts that.
     const isNewlyReady = ring.claimant === this.self && isReady(ring) && !isReady(before)
-    this.#tellSoon(isNewlyReady ? 'all' : gossipTo)
+    this.#scheduleGossip(isNewlyReady ? 'all' : gossipTo)
     this.#listeners.tell()
   }
 
   /** A leaving member marks itself as exiting, once it holds no more data. */
   #withExit(ring: RingState): RingState {
     const isBusy = ring.transfers.some(({ from, to }) => from === this.self || to === this.self)
-    const isLeaving = statusOf(ring, this.self) === 'leaving'
+    const isLeaving = getMemberStatus(ring, this.self) === 'leaving'
     if (!isLeaving || isBusy || ring.owners.includes(this.self) || !this.#isDrained()) return ring
-    return changedBy(withMember(ring, this.self, this.self, { status: 'exiting' }), this.self)
+    return recordRingChange(
+      withMember(ring, this.self, this.self, { status: 'exiting' }),
+      this.self,
+    )
   }
 
   #every(name: string, ms: number, task: () => void): void {
@@ -307,172 +314,191 @@ export class RingManager {
   }
 
   /** Links to the members, and to removed ones until they know that they were removed. */
-  #knowMembers(): void {
+  #syncPeers(): void {
     const { cluster } = this.#options
     if (cluster === undefined) return
-    const known = [...this.#own.members, ...(this.#joining?.members ?? [])]
+    const known = [...this.#local.members, ...(this.#joining?.members ?? [])]
     const wanted = known.filter(
       ([name, { status }]) => status !== 'invalid' || cluster.peers.isUp(name),
     )
     cluster.peers.setMembers(
-      new Map(wanted.map(([name, { address }]) => [name, this.#elsewhere.get(name) ?? address])),
+      new Map(
+        wanted.map(([name, { address }]) => [name, this.#addressOverrides.get(name) ?? address]),
+      ),
     )
   }
 
   /** Sends the ring to all members; or only to the claimant, to say that this node has seen it. */
-  #tellSoon(gossipTo: 'claimant' | 'all'): void {
-    const isAsked = this.#gossipTo !== undefined
+  #scheduleGossip(gossipTo: 'claimant' | 'all'): void {
+    const isScheduled = this.#gossipTo !== undefined
     if (this.#gossipTo !== 'all') this.#gossipTo = gossipTo
-    if (isAsked || this.#options.cluster === undefined) return
+    if (isScheduled || this.#options.cluster === undefined) return
     this.#options.clock.afterTurn(() => {
-      const to = this.#gossipTo === 'all' ? [...this.#own.members.keys()] : [this.#own.claimant]
+      const to = this.#gossipTo === 'all' ? [...this.#local.members.keys()] : [this.#local.claimant]
       this.#gossipTo = undefined
-      for (const name of to) this.#tell(name)
+      for (const name of to) this.#sendRing(name)
     })
   }
 
-  #tell(node: string): void {
+  #sendRing(node: string): void {
     const { cluster } = this.#options
     if (cluster === undefined || node === this.self || this.#isStopped) return
-    const ring = this.#joining?.members.has(node) === true ? this.#joining : this.#own
+    const ring = this.#joining?.members.has(node) === true ? this.#joining : this.#local
     if (!ring.members.has(node)) return
-    const kind = kindFor(statusOf(ring, node))
+    const kind = gossipKindFor(getMemberStatus(ring, node))
     cluster.peers.send(node, gossipService, { kind, ring: encodeRing(ring) })
   }
 
   #gossip(): void {
-    void this.#lookForMissing()
-    const near = membersOf(this.state()).filter((name) => name !== this.self && this.#isUp(name))
-    const node = near[this.#options.random.uint32() % near.length]
+    void this.#discoverAddresses()
+    const reachable = ringMembers(this.state()).filter(
+      (name) => name !== this.self && this.#isUp(name),
+    )
+    const node = reachable[this.#options.random.uint32() % reachable.length]
     if (node === undefined) return
-    this.#tell(node)
+    this.#sendRing(node)
     void this.metadata.exchange(node)
   }
 
   /** After a restart a member may listen on another port, and not know where this node is. */
-  async #lookForMissing(): Promise<void> {
+  async #discoverAddresses(): Promise<void> {
     const { cluster } = this.#options
-    const away = this.#others().filter((name) => cluster?.peers.isUp(name) === false)
-    for (const name of away) {
-      const address = await cluster?.directory?.(name).catch(nothing)
-      if (address !== undefined) this.#elsewhere.set(name, address)
+    const unreachable = this.#others().filter((name) => cluster?.peers.isUp(name) === false)
+    for (const name of unreachable) {
+      const address = await cluster?.directory?.(name).catch(ignoreError)
+      if (address !== undefined) this.#addressOverrides.set(name, address)
     }
-    if (away.length > 0) this.#knowMembers()
+    if (unreachable.length > 0) this.#syncPeers()
   }
 
-  async #heard(from: string, kind: GossipKind, ring: RingState | undefined): Promise<void> {
+  async #onGossip(from: string, kind: GossipKind, ring: RingState | undefined): Promise<void> {
     if (ring === undefined) {
       this.#options.log.write('warn', 'ignored gossip containing an invalid ring', { from })
       return
     }
 
-    if (ring.cluster === this.#joining?.cluster) return this.#heardOfCluster(ring)
-    if (ring.cluster !== this.#own.cluster) return this.#heardOfOther(from, ring)
-    if (kind === 'removed') return this.#removed(from, ring)
-    if (kind === 'down') return this.#cameBack(from, ring)
-    const status = mergeMembers(this.#own, ring).get(from)?.status ?? 'invalid'
-    if (kindFor(status) !== 'ring') {
-      const answer = { kind: kindFor(status), ring: encodeRing(this.#own) }
-      this.#options.cluster?.peers.send(from, gossipService, answer)
+    if (ring.cluster === this.#joining?.cluster) return this.#onJoiningRing(ring)
+    if (ring.cluster !== this.#local.cluster) return this.#onForeignRing(from, ring)
+    if (kind === 'removed') return this.#onRemoved(from, ring)
+    if (kind === 'down') return this.#onMarkedDown(from, ring)
+    const status = mergeMembers(this.#local, ring).get(from)?.status ?? 'invalid'
+    if (gossipKindFor(status) !== 'ring') {
+      const response = { kind: gossipKindFor(status), ring: encodeRing(this.#local) }
+      this.#options.cluster?.peers.send(from, gossipService, response)
       return
     }
-    const { state, change } = reconcile(this.#own, ring, this.self)
+    const { state, change } = reconcile(this.#local, ring, this.self)
     if (change === 'none') return
-    const isDown = statusOf(state, this.self) === 'down'
-    const next = advanceRing(isDown ? rejoined(state, this.#own, this.self) : state, this.self)
-    await this.#keep(next, change === 'seen' && next === state ? 'claimant' : 'all')
+    const isDown = getMemberStatus(state, this.self) === 'down'
+    const next = advanceRing(isDown ? rejoinRing(state, this.#local, this.self) : state, this.self)
+    await this.#installRing(next, change === 'seen' && next === state ? 'claimant' : 'all')
   }
 
   /** Rejoins another cluster if it lists this node as an owner and this node's disk is new. */
-  async #heardOfOther(from: string, ring: RingState): Promise<void> {
-    const isBlank = this.#own.clock.size === 1 && this.#own.clock.get(this.self) === 1
-    const status = statusOf(ring, this.self)
+  async #onForeignRing(from: string, ring: RingState): Promise<void> {
+    const isBlank = this.#local.clock.size === 1 && this.#local.clock.get(this.self) === 1
+    const status = getMemberStatus(ring, this.self)
     if (isBlank && status !== 'invalid' && ring.owners.includes(this.self)) {
       const { log } = this.#options
       log.write('info', 'node rejoined its cluster', { from })
-      await this.#keep(rejoined(ring, this.#own, this.self), 'all')
+      await this.#installRing(rejoinRing(ring, this.#local, this.self), 'all')
       return
     }
     this.#options.log.write('debug', 'ignored a ring from another cluster', { from })
   }
 
   /** Rejoins after being marked down. If both sides marked each other down, the larger side's ring wins. */
-  async #cameBack(from: string, ring: RingState): Promise<void> {
-    if (statusOf(ring, this.self) !== 'down') return
-    if (kindFor(statusOf(this.#own, from)) !== 'ring' && isLargerSide(this.#own, ring)) return
-    await this.#keep(rejoined(ring, this.#own, this.self), 'all')
+  async #onMarkedDown(from: string, ring: RingState): Promise<void> {
+    if (getMemberStatus(ring, this.self) !== 'down') return
+    if (
+      gossipKindFor(getMemberStatus(this.#local, from)) !== 'ring' &&
+      isLargerSide(this.#local, ring)
+    )
+      return
+    await this.#installRing(rejoinRing(ring, this.#local, this.self), 'all')
   }
 
-  async #removed(from: string, ring: RingState): Promise<void> {
-    if (statusOf(ring, this.self) !== 'invalid') return
-    if (kindFor(statusOf(this.#own, from)) !== 'ring' && isLargerSide(this.#own, ring)) return
+  async #onRemoved(from: string, ring: RingState): Promise<void> {
+    if (getMemberStatus(ring, this.self) !== 'invalid') return
+    if (
+      gossipKindFor(getMemberStatus(this.#local, from)) !== 'ring' &&
+      isLargerSide(this.#local, ring)
+    )
+      return
     const { disk, random, cluster, log } = this.#options
     const address = cluster?.peers.address ?? { host: '127.0.0.1', port: 0 }
-    const blank = ringOfOne(random, { name: this.self, address }, this.#own.owners.length)
+    const blank = createSingleNodeRing(
+      random,
+      { name: this.self, address },
+      this.#local.owners.length,
+    )
     // An unchanged ring would be replaced by gossip from another removed member that does not know of the removal yet.
-    const fresh = changedBy(blank, this.self)
+    const fresh = recordRingChange(blank, this.self)
     log.write('info', 'node was removed from the cluster', { from })
     await disk.write([ringRecord(fresh)], { sync: true })
-    await this.#keep(fresh, 'all')
+    await this.#installRing(fresh, 'all')
     cluster?.onRemoved?.()
   }
 
   /** Stores the ring of the cluster that this node asked to join, until it becomes a member. */
-  async #heardOfCluster(ring: RingState): Promise<void> {
-    const status = statusOf(ring, this.self)
+  async #onJoiningRing(ring: RingState): Promise<void> {
+    const status = getMemberStatus(ring, this.self)
     const before = this.#joining
     const isJoined = status !== 'joining' && status !== 'invalid'
     const isCleared = status === 'invalid'
     const latest = before === undefined ? ring : reconcile(before, ring, this.self).state
     if (latest === before && !isJoined && !isCleared) return
     this.#joining = isJoined || isCleared ? undefined : latest
-    const joined = isJoined ? changedBy(ring, this.self) : undefined
+    const joined = isJoined ? recordRingChange(ring, this.self) : undefined
     // Write both records atomically, or a crash could leave the node in neither cluster.
     const records = joined === undefined ? [] : [ringRecord(joined)]
     await this.#options.disk.write([joiningRecord(this.#joining), ...records], { sync: true })
     if (joined !== undefined) {
-      await this.#keep(joined, 'all')
+      await this.#installRing(joined, 'all')
       for (const node of this.#others()) void this.metadata.exchange(node)
       return
     }
-    this.#knowMembers()
+    this.#syncPeers()
     this.#listeners.tell()
   }
 
   /** Handles a join request. */
-  async #admit(wish: JoinRequest): Promise<RingState | undefined> {
+  async #admit(request: JoinRequest): Promise<RingState | undefined> {
     const { cluster } = this.#options
 
     if (this.#joining !== undefined && cluster !== undefined) {
-      return cluster.peers.call(this.#joining.claimant, joinService, wish, askMsMax)
+      return cluster.peers.call(this.#joining.claimant, joinService, request, callTimeoutMs)
     }
-    if (wish.ringSize !== this.#own.owners.length) return undefined
+    if (request.ringSize !== this.#local.owners.length) return undefined
     await this.#change((ring) => {
-      const status = ring.owners.includes(wish.node) ? 'valid' : 'joining'
-      const { address } = wish
-      return changedBy(withMember(ring, this.self, wish.node, { status, address }), this.self)
+      const status = ring.owners.includes(request.node) ? 'valid' : 'joining'
+      const { address } = request
+      return recordRingChange(
+        withMember(ring, this.self, request.node, { status, address }),
+        this.self,
+      )
     })
-    return this.#own
+    return this.#local
   }
 
   #isConverged(): boolean {
-    return isReady(this.#own) && awaitedMembers(this.#own).every((name) => this.#isUp(name))
+    return isReady(this.#local) && awaitedMembers(this.#local).every((name) => this.#isUp(name))
   }
 
   /** @returns false on timeout. */
-  async #until(holds: () => boolean): Promise<boolean> {
+  async #until(condition: () => boolean): Promise<boolean> {
     const { clock } = this.#options
-    const lastMs = clock.monotonicMs() + convergeMsMax
-    while (!holds()) {
-      if (this.#isStopped || clock.monotonicMs() >= lastMs) return false
-      await sleep(clock, lookMs)
+    const deadlineMs = clock.monotonicMs() + convergeMsMax
+    while (!condition()) {
+      if (this.#isStopped || clock.monotonicMs() >= deadlineMs) return false
+      await sleep(clock, pollMs)
     }
     return true
   }
 }
 
 function ringFor(state: RingState): Ring {
-  const members = membersOf(state, 'valid', 'leaving', 'exiting', 'down')
+  const members = ringMembers(state, 'valid', 'leaving', 'exiting', 'down')
   const claimant = members.includes(state.claimant) ? state.claimant : (members[0] ?? '')
   return makeRing(state.owners, claimant, members)
 }

@@ -79,26 +79,26 @@ export function freshState(
 }
 
 /** Names of members with one of these statuses, ascending; without a status: all but `invalid`. */
-export function membersOf(state: RingState, ...statuses: readonly MemberStatus[]): string[] {
+export function ringMembers(state: RingState, ...statuses: readonly MemberStatus[]): string[] {
   const wanted = (status: MemberStatus): boolean =>
     statuses.length === 0 ? status !== 'invalid' : statuses.includes(status)
   return [...state.members].filter(([, { status }]) => wanted(status)).map(([name]) => name)
 }
 
-export function statusOf(state: RingState, node: string): MemberStatus {
+export function getMemberStatus(state: RingState, node: string): MemberStatus {
   return state.members.get(node)?.status ?? 'invalid'
 }
 
-export function partitionsOf(state: RingState, node: string): number[] {
+export function ownedPartitions(state: RingState, node: string): number[] {
   return [...state.owners.keys()].filter((partition) => state.owners[partition] === node)
 }
 
 /** Increments the ring clock for `node` and marks the state as seen by it. */
-export function changedBy(state: RingState, node: string): RingState {
-  return seenBy({ ...state, clock: tickClock(state.clock, node) }, node)
+export function recordRingChange(state: RingState, node: string): RingState {
+  return markSeen({ ...state, clock: tickClock(state.clock, node) }, node)
 }
 
-function seenBy(state: RingState, node: string): RingState {
+function markSeen(state: RingState, node: string): RingState {
   const seen = mergeClocks(state.seen.get(node) ?? new Map(), state.clock)
   return { ...state, seen: sorted([...state.seen, [node, seen]]) }
 }
@@ -106,7 +106,7 @@ function seenBy(state: RingState, node: string): RingState {
 /** Updates one member. Follow it with `recordRingChange`. @param actor - the node making the change. */
 export function withMember(
   state: RingState,
-  by: string,
+  actor: string,
   name: string,
   change: Partial<Omit<Member, 'clock'>>,
 ): RingState {
@@ -115,7 +115,7 @@ export function withMember(
   assert(address !== undefined, 'a new member has an address')
   const member: Member = {
     status: change.status ?? before?.status ?? 'joining',
-    clock: tickClock(before?.clock ?? new Map(), by),
+    clock: tickClock(before?.clock ?? new Map(), actor),
     address,
     place: 'place' in change ? change.place : before?.place,
   }
@@ -124,7 +124,7 @@ export function withMember(
 
 /** Members that must see a change before the next one: all but those that are down or joining. */
 export function awaitedMembers(state: RingState): string[] {
-  return membersOf(state, 'valid', 'leaving', 'exiting')
+  return ringMembers(state, 'valid', 'leaving', 'exiting')
 }
 
 /** Whether all awaited members have seen this state. */
@@ -140,7 +140,7 @@ export function futureState(state: RingState): RingState {
   const owners = [...state.owners]
   for (const { partition, to } of state.transfers) owners[partition] = to
   const future: RingState = { ...state, owners, transfers: [] }
-  return membersOf(future, 'leaving')
+  return ringMembers(future, 'leaving')
     .filter((name) => !owners.includes(name))
     .reduce((ring, name) => withMember(ring, name, name, { status: 'exiting' }), future)
 }
@@ -152,31 +152,31 @@ export interface Reconciled {
 }
 
 /** Merges the ring that another member sent into this node's. Both are of one cluster. */
-export function reconcile(mine: RingState, theirs: RingState, self: string): Reconciled {
-  assert(mine.cluster === theirs.cluster, 'rings of two clusters are never merged')
-  const clock = mergeClocks(mine.clock, theirs.clock)
-  const seen = mergeSeen(seenBy(mine, self).seen, seenBy(theirs, self).seen)
-  const isOlder = !descendsClock(mine.clock, theirs.clock)
-  const isNewer = !descendsClock(theirs.clock, mine.clock)
-  if (isOlder && !isNewer) return { state: { ...theirs, seen }, change: 'ring' }
-  if (isOlder === isNewer && !isSameRing(mine, theirs)) {
-    const settled = { ...settle(mine, theirs), clock, seen }
-    return { state: changedBy(settled, self), change: 'ring' }
+export function reconcile(local: RingState, remote: RingState, self: string): Reconciled {
+  assert(local.cluster === remote.cluster, 'rings of two clusters are never merged')
+  const clock = mergeClocks(local.clock, remote.clock)
+  const seen = mergeSeen(markSeen(local, self).seen, markSeen(remote, self).seen)
+  const isOlder = !descendsClock(local.clock, remote.clock)
+  const isNewer = !descendsClock(remote.clock, local.clock)
+  if (isOlder && !isNewer) return { state: { ...remote, seen }, change: 'ring' }
+  if (isOlder === isNewer && !isSameRing(local, remote)) {
+    const merged = { ...mergeConcurrent(local, remote), clock, seen }
+    return { state: recordRingChange(merged, self), change: 'ring' }
   }
-  if (isOlder) return { state: seenBy({ ...mine, clock, seen }, self), change: 'ring' }
-  if (isSameSeen(mine, seen)) return { state: mine, change: 'none' }
-  return { state: { ...mine, seen }, change: 'seen' }
+  if (isOlder) return { state: markSeen({ ...local, clock, seen }, self), change: 'ring' }
+  if (isSameSeen(local, seen)) return { state: local, change: 'none' }
+  return { state: { ...local, seen }, change: 'seen' }
 }
 
 /** Restores `self` as a member after it was down or lost its disk. @param local - its previous ring. */
-export function rejoined(ring: RingState, own: RingState, self: string): RingState {
-  const isKnown = own.cluster === ring.cluster
-  const clock = isKnown ? mergeClocks(own.clock, ring.clock) : ring.clock
-  const isLeaving = isKnown && statusOf(own, self) === 'leaving'
-  const address = own.members.get(self)?.address
-  const status = isLeaving || statusOf(ring, self) === 'leaving' ? 'leaving' : 'valid'
+export function rejoinRing(ring: RingState, local: RingState, self: string): RingState {
+  const isKnown = local.cluster === ring.cluster
+  const clock = isKnown ? mergeClocks(local.clock, ring.clock) : ring.clock
+  const isLeaving = isKnown && getMemberStatus(local, self) === 'leaving'
+  const address = local.members.get(self)?.address
+  const status = isLeaving || getMemberStatus(ring, self) === 'leaving' ? 'leaving' : 'valid'
   const change = { status, ...(address === undefined ? {} : { address }) } as const
-  return changedBy(withMember({ ...ring, clock }, self, self, change), self)
+  return recordRingChange(withMember({ ...ring, clock }, self, self, change), self)
 }
 
 /** Decides between two sides that marked each other down: more members, then the smaller claimant's name. */
@@ -187,7 +187,7 @@ export function isLargerSide(a: RingState, b: RingState): boolean {
 }
 
 /** Merges concurrent rings, taking ownership from one side and merging each member by its own clock. */
-function settle(a: RingState, b: RingState): RingState {
+function mergeConcurrent(a: RingState, b: RingState): RingState {
   const members = mergeMembers(a, b)
   const [base, other] = hasNewerOwners(a, b, members) ? [a, b] : [b, a]
   const done = (transfer: Transfer): boolean =>
@@ -218,7 +218,7 @@ function hasNewerOwners(a: RingState, b: RingState, members: ReadonlyMap<string,
 }
 
 /** When status changes are concurrent, the earliest in this list wins. */
-const firmest: readonly MemberStatus[] = [
+const statusPrecedence: readonly MemberStatus[] = [
   'invalid',
   'down',
   'joining',
@@ -246,7 +246,7 @@ function mergeMember(a: Member, b: Member): Member {
   const isNewer = descendsClock(a.clock, b.clock)
   const isOlder = descendsClock(b.clock, a.clock)
   if (isNewer !== isOlder) return { ...(isNewer ? a : b), clock }
-  const rank = ({ status }: Member): number => firmest.indexOf(status)
+  const rank = ({ status }: Member): number => statusPrecedence.indexOf(status)
   const isFirst = rank(a) === rank(b) ? JSON.stringify(a) <= JSON.stringify(b) : rank(a) < rank(b)
   return { ...(isFirst ? a : b), clock }
 }
@@ -261,7 +261,7 @@ function mergeSeen(
 }
 
 function isSameSeen(state: RingState, seen: ReadonlyMap<string, RingClock>): boolean {
-  return membersOf(state).every((name) => {
+  return ringMembers(state).every((name) => {
     const before = state.seen.get(name)
     const now = seen.get(name)
     if (before === undefined || now === undefined) return before === now
@@ -270,7 +270,7 @@ function isSameSeen(state: RingState, seen: ReadonlyMap<string, RingClock>): boo
 }
 
 function isSameRing(a: RingState, b: RingState): boolean {
-  const told = (state: RingState): string =>
+  const fingerprint = (state: RingState): string =>
     JSON.stringify([
       [...state.version],
       state.claimant,
@@ -278,7 +278,7 @@ function isSameRing(a: RingState, b: RingState): boolean {
       state.transfers,
       [...state.members].map(([name, member]) => [name, { ...member, clock: [...member.clock] }]),
     ])
-  return told(a) === told(b)
+  return fingerprint(a) === fingerprint(b)
 }
 
 /*

@@ -11,17 +11,17 @@
  */
 
 import {
-  committed,
+  commitStaged,
   isSamePlan,
   makePlan,
-  refusal,
-  stillPossible,
+  validateStagedChange,
+  pruneStaged,
   type Change,
   type Plan,
-  type StageRefusal,
+  type StagingError,
   type Staged,
 } from './claimant.ts'
-import { changedBy, membersOf, withMember, type RingState } from './ring-state.ts'
+import { recordRingChange, ringMembers, withMember, type RingState } from './ring-state.ts'
 
 export type ClaimantRequest =
   | { readonly op: 'stage'; readonly node: string; readonly change: StagedChange }
@@ -29,15 +29,15 @@ export type ClaimantRequest =
 
 export type StagedChange = Exclude<Change, { readonly kind: 'join' }>
 
-export type ClaimantAnswer =
+export type ClaimantResponse =
   | { readonly kind: 'done' }
   | { readonly kind: 'planned'; readonly plan: Plan }
-  | { readonly kind: 'refused'; readonly reason: ClaimantRefusal }
+  | { readonly kind: 'refused'; readonly reason: ClaimantError }
 
-export type ClaimantRefusal = StageRefusal | 'not-ready' | 'nothing-planned' | 'plan-changed'
+export type ClaimantError = StagingError | 'not-ready' | 'nothing-planned' | 'plan-changed'
 
 /** The claimant's access to the ring. */
-export interface RingKeeper {
+export interface RingAccess {
   readonly self: string
   ring(): RingState
   /** Waits briefly for all members to agree on the ring. @returns false on timeout. */
@@ -45,17 +45,17 @@ export interface RingKeeper {
   change(next: (ring: RingState) => RingState): Promise<void>
 }
 
-const done: ClaimantAnswer = { kind: 'done' }
-const refused = (reason: ClaimantRefusal): ClaimantAnswer => ({ kind: 'refused', reason })
+const done: ClaimantResponse = { kind: 'done' }
+const refused = (reason: ClaimantError): ClaimantResponse => ({ kind: 'refused', reason })
 
 export class StagedChanges {
-  readonly #keeper: RingKeeper
+  readonly #access: RingAccess
   #staged: Staged = new Map()
   /** The ring that the last shown plan leads to. */
   #planned: RingState | undefined
 
-  constructor(keeper: RingKeeper) {
-    this.#keeper = keeper
+  constructor(access: RingAccess) {
+    this.#access = access
   }
 
   /** Discards the staged changes and the plan. */
@@ -64,7 +64,7 @@ export class StagedChanges {
     this.#planned = undefined
   }
 
-  answer(request: ClaimantRequest): Promise<ClaimantAnswer> {
+  handle(request: ClaimantRequest): Promise<ClaimantResponse> {
     switch (request.op) {
       case 'stage':
         return Promise.resolve(this.#stage(request.node, request.change))
@@ -77,49 +77,49 @@ export class StagedChanges {
     }
   }
 
-  #stage(node: string, change: StagedChange): ClaimantAnswer {
-    const ring = this.#keeper.ring()
-    const reason = refusal(ring, this.#staged, node, change)
+  #stage(node: string, change: StagedChange): ClaimantResponse {
+    const ring = this.#access.ring()
+    const reason = validateStagedChange(ring, this.#staged, node, change)
     if (reason !== undefined) return refused(reason)
-    this.#staged = stillPossible(ring, new Map([...this.#staged, [node, change]]))
+    this.#staged = pruneStaged(ring, new Map([...this.#staged, [node, change]]))
     return done
   }
 
-  async #plan(): Promise<ClaimantAnswer> {
-    if (!(await this.#keeper.converged())) return refused('not-ready')
-    const ring = this.#keeper.ring()
+  async #plan(): Promise<ClaimantResponse> {
+    if (!(await this.#access.converged())) return refused('not-ready')
+    const ring = this.#access.ring()
     const plan = makePlan(ring, this.#staged)
-    if (plan.changes.length > 0) this.#planned = committed(ring, this.#staged)
+    if (plan.changes.length > 0) this.#planned = commitStaged(ring, this.#staged)
     return { kind: 'planned', plan }
   }
 
-  async #commit(): Promise<ClaimantAnswer> {
+  async #commit(): Promise<ClaimantResponse> {
     const planned = this.#planned
     if (planned === undefined) return refused('nothing-planned')
-    if (!(await this.#keeper.converged())) return refused('not-ready')
-    const { self } = this.#keeper
+    if (!(await this.#access.converged())) return refused('not-ready')
+    const { self } = this.#access
     const outcome = { isSame: false }
-    await this.#keeper.change((ring) => {
-      const next = committed(ring, this.#staged)
+    await this.#access.change((ring) => {
+      const next = commitStaged(ring, this.#staged)
       outcome.isSame = ring.claimant === self && isSamePlan(planned, next)
-      return outcome.isSame ? changedBy(next, self) : ring
+      return outcome.isSame ? recordRingChange(next, self) : ring
     })
     if (!outcome.isSame) return refused('plan-changed')
     this.reset()
     return done
   }
 
-  async #clear(): Promise<ClaimantAnswer> {
+  async #clear(): Promise<ClaimantResponse> {
     this.reset()
-    const { self } = this.#keeper
-    await this.#keeper.change((ring) => {
-      const joining = membersOf(ring, 'joining')
+    const { self } = this.#access
+    await this.#access.change((ring) => {
+      const joining = ringMembers(ring, 'joining')
       if (joining.length === 0) return ring
       const without = joining.reduce(
-        (left, node) => withMember(left, self, node, { status: 'invalid' }),
+        (state, node) => withMember(state, self, node, { status: 'invalid' }),
         ring,
       )
-      return changedBy(without, self)
+      return recordRingChange(without, self)
     })
     return done
   }

@@ -11,11 +11,11 @@ import {
   type SecurityState,
   hashPassword,
 } from './security-state.ts'
-import { permissions, type Scope } from './rights.ts'
+import { permissions, type Scope } from './permissions.ts'
 import type { Security } from './security.ts'
 
 /** The message for each error reason. */
-export const refusalWords = {
+export const securityErrorMessages = {
   duplicate_roles: "Ambiguous names need to be prefixed with 'user/' or 'group/'",
   illegal_name_char: 'Illegal character(s) in name',
   invalid_cidr:
@@ -35,18 +35,18 @@ export const refusalWords = {
 } as const
 
 /** The reason a command was rejected, and the names involved. */
-export interface Refusal {
-  readonly reason: keyof typeof refusalWords
+export interface SecurityError {
+  readonly reason: keyof typeof securityErrorMessages
   readonly names?: readonly string[]
 }
 
 /** Empty on success. */
-export type Refusals = readonly Refusal[]
+export type SecurityErrors = readonly SecurityError[]
 
 type Kind = 'group' | 'user'
 type Options = Role['options']
 
-const done: Refusals = []
+const done: SecurityErrors = []
 const reserved = new Set(['all', 'on', 'to', 'from', 'any'])
 /** The characters Riak forbids, plus `/`, the separator in `user/ann`. */
 const illegal = /[\u0000-,/:-?\u007f-\u00bf]/
@@ -66,10 +66,10 @@ export class SecurityAdmin {
     return this.#security.groupsOf(role)
   }
 
-  async enable(isEnabled: boolean): Promise<Refusals> {
+  async enable(isEnabled: boolean): Promise<SecurityErrors> {
     const { tls } = this.#security
     // Without a certificate nobody could sign in.
-    if (isEnabled && tls === undefined) return refused('no_certificate')
+    if (isEnabled && tls === undefined) return reject('no_certificate')
     if (isEnabled) await tls?.()
     await this.#security.store(['enabled'], new Map([['value', isEnabled]]))
     return done
@@ -79,38 +79,38 @@ export class SecurityAdmin {
     await this.#security.store(['ciphers'], new Map([['value', list]]))
   }
 
-  async add(kind: Kind, given: string, options: Options): Promise<Refusals> {
-    const name = given.toLowerCase()
-    if (reserved.has(name)) return refused('reserved_name')
-    if (illegal.test(name)) return refused('illegal_name_char')
-    if (this.#rolesOf(kind).has(name)) return refused('role_exists')
+  async add(kind: Kind, input: string, options: Options): Promise<SecurityErrors> {
+    const name = input.toLowerCase()
+    if (reserved.has(name)) return reject('reserved_name')
+    if (illegal.test(name)) return reject('illegal_name_char')
+    if (this.#roles(kind).has(name)) return reject('role_exists')
     return this.#store(kind, { name, groups: [], options: [] }, options)
   }
 
-  async alter(kind: Kind, given: string, options: Options): Promise<Refusals> {
-    if (given === 'all') return refused('reserved_name')
-    const role = this.#rolesOf(kind).get(given.toLowerCase())
-    if (role === undefined) return refused(`unknown_${kind}`, given.toLowerCase())
+  async alter(kind: Kind, input: string, options: Options): Promise<SecurityErrors> {
+    if (input === 'all') return reject('reserved_name')
+    const role = this.#roles(kind).get(input.toLowerCase())
+    if (role === undefined) return reject(`unknown_${kind}`, input.toLowerCase())
     return this.#store(kind, role, options)
   }
 
-  async #store(kind: Kind, role: Role, changes: Options): Promise<Refusals> {
-    const given = new Map(changes)
-    const wanted = given
+  async #store(kind: Kind, role: Role, changes: Options): Promise<SecurityErrors> {
+    const input = new Map(changes)
+    const requested = input
       .get('groups')
       ?.split(',')
       .filter((name) => name !== '' && name !== 'all')
-    const groups = wanted?.map((name) => name.toLowerCase()) ?? role.groups
+    const groups = requested?.map((name) => name.toLowerCase()) ?? role.groups
     const unknown = groups.filter((name) => !this.state.groups.has(name))
-    if (wanted !== undefined && unknown.length > 0) return refused('unknown_groups', ...unknown)
-    const password = given.get('password')
+    if (requested !== undefined && unknown.length > 0) return reject('unknown_groups', ...unknown)
+    const password = input.get('password')
     const hashed = kind === 'user' && password !== undefined
     const hash = hashed ? await hashPassword(password, this.#security.random) : role.password
-    given.delete('groups')
-    if (hashed) given.delete('password')
+    input.delete('groups')
+    if (hashed) input.delete('password')
     const props: [string, PropValue][] = [
       ['groups', groups],
-      ['options', [...new Map([...role.options, ...given])]],
+      ['options', [...new Map([...role.options, ...input])]],
       ...(hash === undefined ? [] : Object.entries<string | number>({ ...hash })),
     ]
     await this.#security.store([kind, role.name], new Map(props))
@@ -118,10 +118,10 @@ export class SecurityAdmin {
   }
 
   /** Also deletes the role's grants and sources, so that a later role with the same name does not inherit them. */
-  async delete(kind: Kind, given: string): Promise<Refusals> {
-    if (given === 'all') return refused('reserved_name')
-    const name = given.toLowerCase()
-    if (!this.#rolesOf(kind).has(name)) return refused(`unknown_${kind}`, name)
+  async delete(kind: Kind, input: string): Promise<SecurityErrors> {
+    if (input === 'all') return reject('reserved_name')
+    const name = input.toLowerCase()
+    if (!this.#roles(kind).has(name)) return reject(`unknown_${kind}`, name)
     const { grants, sources, users, groups } = this.state
     for (const { role, on } of grants) {
       if (role === `${kind}/${name}`) await this.#security.store(grantRecord(role, on), undefined)
@@ -132,11 +132,11 @@ export class SecurityAdmin {
         await this.#security.store(['source', name, printCidr(cidr)], undefined)
       }
     } else {
-      for (const of of ['user', 'group'] as const) {
-        for (const role of (of === 'user' ? users : groups).values()) {
+      for (const roleKind of ['user', 'group'] as const) {
+        for (const role of (roleKind === 'user' ? users : groups).values()) {
           if (!role.groups.includes(name)) continue
-          const left = role.groups.filter((group) => group !== name)
-          await this.#store(of, { ...role, groups: left }, [])
+          const remaining = role.groups.filter((group) => group !== name)
+          await this.#store(roleKind, { ...role, groups: remaining }, [])
         }
       }
     }
@@ -150,13 +150,13 @@ export class SecurityAdmin {
     network: string,
     method: string,
     options: Options,
-  ): Promise<Refusals> {
+  ): Promise<SecurityErrors> {
     const cidr = parseCidr(network)
-    if (cidr === undefined) return refused('invalid_cidr', network)
-    if (method === 'pam') return refused('pam')
+    if (cidr === undefined) return reject('invalid_cidr', network)
+    if (method === 'pam') return reject('pam')
     const users = names.map((name) => name.toLowerCase())
     const unknown = isAll(users) ? [] : users.filter((name) => !this.state.users.has(name))
-    if (unknown.length > 0) return refused('unknown_users', ...unknown)
+    if (unknown.length > 0) return reject('unknown_users', ...unknown)
     const props: BucketPropsMap = new Map<string, PropValue>([
       ['method', method],
       ['options', options],
@@ -166,15 +166,15 @@ export class SecurityAdmin {
   }
 
   /** As in Riak, deleting a nonexistent source succeeds. */
-  async deleteSource(names: readonly string[], network: string): Promise<Refusals> {
+  async deleteSource(names: readonly string[], network: string): Promise<SecurityErrors> {
     const cidr = parseCidr(network)
-    if (cidr === undefined) return refused('invalid_cidr', network)
+    if (cidr === undefined) return reject('invalid_cidr', network)
     for (const name of names) {
       const user = name.toLowerCase()
-      const isThere = this.state.sources.some(
+      const exists = this.state.sources.some(
         (source) => source.user === user && printCidr(source.cidr) === printCidr(cidr),
       )
-      if (isThere) await this.#security.store(['source', user, printCidr(cidr)], undefined)
+      if (exists) await this.#security.store(['source', user, printCidr(cidr)], undefined)
     }
     return done
   }
@@ -182,10 +182,10 @@ export class SecurityAdmin {
   /** @param names - users and groups; `user/ann` where a group has the same name. */
   async grant(
     change: 'grant' | 'revoke',
-    wanted: readonly string[],
+    requested: readonly string[],
     on: Scope | undefined,
     names: readonly string[],
-  ): Promise<Refusals> {
+  ): Promise<SecurityErrors> {
     const found = isAll(names) ? [['group/all']] : names.map((name) => this.rolesNamed(name))
     const namesWith = (count: number): readonly string[] =>
       names
@@ -193,21 +193,22 @@ export class SecurityAdmin {
         .map((name) => name.toLowerCase().replace(/^(?:user|group)\//, ''))
     const unknown = namesWith(0)
     const ambiguous = namesWith(2)
-    const strange = wanted.find((permission) => !permissions.includes(permission))
-    const refusals = [
-      ...(unknown.length > 0 ? refused('unknown_roles', ...unknown) : []),
-      ...(ambiguous.length > 0 ? refused('duplicate_roles', ...ambiguous) : []),
-      ...(strange === undefined ? [] : refused('unknown_permission', strange)),
+    const unknownPermission = requested.find((permission) => !permissions.includes(permission))
+    const errors = [
+      ...(unknown.length > 0 ? reject('unknown_roles', ...unknown) : []),
+      ...(ambiguous.length > 0 ? reject('duplicate_roles', ...ambiguous) : []),
+      ...(unknownPermission === undefined ? [] : reject('unknown_permission', unknownPermission)),
     ]
-    if (refusals.length > 0) return refusals
+    if (errors.length > 0) return errors
     for (const role of found.flat()) {
       const before = this.state.grants.find(
         (grant) =>
           grant.role === role &&
           String(grantRecord(role, grant.on)) === String(grantRecord(role, on)),
       )
-      const kept = before?.permissions.filter((permission) => !wanted.includes(permission)) ?? []
-      const after = change === 'grant' ? [...kept, ...wanted].toSorted() : kept
+      const unaffected =
+        before?.permissions.filter((permission) => !requested.includes(permission)) ?? []
+      const after = change === 'grant' ? [...unaffected, ...requested].toSorted() : unaffected
       if (before === undefined && after.length === 0) continue
       const props = after.length === 0 ? undefined : new Map([['permissions', after]])
       await this.#security.store(grantRecord(role, on), props)
@@ -216,18 +217,18 @@ export class SecurityAdmin {
   }
 
   /** @returns whichever of `user/NAME` and `group/NAME` exist. */
-  rolesNamed(given: string): readonly string[] {
-    const [, prefix, name = ''] = /^(?:(user|group)\/)?(.*)$/s.exec(given.toLowerCase()) ?? []
+  rolesNamed(input: string): readonly string[] {
+    const [, prefix, name = ''] = /^(?:(user|group)\/)?(.*)$/s.exec(input.toLowerCase()) ?? []
     const kinds = (['user', 'group'] as const).filter((kind) => (prefix ?? kind) === kind)
-    return kinds.filter((kind) => this.#rolesOf(kind).has(name)).map((kind) => `${kind}/${name}`)
+    return kinds.filter((kind) => this.#roles(kind).has(name)).map((kind) => `${kind}/${name}`)
   }
 
-  #rolesOf(kind: Kind): ReadonlyMap<string, Role> {
+  #roles(kind: Kind): ReadonlyMap<string, Role> {
     return kind === 'user' ? this.state.users : this.state.groups
   }
 }
 
-function refused(reason: Refusal['reason'], ...names: readonly string[]): Refusals {
+function reject(reason: SecurityError['reason'], ...names: readonly string[]): SecurityErrors {
   return [{ reason, ...(names.length > 0 && { names }) }]
 }
 

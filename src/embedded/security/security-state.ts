@@ -7,7 +7,7 @@
 import { metaKeys } from '../objects/meta-keys.ts'
 import type { BucketPropsMap, PropValue } from '../ring/bucket-props.ts'
 import type { ClusterMetadata } from '../ring/cluster-metadata.ts'
-import type { Grant } from './rights.ts'
+import type { Grant } from './permissions.ts'
 import { ipBytes } from '../../kernel/ip-bytes.ts'
 import { pbkdf2, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -40,7 +40,7 @@ export interface SecurityState {
   readonly grants: readonly Grant[]
 }
 
-export function stateOf(metadata: ClusterMetadata): SecurityState {
+export function readSecurityState(metadata: ClusterMetadata): SecurityState {
   const users = new Map<string, Role>()
   const groups = new Map<string, Role>()
   const sources: Source[] = []
@@ -58,15 +58,15 @@ export function stateOf(metadata: ClusterMetadata): SecurityState {
         ciphers = stringProp(props.get('value'))
         break
       case 'user':
-        users.set(first, roleOf(first, props))
+        users.set(first, readRole(first, props))
         break
       case 'group':
-        groups.set(first, roleOf(first, props))
+        groups.set(first, readRole(first, props))
         break
       case 'source': {
         const cidr = parseCidr(second)
         const method = stringProp(props.get('method'))
-        const options = pairsOf(props.get('options'))
+        const options = pairListProp(props.get('options'))
         if (cidr !== undefined) sources.push({ user: first, cidr, method, options })
         break
       }
@@ -76,7 +76,7 @@ export function stateOf(metadata: ClusterMetadata): SecurityState {
         grants.push({
           role: `${first}/${second}`,
           on,
-          permissions: textsOf(props.get('permissions')),
+          permissions: stringListProp(props.get('permissions')),
         })
         break
       }
@@ -90,20 +90,20 @@ function bySpecificity(a: Source, b: Source): number {
   return b.cidr.bits - a.cidr.bits || Number(a.user === 'all') - Number(b.user === 'all')
 }
 
-function roleOf(name: string, props: BucketPropsMap): Role {
+function readRole(name: string, props: BucketPropsMap): Role {
   const hash = props.get('hash')
   const salt = props.get('salt')
   const iterations = props.get('iterations')
   const hasPassword = typeof hash === 'string' && typeof salt === 'string'
   return {
     name,
-    groups: textsOf(props.get('groups')),
-    options: pairsOf(props.get('options')),
+    groups: stringListProp(props.get('groups')),
+    options: pairListProp(props.get('options')),
     ...(hasPassword && { password: { hash, salt, iterations: Number(iterations) } }),
   }
 }
 
-function listOf(value: PropValue | undefined): readonly PropValue[] {
+function listProp(value: PropValue | undefined): readonly PropValue[] {
   return Array.isArray(value) ? (value as readonly PropValue[]) : []
 }
 
@@ -111,13 +111,13 @@ function stringProp(value: PropValue | undefined): string {
   return typeof value === 'string' ? value : ''
 }
 
-function textsOf(value: PropValue | undefined): readonly string[] {
-  return listOf(value).map(stringProp)
+function stringListProp(value: PropValue | undefined): readonly string[] {
+  return listProp(value).map(stringProp)
 }
 
-function pairsOf(value: PropValue | undefined): Role['options'] {
-  return listOf(value).map((pair) => {
-    const [name, text] = textsOf(pair)
+function pairListProp(value: PropValue | undefined): Role['options'] {
+  return listProp(value).map((pair) => {
+    const [name, text] = stringListProp(pair)
     return [name ?? '', text ?? '']
   })
 }
@@ -136,7 +136,7 @@ export function parseCidr(text: string): Cidr | undefined {
   const bytes = ipBytes(address)
   const bits = Number(mask)
   if (bytes === undefined || bits > bytes.length * 8) return undefined
-  return { network: masked(bytes, bits), bits }
+  return { network: applyMask(bytes, bits), bits }
 }
 
 export function printCidr({ network, bits }: Cidr): string {
@@ -148,16 +148,16 @@ export function printCidr({ network, bits }: Cidr): string {
 }
 
 /** An address never matches a network of a different IP family. */
-export function isWithin({ network, bits }: Cidr, address: string): boolean {
+export function cidrContains({ network, bits }: Cidr, address: string): boolean {
   const bytes = ipBytes(address.replace(/^::ffff:(?=[\d.]+$)/i, ''))
   if (bytes?.length !== network.length) return false
-  return Buffer.from(masked(bytes, bits)).equals(network)
+  return Buffer.from(applyMask(bytes, bits)).equals(network)
 }
 
-function masked(bytes: Uint8Array, bits: number): Uint8Array {
-  return bytes.map((byte, at) => {
-    const kept = Math.min(8, Math.max(0, bits - at * 8))
-    return byte & (0xff << (8 - kept))
+function applyMask(bytes: Uint8Array, bits: number): Uint8Array {
+  return bytes.map((byte, index) => {
+    const prefixBits = Math.min(8, Math.max(0, bits - index * 8))
+    return byte & (0xff << (8 - prefixBits))
   })
 }
 
@@ -186,9 +186,9 @@ export async function hashPassword(password: string, random: Random): Promise<Pa
   return { hash: hash.toString('hex'), salt: Buffer.from(salt).toString('base64'), iterations }
 }
 
-export async function isPassword(password: Uint8Array, stored: PasswordHash): Promise<boolean> {
+export async function verifyPassword(password: Uint8Array, stored: PasswordHash): Promise<boolean> {
   const salt = Buffer.from(stored.salt, 'base64')
   const hash = await derive(password, salt, stored.iterations, hashBytes, 'sha1')
-  const wanted = Buffer.from(stored.hash, 'hex')
-  return wanted.length === hash.length && timingSafeEqual(hash, wanted)
+  const expected = Buffer.from(stored.hash, 'hex')
+  return expected.length === hash.length && timingSafeEqual(hash, expected)
 }

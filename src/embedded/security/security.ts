@@ -14,8 +14,18 @@ import { metaKeys } from '../objects/meta-keys.ts'
 import { RiakError } from '../objects/requests.ts'
 import type { BucketPropsMap } from '../ring/bucket-props.ts'
 import type { ClusterMetadata } from '../ring/cluster-metadata.ts'
-import { isWithin, stateOf, type SecurityState, isPassword } from './security-state.ts'
-import { grantsOf, isGranted, refusal, type Permission } from './rights.ts'
+import {
+  cidrContains,
+  readSecurityState,
+  type SecurityState,
+  verifyPassword,
+} from './security-state.ts'
+import {
+  effectiveGrants,
+  isGranted,
+  permissionDeniedMessage,
+  type Permission,
+} from './permissions.ts'
 
 export interface Credentials {
   readonly user: string
@@ -48,7 +58,7 @@ export class Security {
   }
 
   get state(): SecurityState {
-    this.#state ??= stateOf(this.#metadata)
+    this.#state ??= readSecurityState(this.#metadata)
     return this.#state
   }
 
@@ -56,18 +66,20 @@ export class Security {
     return this.state.isEnabled
   }
 
-  async isRight({ user, password, address, commonName }: Credentials): Promise<boolean> {
+  async authenticate({ user, password, address, commonName }: Credentials): Promise<boolean> {
     const { users, sources } = this.state
-    const known = users.get(user)
+    const record = users.get(user)
     const source = sources.find(
-      (each) => (each.user === 'all' || each.user === user) && isWithin(each.cidr, address),
+      (candidate) =>
+        (candidate.user === 'all' || candidate.user === user) &&
+        cidrContains(candidate.cidr, address),
     )
-    if (known === undefined) return false
+    if (record === undefined) return false
     switch (source?.method ?? 'none') {
       case 'trust':
         return true
       case 'password':
-        return known.password !== undefined && (await isPassword(password, known.password))
+        return record.password !== undefined && (await verifyPassword(password, record.password))
       case 'certificate':
         return commonName?.toLowerCase() === user
       default:
@@ -76,11 +88,11 @@ export class Security {
   }
 
   /** @throws RiakError if the user lacks a permission. */
-  demand(user: string, ...needed: readonly Permission[]): void {
-    const grants = grantsOf(`user/${user}`, this.state.grants, (role) => this.groupsOf(role))
+  authorise(user: string, ...needed: readonly Permission[]): void {
+    const grants = effectiveGrants(`user/${user}`, this.state.grants, (role) => this.groupsOf(role))
     const missing = needed.find((permission) => !isGranted(permission, grants))
     if (missing === undefined) return
-    const text = Buffer.from(refusal(user, missing)).toString('latin1')
+    const text = Buffer.from(permissionDeniedMessage(user, missing)).toString('latin1')
     throw new PermissionError(text)
   }
 
@@ -88,8 +100,8 @@ export class Security {
   groupsOf(role: string): readonly string[] {
     const { users, groups } = this.state
     const [kind, name = ''] = role.split('/', 2)
-    const known = (kind === 'user' ? users : groups).get(name)
-    return known?.groups.filter((group) => groups.has(group)) ?? []
+    const record = (kind === 'user' ? users : groups).get(name)
+    return record?.groups.filter((group) => groups.has(group)) ?? []
   }
 
   /** @param record - its kind and names. @param props - undefined removes it. */

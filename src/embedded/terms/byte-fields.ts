@@ -11,37 +11,37 @@ export class ByteFieldsError extends Error {
   override readonly name = 'ByteFieldsError'
 }
 
-const firstBytes = 256
+const initialCapacity = 256
 
 export class ByteWriter {
   #bytes: Buffer
   #end = 0
 
   /** @param sizeHint - bytes; a good estimate avoids a copy. */
-  constructor(sizeHint: number = firstBytes) {
+  constructor(sizeHint: number = initialCapacity) {
     this.#bytes = Buffer.allocUnsafe(sizeHint)
   }
 
   uint8(value: number): this {
-    this.#room(1)
+    this.#ensureCapacity(1)
     this.#end = this.#bytes.writeUInt8(value, this.#end)
     return this
   }
 
   uint16(value: number): this {
-    this.#room(2)
+    this.#ensureCapacity(2)
     this.#end = this.#bytes.writeUInt16BE(value, this.#end)
     return this
   }
 
   uint32(value: number): this {
-    this.#room(4)
+    this.#ensureCapacity(4)
     this.#end = this.#bytes.writeUInt32BE(value, this.#end)
     return this
   }
 
   double(value: number): this {
-    this.#room(8)
+    this.#ensureCapacity(8)
     this.#end = this.#bytes.writeDoubleBE(value, this.#end)
     return this
   }
@@ -52,7 +52,7 @@ export class ByteWriter {
 
   /** Writes bytes without a length prefix. */
   raw(bytes: ArrayLike<number>): this {
-    this.#room(bytes.length)
+    this.#ensureCapacity(bytes.length)
     this.#bytes.set(bytes, this.#end)
     this.#end += bytes.length
     return this
@@ -67,7 +67,7 @@ export class ByteWriter {
     return this.#bytes.subarray(0, this.#end)
   }
 
-  #room(bytes: number): void {
+  #ensureCapacity(bytes: number): void {
     const needed = this.#end + bytes
     if (needed <= this.#bytes.length) return
     const larger = Buffer.allocUnsafe(Math.max(needed, this.#bytes.length * 2))
@@ -78,7 +78,7 @@ export class ByteWriter {
 
 export class ByteReader {
   private readonly bytes: Buffer
-  private at = 0
+  private offset = 0
 
   constructor(bytes: Uint8Array) {
     this.bytes = Buffer.isBuffer(bytes)
@@ -86,8 +86,8 @@ export class ByteReader {
       : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   }
 
-  left(): number {
-    return this.bytes.length - this.at
+  remaining(): number {
+    return this.bytes.length - this.offset
   }
 
   uint8(): number {
@@ -111,7 +111,7 @@ export class ByteReader {
   }
 
   raw(length: number): Buffer {
-    return this.bytes.subarray(this.skip(length), this.at)
+    return this.bytes.subarray(this.skip(length), this.offset)
   }
 
   text(): string {
@@ -120,14 +120,14 @@ export class ByteReader {
 
   latin1(length: number): string {
     const start = this.skip(length)
-    return this.bytes.toString('latin1', start, this.at)
+    return this.bytes.toString('latin1', start, this.offset)
   }
 
   /** @returns the offset of the skipped bytes. */
   private skip(length: number): number {
-    const start = this.at
+    const start = this.offset
     if (length > this.bytes.length - start) throw new ByteFieldsError('the message is truncated')
-    this.at = start + length
+    this.offset = start + length
     return start
   }
 }

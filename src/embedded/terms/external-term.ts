@@ -50,10 +50,10 @@ export class TermError extends Error {
 }
 
 /** A term that has an unsupported type, such as a pid, or is nested too deeply. */
-export class ForeignTermError extends TermError {}
+export class UnsupportedTermError extends TermError {}
 
 /** Reference, port, pid, export, bit string, compressed term, fun. */
-const foreignTags: ReadonlySet<number> = new Set([
+const unsupportedTags: ReadonlySet<number> = new Set([
   77, 80, 88, 89, 90, 99, 101, 102, 103, 112, 113, 114, 117, 120,
 ])
 
@@ -94,7 +94,7 @@ export function tupleElements(term: Term | undefined): readonly Term[] {
 }
 
 /** Returns the elements of a 2-tuple, or an empty array for any other term. */
-export function pairOf(term: Term | undefined): readonly [Term, Term] | readonly [] {
+export function pairElements(term: Term | undefined): readonly [Term, Term] | readonly [] {
   const elements = tupleElements(term)
   return elements.length === 2 ? (elements as readonly [Term, Term]) : []
 }
@@ -102,24 +102,24 @@ export function pairOf(term: Term | undefined): readonly [Term, Term] | readonly
 /* Checked accessors, which throw `TermError` if the term has a different type. */
 
 /** @param size - the required arity, if any. */
-export function elementsOf(term: Term | undefined, size?: number): readonly Term[] {
+export function expectTuple(term: Term | undefined, size?: number): readonly Term[] {
   if (!isTuple(term)) throw new TermError('expected a tuple')
   if (size !== undefined && term.tuple.length !== size)
     throw new TermError(`expected a tuple of size ${size}`)
   return term.tuple
 }
 
-export function listOf(term: Term | undefined): readonly Term[] {
+export function expectList(term: Term | undefined): readonly Term[] {
   if (!isList(term)) throw new TermError('expected a list')
   return term
 }
 
-export function binaryOf(term: Term | undefined): Uint8Array {
+export function expectBinary(term: Term | undefined): Uint8Array {
   if (!(term instanceof Uint8Array)) throw new TermError('expected a binary')
   return term
 }
 
-export function integerOf(term: Term | undefined): bigint {
+export function expectInteger(term: Term | undefined): bigint {
   if (!isInteger(term)) throw new TermError('expected an integer')
   return BigInt(term)
 }
@@ -128,7 +128,7 @@ export function isAtom(term: Term | undefined): term is Atom {
   return typeof term === 'object' && 'atom' in term
 }
 
-export function isAtomOf(term: Term | undefined, name: string): boolean {
+export function isAtomNamed(term: Term | undefined, name: string): boolean {
   return isAtom(term) && term.atom === name
 }
 
@@ -156,71 +156,71 @@ export function encodeTerm(term: Term): Uint8Array {
   return new Uint8Array(writer.done())
 }
 
-function write(term: Term, to: ByteWriter): void {
+function write(term: Term, writer: ByteWriter): void {
   if (isInteger(term)) {
-    writeInteger(term, to)
+    writeInteger(term, writer)
   } else if (term instanceof Uint8Array) {
-    to.uint8(109).block(term)
+    writer.uint8(109).block(term)
   } else if (isList(term)) {
-    writeList(term, to)
+    writeList(term, writer)
   } else if (isTuple(term)) {
-    writeCount(104, term.tuple.length, to)
-    for (const element of term.tuple) write(element, to)
+    writeCount(104, term.tuple.length, writer)
+    for (const element of term.tuple) write(element, writer)
   } else if (isAtom(term)) {
-    writeAtom(term.atom, to)
+    writeAtom(term.atom, writer)
   } else if (isFloat(term)) {
     assert(Number.isFinite(term.float), 'Erlang has no infinite float')
-    to.uint8(70).double(term.float)
+    writer.uint8(70).double(term.float)
   } else if (isImproper(term)) {
-    to.uint8(108).uint32(term.head.length)
-    for (const element of [...term.head, term.tail]) write(element, to)
+    writer.uint8(108).uint32(term.head.length)
+    for (const element of [...term.head, term.tail]) write(element, writer)
   } else {
-    to.uint8(116).uint32(term.map.length)
-    for (const pair of term.map) for (const part of pair) write(part, to)
+    writer.uint8(116).uint32(term.map.length)
+    for (const pair of term.map) for (const part of pair) write(part, writer)
   }
 }
 
 /** @param tag - the tag for a one-byte count. `tag + 1` has a four-byte count. */
-function writeCount(tag: 104 | 110, count: number, to: ByteWriter): void {
-  if (count < 256) to.uint8(tag).uint8(count)
-  else to.uint8(tag + 1).uint32(count)
+function writeCount(tag: 104 | 110, count: number, writer: ByteWriter): void {
+  if (count < 256) writer.uint8(tag).uint8(count)
+  else writer.uint8(tag + 1).uint32(count)
 }
 
 export function isByte(term: Term): term is number {
   return typeof term === 'number' && Number.isInteger(term) && term >= 0 && term <= 255
 }
 
-function writeList(list: readonly Term[], to: ByteWriter): void {
+function writeList(list: readonly Term[], writer: ByteWriter): void {
   if (list.length > 0 && list.length <= 65_535 && list.every(isByte)) {
-    to.uint8(107).uint16(list.length).raw(list)
+    writer.uint8(107).uint16(list.length).raw(list)
     return
   }
-  if (list.length > 0) to.uint8(108).uint32(list.length)
-  for (const element of list) write(element, to)
-  to.uint8(106)
+  if (list.length > 0) writer.uint8(108).uint32(list.length)
+  for (const element of list) write(element, writer)
+  writer.uint8(106)
 }
 
-function writeAtom(name: string, to: ByteWriter): void {
+function writeAtom(name: string, writer: ByteWriter): void {
   assert(name.length <= 255 || Array.from(name).length <= 255, 'an atom has at most 255 characters')
   const isLatin1 = /^[\0-\xff]*$/.test(name)
   const bytes = Buffer.from(name, isLatin1 ? 'latin1' : 'utf8')
-  to.uint8(isLatin1 ? 100 : 118).uint16(bytes.length)
-  to.raw(bytes)
+  writer.uint8(isLatin1 ? 100 : 118).uint16(bytes.length)
+  writer.raw(bytes)
 }
 
-function writeInteger(value: number | bigint, to: ByteWriter): void {
+function writeInteger(value: number | bigint, writer: ByteWriter): void {
   if (typeof value === 'number')
     assert(Number.isSafeInteger(value), 'a number must be a safe integer')
   if (value >= 0 && value <= 255) {
-    to.uint8(97).uint8(Number(value))
+    writer.uint8(97).uint8(Number(value))
   } else if (value >= -0x80000000 && value <= 0x7fffffff) {
-    to.uint8(98).uint32(Number(value) >>> 0)
+    writer.uint8(98).uint32(Number(value) >>> 0)
   } else {
     const hex = (value < 0 ? -value : value).toString(16)
     // The least significant byte comes first.
     const magnitude = Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, 'hex').reverse()
-    writeCount(110, magnitude.length, to)
-    to.uint8(value < 0 ? 1 : 0).raw(magnitude)
+    writeCount(110, magnitude.length, writer)
+    writer.uint8(value < 0 ? 1 : 0).raw(magnitude)
   }
 }
 
@@ -230,7 +230,7 @@ export function decodeTerm(bytes: Uint8Array, depthMax: number = depthMaxDefault
     const reader = new TermReader(bytes, depthMax)
     if (reader.uint8() !== 131) throw new TermError('not an external term')
     const term = reader.term(0)
-    if (reader.left() > 0) throw new TermError('bytes after the term')
+    if (reader.remaining() > 0) throw new TermError('bytes after the term')
     return term
   } catch (error) {
     throw error instanceof ByteFieldsError ? new TermError('the term is truncated') : error
@@ -248,7 +248,7 @@ class TermReader extends ByteReader {
   }
 
   term(depth: number): Term {
-    if (depth > this.depthMax) throw new ForeignTermError('the term is too deep')
+    if (depth > this.depthMax) throw new UnsupportedTermError('the term is too deep')
     const tag = this.uint8()
     switch (tag) {
       case 97:
@@ -269,7 +269,7 @@ class TermReader extends ByteReader {
         return { atom: this.utf8(this.uint8()) }
       case 109: {
         const { length } = this.block()
-        const end = this.source.length - this.left()
+        const end = this.source.length - this.remaining()
         return this.source.subarray(end - length, end)
       }
       case 104:
@@ -287,7 +287,9 @@ class TermReader extends ByteReader {
       case 116:
         return { map: batchesOf(this.elements(2 * this.uint32(), depth), 2) as TermMap['map'] }
       default:
-        throw new (foreignTags.has(tag) ? ForeignTermError : TermError)(`unknown tag ${tag}`)
+        throw new (unsupportedTags.has(tag) ? UnsupportedTermError : TermError)(
+          `unknown tag ${tag}`,
+        )
     }
   }
 
@@ -315,7 +317,7 @@ class TermReader extends ByteReader {
 
   private elements(count: number, depth: number): Term[] {
     // Each element takes at least one byte, so reject an impossible count before allocating.
-    if (count > this.left()) throw new TermError('the term is truncated')
+    if (count > this.remaining()) throw new TermError('the term is truncated')
     const elements: Term[] = []
     for (let n = 0; n < count; n++) elements.push(this.term(depth + 1))
     return elements

@@ -22,11 +22,11 @@ export function printTerm(term: Term): string {
   return oneLine(measureTerm(term))
 }
 
-export type Piece = {
+export type MeasuredTerm = {
   /** Characters on one line. */
   readonly length: number
   /** Whether a greater depth would show more. */
-  readonly isCut: boolean
+  readonly isTruncated: boolean
 } & (
   | { readonly kind: 'text'; readonly text: string }
   /** A binary, `<<1,2,3>>`: it may be broken after a comma. The last number may be `...`. */
@@ -38,34 +38,34 @@ export interface Group {
   readonly kind: 'list' | 'tuple'
   /** A tuple of more than one element whose first is an atom. */
   readonly isTagged: boolean
-  readonly items: readonly Piece[]
+  readonly items: readonly MeasuredTerm[]
   /** What follows them: the tail of an improper list, or `dots`. */
-  readonly tail: Piece | undefined
+  readonly tail: MeasuredTerm | undefined
 }
 
-export const dots: Piece = text('...', true)
+export const dots: MeasuredTerm = text('...', true)
 
 /** No limit, of characters or depth. */
 export const unlimited = -1
 
 /** Subtracts from a limit, preserving `unlimited`. */
-function less(limit: number, used: number): number {
+function subtractUsed(limit: number, used: number): number {
   if (limit < 0) return limit
   return Math.max(0, limit - used)
 }
 
 /** @param limitChars - a soft limit, or `unlimited`. */
-export function measureTerm(term: Term, limitChars: number = unlimited): Piece {
+export function measureTerm(term: Term, limitChars: number = unlimited): MeasuredTerm {
   if (limitChars < 0) return measure(term, unlimited, unlimited)
   // Exponential search, then binary search, for the smallest depth that exceeds the limit.
   let [lower, low] = [measure(term, 1, limitChars), 1]
-  if (!lower.isCut || lower.length > limitChars) return lower
+  if (!lower.isTruncated || lower.length > limitChars) return lower
   let [upper, high] = [measure(term, 5, limitChars, lower), 5]
-  while (upper.isCut && upper.length !== lower.length && upper.length <= limitChars) {
+  while (upper.isTruncated && upper.length !== lower.length && upper.length <= limitChars) {
     ;[lower, low, high] = [upper, high, high + 2 * (high - low)]
     upper = measure(term, high, limitChars, lower)
   }
-  if (!upper.isCut || upper.length === lower.length) return upper
+  if (!upper.isTruncated || upper.length === lower.length) return upper
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2)
     const piece = measure(term, middle, limitChars, lower)
@@ -75,16 +75,16 @@ export function measureTerm(term: Term, limitChars: number = unlimited): Piece {
   return lower.length === limitChars ? lower : upper
 }
 
-function text(of: string, isCut = false): Piece {
-  return { kind: 'text', text: of, length: of.length, isCut }
+function text(content: string, isTruncated = false): MeasuredTerm {
+  return { kind: 'text', text: content, length: content.length, isTruncated }
 }
 
 /**
  * @param depth - at least 1, or negative for no limit.
  * @param before - the term at a smaller depth. Tuple elements shown there are kept regardless of the limit.
  */
-function measure(term: Term, depth: number, limit: number, before?: Piece): Piece {
-  if (before?.isCut === false) return before
+function measure(term: Term, depth: number, limit: number, before?: MeasuredTerm): MeasuredTerm {
+  if (before?.isTruncated === false) return before
   if (isInteger(term)) return text(String(term))
   if (term instanceof Uint8Array) return measureBinary(term, depth, limit)
   if (isAtom(term)) return text(printAtom(term.atom))
@@ -102,14 +102,14 @@ function measure(term: Term, depth: number, limit: number, before?: Piece): Piec
   }
   const [elements, tail] = isImproper(term) ? [term.head, term.tail] : [term]
   if (elements.length === 0) return text('[]')
-  const charsMax = limit < 0 ? Infinity : less(limit, 2)
+  const charsMax = limit < 0 ? Infinity : subtractUsed(limit, 2)
   const codes = depth === 1 ? undefined : printablePrefix(elements, charsMax)
   // An improper list prints as a string only if it is truncated before its tail.
   if (codes === undefined || (tail !== undefined && codes.length < charsMax))
     return measureGroup('list', elements, tail, depth, limit)
   // A greater depth would not show more of a string, so it is not marked as truncated.
-  const isWhole = tail === undefined && codes.length === elements.length
-  return text(quoteLatin1(codes) + (isWhole ? '' : '...'))
+  const isComplete = tail === undefined && codes.length === elements.length
+  return text(quoteLatin1(codes) + (isComplete ? '' : '...'))
 }
 
 /** Each element is measured one level less deep than the one before. */
@@ -119,25 +119,32 @@ function measureGroup(
   end: Term | undefined,
   depth: number,
   limit: number,
-  shown: readonly Piece[] = [],
-): Piece {
-  const items: Piece[] = []
-  let left = less(limit, 2)
-  const isSpent = (): boolean => depth - items.length === 1 || left === 0
+  shown: readonly MeasuredTerm[] = [],
+): MeasuredTerm {
+  const items: MeasuredTerm[] = []
+  let remaining = subtractUsed(limit, 2)
+  const isSpent = (): boolean => depth - items.length === 1 || remaining === 0
   for (const element of elements) {
     if (isSpent() && items.length >= shown.length) break
     const isLast = items.length === elements.length - 1 && end === undefined
-    if (!isLast) left = less(left, 1)
-    const piece = measure(element, depth - items.length - 1, left, shown[items.length])
-    left = less(left, piece.length)
+    if (!isLast) remaining = subtractUsed(remaining, 1)
+    const piece = measure(element, depth - items.length - 1, remaining, shown[items.length])
+    remaining = subtractUsed(remaining, piece.length)
     items.push(piece)
   }
   let tail = items.length < elements.length ? dots : undefined
-  if (end !== undefined) tail = isSpent() ? dots : measure(end, depth - items.length - 1, left)
+  if (end !== undefined) tail = isSpent() ? dots : measure(end, depth - items.length - 1, remaining)
   const parts = tail === undefined ? items : [...items, tail]
   const length = parts.reduce((sum, part) => sum + part.length + 1, 1)
   const isTagged = kind === 'tuple' && elements.length > 1 && isAtom(elements[0])
-  return { kind, isTagged, items, tail, length, isCut: parts.some((part) => part.isCut) }
+  return {
+    kind,
+    isTagged,
+    items,
+    tail,
+    length,
+    isTruncated: parts.some((part) => part.isTruncated),
+  }
 }
 
 /** @returns the characters to print as a string, or undefined if the list is not printable. */
@@ -154,39 +161,42 @@ function printablePrefix(list: readonly Term[], charsMax: number): readonly numb
 /** The number of string characters that count as one level of depth. */
 const charsPerLevel = 4
 
-function measureBinary(bytes: Uint8Array, depth: number, limit: number): Piece {
+function measureBinary(bytes: Uint8Array, depth: number, limit: number): MeasuredTerm {
   if (bytes.length === 0) return text('<<>>')
   if (depth === 1) return text('<<...>>', true)
-  const shown = printableBytes(bytes, depth - 1, less(limit, 6))
+  const shown = printableBytes(bytes, depth - 1, subtractUsed(limit, 6))
   if (shown === 0) return measureNumbers(bytes, depth, limit)
-  const isCut = shown < bytes.length
-  return text(`<<${quoteLatin1(bytes.subarray(0, shown))}${isCut ? '...' : ''}>>`, isCut)
+  const isTruncated = shown < bytes.length
+  return text(
+    `<<${quoteLatin1(bytes.subarray(0, shown))}${isTruncated ? '...' : ''}>>`,
+    isTruncated,
+  )
 }
 
 /** @returns the number of bytes to print as a string, or 0 if the binary is not printable. */
 function printableBytes(bytes: Uint8Array, depth: number, limit: number): number {
-  let most = depth < 0 ? bytes.length : Math.min(charsPerLevel * depth, bytes.length)
-  if (limit >= 0) most = Math.min(most, limit)
+  let max = depth < 0 ? bytes.length : Math.min(charsPerLevel * depth, bytes.length)
+  if (limit >= 0) max = Math.min(max, limit)
   let count = 0
-  while (count < most && isPrintable(bytes[count])) count++
-  if (count === most) return most
+  while (count < max && isPrintable(bytes[count])) count++
+  if (count === max) return max
   return depth > 0 && count >= depth ? count : 0
 }
 
-function measureNumbers(bytes: Uint8Array, depth: number, limit: number): Piece {
+function measureNumbers(bytes: Uint8Array, depth: number, limit: number): MeasuredTerm {
   const numbers: string[] = []
-  let left = less(limit, 4)
+  let remaining = subtractUsed(limit, 4)
   for (const byte of bytes) {
-    if (depth - numbers.length === 1 || left === 0) break
+    if (depth - numbers.length === 1 || remaining === 0) break
     numbers.push(String(byte))
-    left = less(left, String(byte).length + 1)
+    remaining = subtractUsed(remaining, String(byte).length + 1)
   }
-  const isCut = numbers.length < bytes.length
-  if (isCut) numbers.push('...')
-  return { kind: 'numbers', numbers, length: numbers.join(',').length + 4, isCut }
+  const isTruncated = numbers.length < bytes.length
+  if (isTruncated) numbers.push('...')
+  return { kind: 'numbers', numbers, length: numbers.join(',').length + 4, isTruncated }
 }
 
-export function oneLine(piece: Piece): string {
+export function oneLine(piece: MeasuredTerm): string {
   if (piece.kind === 'text') return piece.text
   if (piece.kind === 'numbers') return `<<${piece.numbers.join(',')}>>`
   const [open, separator, close] = piece.kind === 'list' ? ['[', '|', ']'] : ['{', ',', '}']
@@ -219,8 +229,8 @@ export function printFloat(value: number): string {
 /** `digits` with the point after the first, times 10 to the power of `scale`, without an exponent. */
 export function decimalText(digits: string, scale: number): string {
   if (scale < 0) return `0.${'0'.repeat(-scale - 1)}${digits}`
-  const whole = digits.slice(0, scale + 1).padEnd(scale + 1, '0')
-  return `${whole}.${digits.slice(scale + 1) || '0'}`
+  const integerPart = digits.slice(0, scale + 1).padEnd(scale + 1, '0')
+  return `${integerPart}.${digits.slice(scale + 1) || '0'}`
 }
 
 export function printAtom(name: string): string {

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { descends, encodeVclock, type Vclock } from '../objects/vclock.ts'
 import { KeyReader, partitionRange } from '../objects/disk-keys.ts'
-import { indexTermsOf } from '../objects/index-entries.ts'
+import { collectIndexTerms } from '../objects/index-entries.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { decodeObject } from '../objects/object-codec.ts'
 import type { MemoryDisk } from '../../runtime/memory-disk.ts'
@@ -65,7 +65,7 @@ async function checkDisk(disk: MemoryDisk): Promise<void> {
       const [, bucket, name] = [reader.part(), reader.part(), reader.rest()]
       const object = decodeObject(value)
       expect(object.values.length).toBeGreaterThan(0)
-      for (const { field, term } of indexTermsOf(object).values()) {
+      for (const { field, term } of collectIndexTerms(object).values()) {
         expected.add([bucket, field, term, name].map(text).join('/'))
       }
     }

@@ -249,8 +249,10 @@ async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
   }
   await until('the cluster takes the new nodes', async () => {
     if (joining.length === 0) return true
-    const { kind } = await membership.ask({ op: 'plan' })
-    return kind !== 'refused' && (await membership.ask({ op: 'commit' })).kind !== 'refused'
+    const { kind } = await membership.callClaimant({ op: 'plan' })
+    return (
+      kind !== 'refused' && (await membership.callClaimant({ op: 'commit' })).kind !== 'refused'
+    )
   })
   await until('every node has its partitions', () => {
     const { members, transfers } = membership.state()

@@ -5,7 +5,7 @@
  */
 
 import { hostname } from 'node:os'
-import { permissions } from '../security/rights.ts'
+import { permissions } from '../security/permissions.ts'
 import type { Random, TlsIdentity } from '../../kernel/ports.ts'
 import { createAuthority, type Authority, type Certificate } from './authority.ts'
 

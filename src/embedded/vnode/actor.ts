@@ -35,20 +35,20 @@ export interface HighestActor {
   readonly counter: number
 }
 
-function epochOf(actor: Uint8Array): number {
+function readEpoch(actor: Uint8Array): number {
   return actor.length === baseBytes ? 0 : Buffer.from(actor).readUInt32BE(baseBytes)
 }
 
 /** The entry of the highest epoch among those of the vnode `base`. */
 export function highestActor(base: Uint8Array, clock: Vclock): HighestActor | undefined {
-  const own = (dot: Dot): boolean => {
+  const isOwnDot = (dot: Dot): boolean => {
     const { actor } = dot
     const isSized = actor.length === baseBytes || actor.length === baseBytes + 4
     return isSized && equalBytes(actor.subarray(0, baseBytes), base)
   }
   let highest: HighestActor | undefined
-  for (const dot of clock.filter(own)) {
-    const epoch = epochOf(dot.actor)
+  for (const dot of clock.filter(isOwnDot)) {
+    const epoch = readEpoch(dot.actor)
     if (highest === undefined || epoch > highest.epoch) {
       highest = { actor: dot.actor, epoch, counter: dot.counter }
     }
@@ -124,9 +124,9 @@ export class VnodeActors {
     const changes: DiskChange[] = []
     for (let partition = 0; partition < ringSize; partition++) {
       const record = records.get(partition)
-      const isSpent = record === undefined || record.lease + leaseSize > epochMax
-      const id = isSpent ? this.freshId(used) : Buffer.from(record.id, 'hex')
-      const counter = isSpent ? 0 : record.lease
+      const needsNewId = record === undefined || record.lease + leaseSize > epochMax
+      const id = needsNewId ? this.freshId(used) : Buffer.from(record.id, 'hex')
+      const counter = needsNewId ? 0 : record.lease
       this.states.set(partition, { id, counter, lease: counter })
       changes.push(this.record(partition, id, counter + leaseSize))
     }
@@ -189,8 +189,8 @@ export class VnodeActors {
 
   /** Single-flight: concurrent callers share one lease extension. */
   private extend(partition: number): Promise<void> {
-    const under = this.leasing.get(partition)
-    if (under !== undefined) return under
+    const pending = this.leasing.get(partition)
+    if (pending !== undefined) return pending
     const extending = this.writeLease(partition).finally(() => this.leasing.delete(partition))
     this.leasing.set(partition, extending)
     return extending

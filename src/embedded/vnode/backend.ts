@@ -78,11 +78,11 @@ export class VnodeBackend implements VnodeFolds {
   }
 
   /** Reads one object from each partition. Identical replicas share an instance. Rejects on disk errors. */
-  async readCopies(
+  async readReplicas(
     partitions: readonly number[],
     at: Bkey,
   ): Promise<readonly (RiakObject | undefined)[]> {
-    const copies = await this.disk.getMany(partitions.map((each) => objectKey(each, at)))
+    const copies = await this.disk.getMany(partitions.map((partition) => objectKey(partition, at)))
     const objects: (RiakObject | undefined)[] = []
     for (const [n, bytes] of copies.entries()) {
       const before = n > 0 ? copies[n - 1] : undefined
@@ -94,12 +94,12 @@ export class VnodeBackend implements VnodeFolds {
 
   /** Reads many objects, each from its own partition, in order. Rejects with the disk's own errors. */
   async readMany(
-    places: readonly { readonly partition: number; readonly at: Bkey }[],
+    reads: readonly { readonly partition: number; readonly at: Bkey }[],
   ): Promise<readonly (RiakObject | undefined)[]> {
     const found = await this.disk.getMany(
-      places.map(({ partition, at }) => objectKey(partition, at)),
+      reads.map(({ partition, at }) => objectKey(partition, at)),
     )
-    return places.map(({ partition, at }, n) => this.decode(partition, at, found[n]))
+    return reads.map(({ partition, at }, n) => this.decode(partition, at, found[n]))
   }
 
   private decode(
@@ -135,24 +135,24 @@ export class VnodeBackend implements VnodeFolds {
   }
 
   async *keys(vnode: VnodeRef, fold: KeyFold): AsyncGenerator<Uint8Array> {
-    const whole = bucketRange(vnode.partition, fold.of)
+    const fullRange = bucketRange(vnode.partition, fold.of)
     const at = (key: Uint8Array): Buffer => objectKey(vnode.partition, { ...fold.of, key })
-    const from = fold.from === undefined ? whole.gte : at(fold.from)
+    const from = fold.from === undefined ? fullRange.gte : at(fold.from)
     const range = {
-      gte: fold.after === undefined ? from : later(from, Buffer.concat([at(fold.after), zero])),
-      lt: fold.to === undefined ? whole.lt : Buffer.concat([at(fold.to), zero]),
+      gte: fold.after === undefined ? from : maxKey(from, Buffer.concat([at(fold.after), zero])),
+      lt: fold.to === undefined ? fullRange.lt : Buffer.concat([at(fold.to), zero]),
     }
-    const skipped = whole.gte.length
+    const skipped = fullRange.gte.length
     for await (const [key] of this.scan(range)) yield key.subarray(skipped)
   }
 
   async *terms(vnode: VnodeRef, fold: TermFold): AsyncGenerator<FoldedTerm> {
     const { partition } = vnode
-    const whole = termRange(partition, fold.of, fold.field, fold.from, fold.to)
+    const fullRange = termRange(partition, fold.of, fold.field, fold.from, fold.to)
     const { of, field, after } = fold
     const last = after && indexKey(partition, { ...of, key: after.key }, { ...after, field })
-    const next = last === undefined ? whole.gte : Buffer.concat([last, zero])
-    for await (const [key] of this.scan({ gte: later(whole.gte, next), lt: whole.lt })) {
+    const next = last === undefined ? fullRange.gte : Buffer.concat([last, zero])
+    for await (const [key] of this.scan({ gte: maxKey(fullRange.gte, next), lt: fullRange.lt })) {
       const reader = new KeyReader(key)
       for (let part = 0; part < 3; part++) reader.part()
       yield { term: reader.part(), key: reader.rest() }
@@ -160,18 +160,18 @@ export class VnodeBackend implements VnodeFolds {
   }
 
   async *buckets(vnode: VnodeRef, { type, after }: BucketFold): AsyncGenerator<Uint8Array> {
-    const whole = typeRange(vnode.partition, type)
-    const behind = (bucket: Uint8Array): Buffer =>
+    const fullRange = typeRange(vnode.partition, type)
+    const afterBucket = (bucket: Uint8Array): Buffer =>
       afterPrefix(bucketRange(vnode.partition, { type, bucket }).gte)
-    let gte = after === undefined ? whole.gte : behind(after)
+    let gte = after === undefined ? fullRange.gte : afterBucket(after)
     for (;;) {
-      const first = await this.firstKey({ gte, lt: whole.lt })
+      const first = await this.firstKey({ gte, lt: fullRange.lt })
       if (first === undefined) return
       const reader = new KeyReader(first)
       reader.part()
       const bucket = reader.part()
       yield bucket
-      gte = behind(bucket)
+      gte = afterBucket(bucket)
     }
   }
 
@@ -189,7 +189,7 @@ export class VnodeBackend implements VnodeFolds {
   }
 }
 
-function later(a: Uint8Array, b: Uint8Array): Uint8Array {
+function maxKey(a: Uint8Array, b: Uint8Array): Uint8Array {
   return Buffer.compare(a, b) >= 0 ? a : b
 }
 
@@ -207,14 +207,14 @@ function later(a: Uint8Array, b: Uint8Array): Uint8Array {
 /** A larger batch would delay its first writer more than the saved sync is worth. */
 const batchBytesMax = 4 * 1_048_576
 
-interface Waiting {
+interface PendingWrite {
   readonly changes: readonly DiskChange[]
   readonly bytes: number
   readonly resolve: () => void
   readonly reject: (error: unknown) => void
 }
 
-function bytesOf(changes: readonly DiskChange[]): number {
+function totalBytes(changes: readonly DiskChange[]): number {
   let bytes = 0
   for (const change of changes) {
     bytes += change.key.length + (change.kind === 'put' ? change.value.length : 0)
@@ -225,7 +225,7 @@ function bytesOf(changes: readonly DiskChange[]): number {
 export class GroupCommit {
   private readonly disk: Disk
   private readonly sync: boolean
-  private readonly waiting: Waiting[] = []
+  private readonly waiting: PendingWrite[] = []
   private sending: Promise<void> | undefined
   private readonly afterTurn: (task: () => void) => void
 
@@ -239,7 +239,7 @@ export class GroupCommit {
   /** Resolves once the changes are on disk. If it rejects, either all or none of them were written. */
   write(changes: readonly DiskChange[]): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.waiting.push({ changes, bytes: bytesOf(changes), resolve, reject })
+      this.waiting.push({ changes, bytes: totalBytes(changes), resolve, reject })
       this.sending ??= new Promise((onIdle) => this.sendSoon(onIdle))
     })
   }
@@ -269,7 +269,7 @@ export class GroupCommit {
     }
   }
 
-  private takeBatch(): readonly Waiting[] {
+  private takeBatch(): readonly PendingWrite[] {
     let bytes = 0
     let count = 0
     for (const waiting of this.waiting) {
@@ -291,10 +291,10 @@ export class GroupCommit {
  */
 
 /** One entry per partition, undefined if the partition lacks the object. */
-export type Copies = readonly (RiakObject | undefined)[]
+export type Replicas = readonly (RiakObject | undefined)[]
 
 /** An object that was written to several partitions. */
-export interface Stored {
+export interface StoredReplicas {
   readonly partitions: readonly number[]
   readonly bytes: Uint8Array
 }
@@ -302,13 +302,13 @@ export interface Stored {
 interface CacheEntry {
   readonly partitions: readonly number[]
   /** Written bytes are decoded on first read. */
-  copies: Copies | Uint8Array
+  copies: Replicas | Uint8Array
 }
 
 /** Approximate memory overhead per value. */
 const overheadBytes = 1_024
 
-function weightOf({ copies }: CacheEntry): number {
+function estimateEntryBytes({ copies }: CacheEntry): number {
   if (copies instanceof Uint8Array) return copies.length + 2 * overheadBytes
   let bytes = overheadBytes
   // Identical replicas share an instance, so count them once.
@@ -318,58 +318,58 @@ function weightOf({ copies }: CacheEntry): number {
   return bytes
 }
 
-export class KeptCopies {
-  readonly #kept: LRUCache<string, CacheEntry>
+export class ReplicaCache {
+  readonly #cache: LRUCache<string, CacheEntry>
   /** Keeps one large object from evicting all others. */
-  readonly #bytesEachMax: number
+  readonly #entryBytesMax: number
   /** The number of completed writes. */
   #writes = 0
 
   /** @param bytesMax - 0 disables the cache. */
   constructor(bytesMax: number) {
-    this.#bytesEachMax = Math.floor(bytesMax / 8)
-    this.#kept = new LRUCache({
+    this.#entryBytesMax = Math.floor(bytesMax / 8)
+    this.#cache = new LRUCache({
       // Every entry is larger than 1.
       maxSize: Math.max(1, bytesMax),
-      maxEntrySize: this.#bytesEachMax,
-      sizeCalculation: weightOf,
+      maxEntrySize: this.#entryBytesMax,
+      sizeCalculation: estimateEntryBytes,
     })
   }
 
   /** @returns undefined unless the replicas of all these partitions are cached. */
-  get(name: string, partitions: readonly number[]): Copies | undefined {
-    const kept = this.#kept.get(name)
-    if (kept === undefined) return undefined
-    const places = partitions.map((partition) => kept.partitions.indexOf(partition))
-    if (places.includes(-1)) return undefined
-    if (kept.copies instanceof Uint8Array) {
-      const object = decodeObject(kept.copies)
-      kept.copies = kept.partitions.map(() => object)
+  get(name: string, partitions: readonly number[]): Replicas | undefined {
+    const entry = this.#cache.get(name)
+    if (entry === undefined) return undefined
+    const indexes = partitions.map((partition) => entry.partitions.indexOf(partition))
+    if (indexes.includes(-1)) return undefined
+    if (entry.copies instanceof Uint8Array) {
+      const object = decodeObject(entry.copies)
+      entry.copies = entry.partitions.map(() => object)
     }
-    const { copies } = kept
-    return places.map((place) => copies[place])
+    const { copies } = entry
+    return indexes.map((index) => copies[index])
   }
 
   /** Call this before a disk read, then pass the result to the returned callback. */
-  reading(name: string, partitions: readonly number[]): (copies: Copies) => void {
+  beginRead(name: string, partitions: readonly number[]): (copies: Replicas) => void {
     const writes = this.#writes
     return (copies) => {
-      if (writes === this.#writes) this.#kept.set(name, { partitions, copies })
+      if (writes === this.#writes) this.#cache.set(name, { partitions, copies })
     }
   }
 
   clear(): void {
-    this.#kept.clear()
+    this.#cache.clear()
   }
 
   /** @param stored - the value now on disk, or undefined if it is deleted or unknown. */
-  wrote(name: string, stored: Stored | undefined): void {
+  recordWrite(name: string, stored: StoredReplicas | undefined): void {
     this.#writes += 1
-    if (stored === undefined || stored.bytes.length > this.#bytesEachMax) {
-      this.#kept.delete(name)
+    if (stored === undefined || stored.bytes.length > this.#entryBytesMax) {
+      this.#cache.delete(name)
       return
     }
     // Cache the bytes, because the object would retain the entire message it arrived in.
-    this.#kept.set(name, { partitions: stored.partitions, copies: stored.bytes })
+    this.#cache.set(name, { partitions: stored.partitions, copies: stored.bytes })
   }
 }

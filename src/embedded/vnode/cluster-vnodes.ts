@@ -20,8 +20,8 @@ import { atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type {
   FoldedTerm,
-  GetAnswer,
-  OnGetAnswer,
+  GetReply,
+  OnGetReply,
   OnPutEvent,
   PutEvent,
   VnodeFolds,
@@ -31,7 +31,7 @@ import type {
 } from './vnode-transport.ts'
 
 /** Only a node that hangs takes longer to read. */
-const readMsMax = 60_000
+const readTimeoutMs = 60_000
 /** Remote folds are paginated by entry count and size. The remote node keeps no state between pages. */
 const pageEntries = 1_000
 const pageBytes = 1_048_576
@@ -41,7 +41,7 @@ const partitions = z.array(partition)
 const of = z.object({ type: bytes, bucket: bytes })
 export const bkeySchema: z.ZodType<Bkey> = of.extend({ key: bytes })
 const at = bkeySchema
-const answers = z.custom<readonly GetAnswer[]>()
+const replies = z.custom<readonly GetReply[]>()
 const [flag, number, bound] = [z.boolean(), z.number(), bytes.optional()]
 const settings = z.object({
   allowMult: flag,
@@ -64,8 +64,8 @@ const put = z.object({
   dataOp: dataOp.optional(),
 })
 
-const getService = service('vnode.get', z.object({ at, partitions }), answers)
-const readService = service('vnode.read', z.array(z.object({ at, partition })), answers)
+const getService = service('vnode.get', z.object({ at, partitions }), replies)
+const readService = service('vnode.read', z.array(z.object({ at, partition })), replies)
 /** The first partition is the coordinator of a coordinated put. */
 const putService = service(
   'vnode.put',
@@ -88,10 +88,10 @@ const termFold = z.object({
 const bucketFold = z.object({ type: bytes, after: bound })
 
 /** A remote put that is still awaiting replies. */
-interface OpenPut {
+interface PendingPut {
   readonly node: string
   readonly put: VnodePut
-  readonly left: Set<number>
+  readonly awaited: Set<number>
   readonly on: OnPutEvent
 }
 
@@ -102,7 +102,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   readonly #peers: Peers
   readonly #local: VnodeTransport
   readonly #ringSize: number
-  readonly #puts = new Map<number, OpenPut>()
+  readonly #puts = new Map<number, PendingPut>()
   #lastId = 0
 
   /** Also registers the handlers that serve other nodes' requests. */
@@ -115,45 +115,47 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     this.buckets = this.#paged('vnode.buckets', bucketFold, folds.buckets.bind(folds))
     this.#serve()
     peers.answer(eventService, (node, { id, partition, event }) => {
-      const open = this.#puts.get(id)
-      if (open?.node !== node) return
-      const { put, left, on } = open
+      const pending = this.#puts.get(id)
+      if (pending?.node !== node) return
+      const { put, awaited, on } = pending
       const from = { partition, node }
-      if (event?.kind !== 'received') left.delete(partition)
-      if (left.size === 0) this.#puts.delete(id)
+      if (event?.kind !== 'received') awaited.delete(partition)
+      if (awaited.size === 0) this.#puts.delete(id)
       const isStored = event === undefined || event.kind === 'stored'
       if (isStored && put.isReceiptWanted !== true) on(from, { kind: 'received' })
       on(from, event ?? { kind: 'stored', object: put.object })
     })
     peers.onChange((node, isUp) => {
       if (isUp) return
-      for (const [id, open] of this.#puts) if (open.node === node) this.#puts.delete(id)
+      for (const [id, pending] of this.#puts) if (pending.node === node) this.#puts.delete(id)
     })
   }
 
-  get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetAnswer<V>): void {
+  get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetReply<V>): void {
     const { self } = this.#peers
     const byNode = groupBy(to, ({ node }) => node)
     // Send the remote requests first, so that they overlap with the local read.
     for (const [node, vnodes] of byNode) {
       if (node === self) continue
       const request = { at, partitions: vnodes.map(({ partition }) => partition) }
-      const answer = (found: readonly GetAnswer[]): void => {
+      const reply = (found: readonly GetReply[]): void => {
         for (const [n, vnode] of vnodes.entries()) on(vnode, found[n] ?? nodeDown)
       }
-      void this.#peers.call(node, getService, request, readMsMax).then(answer, () => undefined)
+      void this.#peers.call(node, getService, request, readTimeoutMs).then(reply, () => undefined)
     }
-    const own = byNode.get(self)
-    if (own !== undefined) this.#local.get(own, at, on)
+    const localVnodes = byNode.get(self)
+    if (localVnodes !== undefined) this.#local.get(localVnodes, at, on)
   }
 
-  async getMany(reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]> {
-    const found = new Map<VnodeRead, GetAnswer | undefined>()
-    const asked = [...groupBy(reads, ({ vnode }) => vnode.node)].map(async ([node, some]) => {
-      const answers = await this.#readAt(node, some)
-      for (const [n, read] of some.entries()) found.set(read, answers[n])
-    })
-    await Promise.all(asked)
+  async getMany(reads: readonly VnodeRead[]): Promise<readonly GetReply[]> {
+    const found = new Map<VnodeRead, GetReply | undefined>()
+    const requests = [...groupBy(reads, ({ vnode }) => vnode.node)].map(
+      async ([node, nodeReads]) => {
+        const replies = await this.#readAt(node, nodeReads)
+        for (const [n, read] of nodeReads.entries()) found.set(read, replies[n])
+      },
+    )
+    await Promise.all(requests)
     return reads.map((read) => found.get(read) ?? nodeDown)
   }
 
@@ -184,15 +186,15 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     if (!this.#peers.isUp(node)) return
     const id = ++this.#lastId
     const partitions = to.map(({ partition }) => partition)
-    this.#puts.set(id, { node, put, left: new Set(partitions), on })
+    this.#puts.set(id, { node, put, awaited: new Set(partitions), on })
     const stored = { ...put, object: encodeObject(put.object) }
     this.#peers.send(node, putService, { id, partitions, isCoordinated, put: stored })
   }
 
-  async #readAt(node: string, reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]> {
+  async #readAt(node: string, reads: readonly VnodeRead[]): Promise<readonly GetReply[]> {
     if (node === this.#peers.self) return this.#local.getMany(reads)
     const request = reads.map(({ vnode, at }) => ({ at, partition: vnode.partition }))
-    return this.#peers.call(node, readService, request, readMsMax).catch((error: unknown) => {
+    return this.#peers.call(node, readService, request, readTimeoutMs).catch((error: unknown) => {
       if (!(error instanceof PeerError)) throw error
       return reads.map(() => ({ kind: 'failed', reason: error.reason }) as const)
     })
@@ -201,17 +203,17 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   #serve(): void {
     const [peers, local] = [this.#peers, this.#local]
     peers.answer(getService, (_from, { at, partitions }) => {
-      const vnodes = partitions.map(this.#own)
+      const vnodes = partitions.map(this.#localVnode)
       return new Promise((resolve) => {
-        const found = new Map<VnodeRef, GetAnswer>()
-        local.get(vnodes, at, (vnode, answer) => {
-          if (found.set(vnode, answer).size < vnodes.length) return
-          resolve(vnodes.flatMap((each) => found.get(each) ?? []))
+        const found = new Map<VnodeRef, GetReply>()
+        local.get(vnodes, at, (vnode, reply) => {
+          if (found.set(vnode, reply).size < vnodes.length) return
+          resolve(vnodes.flatMap((ref) => found.get(ref) ?? []))
         })
       })
     })
     peers.answer(readService, (_from, reads) =>
-      local.getMany(reads.map(({ at, partition }) => ({ at, vnode: this.#own(partition) }))),
+      local.getMany(reads.map(({ at, partition }) => ({ at, vnode: this.#localVnode(partition) }))),
     )
     peers.answer(putService, (from, { id, partitions, isCoordinated, put: stored }) => {
       const put = { ...stored, object: decodeObject(stored.object) }
@@ -221,17 +223,17 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
         const isAsSent = event.kind === 'stored' && event.object === put.object
         peers.send(from, eventService, { id, partition, event: isAsSent ? undefined : event })
       }
-      const vnodes = partitions.map(this.#own)
+      const vnodes = partitions.map(this.#localVnode)
       const [first, ...others] = vnodes
       if (isCoordinated && first !== undefined) local.coordinate(first, others, put, on)
       else for (const vnode of vnodes) local.put(vnode, put, on)
     })
     peers.answer(reapService, (_from, { at, partition, tombstone }) => {
-      local.reap(this.#own(partition), at, decodeObject(tombstone))
+      local.reap(this.#localVnode(partition), at, decodeObject(tombstone))
     })
   }
 
-  readonly #own = (partition: number): VnodeRef => {
+  readonly #localVnode = (partition: number): VnodeRef => {
     if (partition >= this.#ringSize) throw new RangeError(`no partition ${partition}`)
     return { partition, node: this.#peers.self }
   }
@@ -251,7 +253,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     peers.answer(pageService, async (_from, { partition, fold }) => {
       const entries: Entry[] = []
       let size = 0
-      for await (const entry of read(this.#own(partition), fold)) {
+      for await (const entry of read(this.#localVnode(partition), fold)) {
         size += entry instanceof Uint8Array ? entry.length : entry.term.length + entry.key.length
         if (entries.push(entry) >= pageEntries || size >= pageBytes)
           return { entries, isLast: false }
@@ -269,7 +271,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
       for (let { after } = fold; ;) {
         const request = { partition, fold: { ...fold, after } }
         const { entries, isLast } = await peers
-          .call(node, pageService, request, readMsMax)
+          .call(node, pageService, request, readTimeoutMs)
           .catch(failed)
         yield* entries
         if (isLast) return
@@ -279,4 +281,4 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   }
 }
 
-const nodeDown: GetAnswer = { kind: 'failed', reason: 'nodedown' }
+const nodeDown: GetReply = { kind: 'failed', reason: 'nodedown' }

@@ -16,15 +16,15 @@ import { assert, DiskRefusalError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, DiskChange, Log } from '../../kernel/ports.ts'
 import { KeyedQueue, Listeners } from '../../kernel/async.ts'
-import { NotPresentError } from '../datatype/events.ts'
+import { NotPresentError } from '../datatype/version-vector.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import { hasAmnesia, highestActor, type VnodeActors } from './actor.ts'
 import {
   objectChanges,
   type VnodeBackend,
-  KeptCopies,
-  type Copies,
-  type Stored,
+  ReplicaCache,
+  type Replicas,
+  type StoredReplicas,
 } from './backend.ts'
 import { objectKey, bkeyName, type Bkey } from '../objects/disk-keys.ts'
 import { indexChanges, type IndexChanges } from '../objects/index-entries.ts'
@@ -38,12 +38,12 @@ import {
   type RiakObject,
 } from '../objects/riak-object.ts'
 import type {
-  GetAnswer,
+  GetReply,
   OnPutEvent,
   VnodePut,
   VnodeRead,
   VnodeTransport,
-  OnGetAnswer,
+  OnGetReply,
 } from './vnode-transport.ts'
 
 export interface LocalVnodesOptions {
@@ -93,7 +93,7 @@ type Step =
 const overload = { kind: 'failed', reason: 'overload' } as const
 
 /** Returns Riak's error term if the object exceeds the sibling or size limit. */
-function refusal({ values }: RiakObject, { length }: Buffer): string | undefined {
+function checkObjectLimits({ values }: RiakObject, { length }: Buffer): string | undefined {
   if (values.length > limits.siblingsMax) return `{too_many_siblings,${values.length}}`
   return length > limits.riakObjectBytesMax ? `{too_large,${length}}` : undefined
 }
@@ -104,12 +104,12 @@ export class LocalVnodes implements VnodeTransport {
   private readonly keyQueue = new KeyedQueue()
   private readonly queues = new VnodeQueues()
   private readonly watchers = new Listeners<Parameters<OnChanged>>()
-  private readonly kept: KeptCopies
+  private readonly cache: ReplicaCache
   private isStopped = false
 
   constructor(options: LocalVnodesOptions) {
     this.options = options
-    this.kept = new KeptCopies(options.keptBytes)
+    this.cache = new ReplicaCache(options.keptBytes)
   }
 
   /** `onChanged` runs after each change is on disk and before it is acknowledged. */
@@ -117,32 +117,32 @@ export class LocalVnodes implements VnodeTransport {
     this.watchers.add(onChanged)
   }
 
-  get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetAnswer<V>): void {
+  get<V extends VnodeRef>(to: readonly V[], at: Bkey, notify: OnGetReply<V>): void {
     if (this.queues.isFull(to)) {
-      for (const vnode of to) on(vnode, overload)
+      for (const vnode of to) notify(vnode, overload)
       return
     }
-    const answer = (objects: readonly (RiakObject | undefined)[]): void => {
+    const reply = (objects: readonly (RiakObject | undefined)[]): void => {
       for (const [n, vnode] of to.entries()) {
         this.options.counters.onGet()
-        on(vnode, toAnswer(objects[n]))
+        notify(vnode, toReply(objects[n]))
       }
     }
     this.queues.enter(to)
     const leave = (): void => this.queues.leave(to)
-    const copies = this.read(to, at).finally(leave)
-    copies.then(answer, (error: unknown) => {
+    const replicas = this.read(to, at).finally(leave)
+    replicas.then(reply, (error: unknown) => {
       const reason = this.diskFailure('get', error)
-      for (const vnode of to) on(vnode, { kind: 'failed', reason })
+      for (const vnode of to) notify(vnode, { kind: 'failed', reason })
     })
   }
 
-  async getMany(reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]> {
-    const places = reads.map(({ vnode, at }) => ({ partition: this.own(vnode), at }))
+  async getMany(reads: readonly VnodeRead[]): Promise<readonly GetReply[]> {
+    const locations = reads.map(({ vnode, at }) => ({ partition: this.localPartition(vnode), at }))
     try {
-      const objects = await this.options.backend.readMany(places)
+      const objects = await this.options.backend.readMany(locations)
       for (let n = 0; n < objects.length; n++) this.options.counters.onGet()
-      return objects.map(toAnswer)
+      return objects.map(toReply)
     } catch (error) {
       const reason = this.diskFailure('get', error)
       return reads.map(() => ({ kind: 'failed', reason }))
@@ -153,32 +153,32 @@ export class LocalVnodes implements VnodeTransport {
     to: VnodeRef,
     otherReplicasOnNode: readonly VnodeRef[],
     put: VnodePut,
-    on: OnPutEvent,
+    notify: OnPutEvent,
   ): void {
     const vnodes = [to, ...otherReplicasOnNode]
     if (this.queues.isFull(vnodes)) {
-      for (const vnode of vnodes) on(vnode, overload)
+      for (const vnode of vnodes) notify(vnode, overload)
       return
     }
-    for (const vnode of vnodes) on(vnode, { kind: 'received' })
-    this.inTurn(vnodes, put.at, on, async (copies) => {
-      const first = await this.prepareCoordinated(to, copies[0], put)
+    for (const vnode of vnodes) notify(vnode, { kind: 'received' })
+    this.writeLocked(vnodes, put.at, notify, async (replicas) => {
+      const first = await this.prepareCoordinated(to, replicas[0], put)
       if (first.kind !== 'store') return [first]
       const merged = { ...put, object: first.object }
       const others = otherReplicasOnNode.map((vnode, n) =>
-        this.prepareReplica(vnode, copies[n + 1], merged, first),
+        this.prepareReplica(vnode, replicas[n + 1], merged, first),
       )
       return [first, ...(await Promise.all(others))]
     })
   }
 
-  put(to: VnodeRef, put: VnodePut, on: OnPutEvent): void {
+  put(to: VnodeRef, put: VnodePut, notify: OnPutEvent): void {
     if (this.queues.isFull([to])) {
-      on(to, overload)
+      notify(to, overload)
       return
     }
-    on(to, { kind: 'received' })
-    this.inTurn([to], put.at, on, async ([stored]) => [
+    notify(to, { kind: 'received' })
+    this.writeLocked([to], put.at, notify, async ([stored]) => [
       await this.prepareReplica(to, stored, put, undefined),
     ])
   }
@@ -203,41 +203,41 @@ export class LocalVnodes implements VnodeTransport {
     await this.options.backend.idle()
   }
 
-  private own(vnode: VnodeRef): number {
+  private localPartition(vnode: VnodeRef): number {
     assert(vnode.node === this.options.node, 'the vnode lives on this node')
     return vnode.partition
   }
 
-  private async read(vnodes: readonly VnodeRef[], at: Bkey): Promise<Copies> {
+  private async read(vnodes: readonly VnodeRef[], at: Bkey): Promise<Replicas> {
     const name = bkeyName(at)
-    const partitions = vnodes.map((vnode) => this.own(vnode))
-    const kept = this.kept.get(name, partitions)
-    if (kept !== undefined) return kept
-    const keep = this.kept.reading(name, partitions)
-    const copies = await this.options.backend.readCopies(partitions, at)
-    keep(copies)
-    return copies
+    const partitions = vnodes.map((vnode) => this.localPartition(vnode))
+    const cached = this.cache.get(name, partitions)
+    if (cached !== undefined) return cached
+    const fillCache = this.cache.beginRead(name, partitions)
+    const replicas = await this.options.backend.readReplicas(partitions, at)
+    fillCache(replicas)
+    return replicas
   }
 
   /** Forces reads to go to the disk, which may have lost objects that are still cached. */
-  forgetKept(): void {
-    this.kept.clear()
+  clearCache(): void {
+    this.cache.clear()
   }
 
   /** @param name - the object's cache key. */
   private async write(
     name: string,
     changes: readonly DiskChange[],
-    stored?: Stored,
+    stored?: StoredReplicas,
   ): Promise<void> {
     try {
       await this.options.backend.write(changes)
     } catch (error) {
       // The write may or may not have reached the disk.
-      this.kept.wrote(name, undefined)
+      this.cache.recordWrite(name, undefined)
       throw error
     }
-    this.kept.wrote(name, stored)
+    this.cache.recordWrite(name, stored)
   }
 
   /**
@@ -246,11 +246,11 @@ export class LocalVnodes implements VnodeTransport {
    * @param prepare - computes a step from each vnode's replica, in the order of `vnodes`. If the coordinator rejects
    *   the put, its step is the only one.
    */
-  private inTurn(
+  private writeLocked(
     vnodes: readonly VnodeRef[],
     at: Bkey,
-    on: OnPutEvent,
-    prepare: (copies: Copies) => Promise<readonly Step[]>,
+    notify: OnPutEvent,
+    prepare: (replicas: Replicas) => Promise<readonly Step[]>,
   ): void {
     const name = bkeyName(at)
     const work = async (): Promise<void> => {
@@ -262,8 +262,8 @@ export class LocalVnodes implements VnodeTransport {
         const vnode = vnodes[n]
         if (vnode === undefined) break
         if (step.kind === 'store') this.watchers.tell(vnode.partition, at, step.before, step.object)
-        if (step.kind === 'reject') on(vnode, { kind: 'failed', reason: step.reason })
-        else on(vnode, { kind: 'stored', object: step.object })
+        if (step.kind === 'reject') notify(vnode, { kind: 'failed', reason: step.reason })
+        else notify(vnode, { kind: 'stored', object: step.object })
         this.options.counters.onPut(step.kind === 'store' ? step.changes.length - 1 : 0)
       }
     }
@@ -272,7 +272,7 @@ export class LocalVnodes implements VnodeTransport {
     const stored = this.keyQueue.run(name, work).finally(leave)
     stored.catch((error: unknown) => {
       const reason = this.diskFailure('put', error)
-      for (const vnode of vnodes) on(vnode, { kind: 'failed', reason })
+      for (const vnode of vnodes) notify(vnode, { kind: 'failed', reason })
     })
   }
 
@@ -322,8 +322,8 @@ export class LocalVnodes implements VnodeTransport {
     const { actors } = this.options
     const merged = replicaPut(stored, put.object, put.settings)
     const base = actors.id(vnode.partition)
-    const isForgetful = hasAmnesia(base, stored?.vclock, put.object.vclock)
-    if (isForgetful) {
+    const lostData = hasAmnesia(base, stored?.vclock, put.object.vclock)
+    if (lostData) {
       const actor = await actors.newEpoch(vnode.partition)
       const vclock = startEpoch(merged.vclock, actor, put.startedAt)
       return this.step(vnode, stored, { ...merged, vclock }, put, undefined)
@@ -342,9 +342,9 @@ export class LocalVnodes implements VnodeTransport {
     shared: StoreStep | undefined,
   ): Step {
     const isShared = shared?.object === merged
-    const object = isShared || put.isRepair ? merged : pruned(merged, put)
+    const object = isShared || put.isRepair ? merged : pruneObject(merged, put)
     const bytes = isShared ? shared.bytes : encodeObject(object)
-    const reason = put.isRepair ? undefined : refusal(object, bytes)
+    const reason = put.isRepair ? undefined : checkObjectLimits(object, bytes)
     if (reason !== undefined) {
       this.options.log.write('warn', 'put rejected: object limit exceeded', { reason })
       return { kind: 'reject', reason }
@@ -365,7 +365,7 @@ export class LocalVnodes implements VnodeTransport {
     await this.keyQueue.run(name, async () => {
       if (this.isStopped) return
       // Bypass the cache, which may hold an intact version of the corrupt object.
-      const [stored] = await this.options.backend.readCopies([this.own(to)], at)
+      const [stored] = await this.options.backend.readReplicas([this.localPartition(to)], at)
       if (stored !== undefined) return
       await this.write(name, [{ kind: 'del', key: objectKey(to.partition, at) }])
     })
@@ -375,13 +375,13 @@ export class LocalVnodes implements VnodeTransport {
     to: VnodeRef,
     at: Bkey,
     seen: Vclock,
-    mayGo: (stored: RiakObject) => boolean,
+    canRemove: (stored: RiakObject) => boolean,
   ): Promise<void> {
     const name = bkeyName(at)
     await this.keyQueue.run(name, async () => {
       if (this.isStopped) return
       const [stored] = await this.read([to], at)
-      if (stored === undefined || !mayGo(stored) || !equalVclocks(stored.vclock, seen)) return
+      if (stored === undefined || !canRemove(stored) || !equalVclocks(stored.vclock, seen)) return
       const terms = indexChanges(stored, undefined)
       await this.write(name, objectChanges(to.partition, at, undefined, terms))
       this.watchers.tell(to.partition, at, stored, undefined)
@@ -398,7 +398,7 @@ export class LocalVnodes implements VnodeTransport {
 }
 
 /** Returns the value that all these vnodes stored, or undefined if they differ. */
-function storedBy(vnodes: readonly VnodeRef[], steps: readonly Step[]): Stored | undefined {
+function storedBy(vnodes: readonly VnodeRef[], steps: readonly Step[]): StoredReplicas | undefined {
   const [first] = steps
   if (first?.kind !== 'store') return undefined
   const { bytes } = first
@@ -407,11 +407,11 @@ function storedBy(vnodes: readonly VnodeRef[], steps: readonly Step[]): Stored |
   return { partitions: vnodes.map(({ partition }) => partition), bytes }
 }
 
-function toAnswer(object: RiakObject | undefined): GetAnswer {
+function toReply(object: RiakObject | undefined): GetReply {
   return object === undefined ? { kind: 'notfound' } : { kind: 'object', object }
 }
 
-function pruned(object: RiakObject, { startedAt, settings }: VnodePut): RiakObject {
+function pruneObject(object: RiakObject, { startedAt, settings }: VnodePut): RiakObject {
   const vclock = prune(object.vclock, startedAt, settings.prune)
   return vclock === object.vclock ? object : { ...object, vclock }
 }
@@ -442,8 +442,8 @@ export class VnodeQueues {
 
   leave(vnodes: readonly VnodeRef[]): void {
     for (const { partition } of vnodes) {
-      const left = (this.#waiting.get(partition) ?? 0) - 1
-      if (left > 0) this.#waiting.set(partition, left)
+      const remaining = (this.#waiting.get(partition) ?? 0) - 1
+      if (remaining > 0) this.#waiting.set(partition, remaining)
       else this.#waiting.delete(partition)
     }
   }

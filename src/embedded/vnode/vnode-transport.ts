@@ -19,7 +19,7 @@ import type { BucketId } from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import type { MergeRules, RiakObject } from '../objects/riak-object.ts'
 
-export type GetAnswer =
+export type GetReply =
   | { readonly kind: 'object'; readonly object: RiakObject }
   | { readonly kind: 'notfound' }
   /** `reason` is Riak's printed error term. */
@@ -49,7 +49,7 @@ export interface VnodePut {
   readonly isReceiptWanted?: boolean | undefined
 }
 
-export type OnGetAnswer<V> = (from: V, answer: GetAnswer) => void
+export type OnGetReply<V> = (from: V, reply: GetReply) => void
 export type OnPutEvent = (from: VnodeRef, event: PutEvent) => void
 
 export interface VnodeRead {
@@ -59,9 +59,9 @@ export interface VnodeRead {
 
 export interface VnodeTransport {
   /** Reads one object from several vnodes. Each replies once; local ones may reply synchronously. */
-  get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetAnswer<V>): void
+  get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetReply<V>): void
   /** Reads many objects into memory, each from one vnode, in the order of `reads`. */
-  getMany(reads: readonly VnodeRead[]): Promise<readonly GetAnswer[]>
+  getMany(reads: readonly VnodeRead[]): Promise<readonly GetReply[]>
   put(to: VnodeRef, put: VnodePut, on: OnPutEvent): void
   coordinate(
     to: VnodeRef,

@@ -7,7 +7,7 @@ import { wipeDisk } from '../../embedded/node/wipe-disk.ts'
 import { openPeers } from '../../embedded/peers/peers.ts'
 import { ensureBucketTypes } from '../../embedded/ring/bucket-types.ts'
 import { laboratoryTimers, type ClusterTimers } from '../../embedded/ring/cluster-timers.ts'
-import { ClaimantAwayError } from '../../embedded/ring/membership.ts'
+import { ClaimantUnreachableError } from '../../embedded/ring/membership.ts'
 import type { ClaimantRequest } from '../../embedded/ring/staged-changes.ts'
 import { assert } from '../../kernel/errors.ts'
 import { MemoryDisk } from '../../runtime/memory-disk.ts'
@@ -132,9 +132,9 @@ export class RiakCluster {
   async #request(request: ClaimantRequest): Promise<void> {
     if (this.#nodes[0]?.host.isRunning !== true) return
     try {
-      await this.#claimant().membership.ask(request)
+      await this.#claimant().membership.callClaimant(request)
     } catch (error) {
-      if (!(error instanceof ClaimantAwayError)) throw error
+      if (!(error instanceof ClaimantUnreachableError)) throw error
     }
   }
 

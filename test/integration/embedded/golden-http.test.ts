@@ -5,7 +5,7 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { answerData } from '../../../src/embedded/datatype/data-values.ts'
+import { readCrdtResult } from '../../../src/embedded/datatype/data-values.ts'
 import { captureNames, readCapture } from '../../support/captures.ts'
 import { GoldenHttp, compareItems } from '../../support/golden-http.ts'
 import { exchange, type HttpGot } from '../../support/http-exchange.ts'
@@ -125,7 +125,7 @@ function compare(captured: HttpExchange, ours: HttpGot): void {
   }
   if (captured.name === '216-dt-kv-get') {
     const map = (body: string) =>
-      answerData(
+      readCrdtResult(
         [
           {
             value: Buffer.from(body, 'latin1'),

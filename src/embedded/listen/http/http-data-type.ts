@@ -3,8 +3,13 @@
  * Source: basho/riak_kv src/riak_kv_wm_crdt.erl.
  */
 
-import { answerData, type DataKind, type DataValue, counterIn } from '../../datatype/data-values.ts'
-import { structOf, struct, binaryText, memberOf } from '../../mapreduce/props.ts'
+import {
+  readCrdtResult,
+  type DataKind,
+  type DataValue,
+  readCounterValue,
+} from '../../datatype/data-values.ts'
+import { structMembers, struct, binaryText, getMember } from '../../mapreduce/proplists.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'
 import type { RiakObject } from '../../objects/riak-object.ts'
@@ -22,10 +27,17 @@ import {
   type FieldName,
   type MapEntry,
 } from '../../datatype/data-map.ts'
-import { setStep } from '../../datatype/data-set.ts'
+import { setOperation } from '../../datatype/data-set.ts'
 import { readJson } from '../../mapreduce/json-reader.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
-import { atom, isInteger, isList, tuple, pairOf, type Term } from '../../terms/external-term.ts'
+import {
+  atom,
+  isInteger,
+  isList,
+  tuple,
+  pairElements,
+  type Term,
+} from '../../terms/external-term.ts'
 import { printTerm } from '../../terms/print-term.ts'
 import { jsonText, riakJson } from './http-json.ts'
 
@@ -58,7 +70,7 @@ export function dataType(
   }
 
   const render = (): Uint8Array => {
-    const { context, ...value } = answerData(object?.values ?? [], kind)
+    const { context, ...value } = readCrdtResult(object?.values ?? [], kind)
     const isShown = context !== undefined && request.parameter('include_context') !== 'false'
     const seen = isShown ? `,"context":"${Buffer.from(context).toString('base64')}"` : ''
     return toBytes(`{"type":"${kind}","value":${dataJson(value)}${seen}}`)
@@ -140,7 +152,7 @@ function parseOperation(
   const read = step.value
   if (read.kind === 'bad-utf8') throw new BadOperation('Malformed JSON submitted, invalid UTF-8')
   if (read.kind !== 'term') throw undecodable(read.kind === 'invalid' ? read.reason : atom('depth'))
-  const pairs = structOf(read.term)
+  const pairs = structMembers(read.term)
   if (pairs === undefined) return { by: changeOf(kind, read.term, 1), context: undefined }
   const isContext = (pair: Term): boolean => memberName(pair) === 'context'
   const op = struct(pairs.filter((pair) => !isContext(pair)))
@@ -159,8 +171,8 @@ function contextOf(term: Term | undefined): Uint8Array {
   throw undecodable(tuple(atom('invalid_context'), term ?? []))
 }
 
-const memberName = (pair: Term | undefined): string => binaryText(pairOf(pair)[0]) ?? ''
-const secondOfPair = (pair: Term | undefined): Term | undefined => pairOf(pair)[1]
+const memberName = (pair: Term | undefined): string => binaryText(pairElements(pair)[0]) ?? ''
+const secondOfPair = (pair: Term | undefined): Term | undefined => pairElements(pair)[1]
 
 /** @param depth - of the map that holds it. */
 function changeOf(kind: DataKind | FieldKind, op: Term, depth: number): Term {
@@ -178,7 +190,7 @@ function changeOf(kind: DataKind | FieldKind, op: Term, depth: number): Term {
       return mapSteps(op, depth)
     case 'set':
       return stepsOf(kind, op, op).map(([name, elements]) =>
-        setStep(name === 'add' ? 'add_all' : 'remove_all', elements),
+        setOperation(name === 'add' ? 'add_all' : 'remove_all', elements),
       )
     case 'gset':
     case 'hll':
@@ -194,7 +206,7 @@ function amountOf(op: Term): Term {
   const word = binaryText(op) ?? ''
   if (word === 'increment') return 1
   if (word === 'decrement') return -1
-  const [pair, ...more] = structOf(op) ?? []
+  const [pair, ...more] = structMembers(op) ?? []
   const by = secondOfPair(pair)
   if (more.length === 0 && isInteger(by)) {
     if (memberName(pair) === 'increment') return by
@@ -205,7 +217,7 @@ function amountOf(op: Term): Term {
 
 function registerValue(op: Term): Term {
   if (op instanceof Uint8Array) return op
-  const [pair, ...more] = structOf(op) ?? []
+  const [pair, ...more] = structMembers(op) ?? []
   const text = secondOfPair(pair)
   const isAssigned = memberName(pair) === 'assign' && more.length === 0
   if (isAssigned && text instanceof Uint8Array) return text
@@ -216,7 +228,7 @@ type Step = readonly [name: 'add' | 'remove', elements: readonly Uint8Array[]]
 
 /** `add`, `remove`, `add_all`, `remove_all`, and `update` with several of them. @param whole - for the error. */
 function stepsOf(kind: DataKind, op: Term, whole: Term): readonly Step[] {
-  const pairs = structOf(op) ?? (op === whole || !isList(op) ? undefined : op)
+  const pairs = structMembers(op) ?? (op === whole || !isList(op) ? undefined : op)
   if (pairs === undefined) throw invalid(kind, whole)
   return pairs.flatMap((pair): readonly Step[] => {
     const name = memberName(pair)
@@ -233,15 +245,15 @@ function stepsOf(kind: DataKind, op: Term, whole: Term): readonly Step[] {
 
 function mapSteps(op: Term, depth: number): Term {
   if (depth > limits.riakMapDepthMax) throw undecodable(tuple(atom('too_deep'), depth))
-  const pairs = structOf(op)
+  const pairs = structMembers(op)
   if (pairs === undefined) throw invalid('map', op)
   for (const pair of pairs) {
     const name = memberName(pair)
     if (name !== 'update' && name !== 'remove') throw invalid('map', toBytes(name))
   }
-  const removed = memberOf(pairs, 'remove') ?? []
-  const updated = memberOf(pairs, 'update')
-  const updates = updated === undefined ? [] : structOf(updated)
+  const removed = getMember(pairs, 'remove') ?? []
+  const updated = getMember(pairs, 'update')
+  const updates = updated === undefined ? [] : structMembers(updated)
   if (updates === undefined) throw undecodable(tuple(atom('badmatch'), updated ?? []))
   const removes = removed instanceof Uint8Array ? [removed] : removed
   if (!isList(removes)) throw invalid('map', op)
@@ -297,7 +309,7 @@ export function counter(
 ): HttpResource {
   let options: ObjectParameters = {}
   let object: RiakObject | undefined
-  const render = (): Uint8Array => toBytes(String(counterIn(object?.values ?? [], 'old')))
+  const render = (): Uint8Array => toBytes(String(readCounterValue(object?.values ?? [], 'old')))
   return {
     methods: ['GET', 'POST'],
     types: () => ['text/plain'],

@@ -11,7 +11,7 @@
 import { toBytes } from '../../../kernel/bytes.ts'
 import type { HttpAnswer } from '../../../kernel/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
-import type { Permission } from '../../security/rights.ts'
+import type { Permission } from '../../security/permissions.ts'
 import { PermissionError } from '../../security/security.ts'
 import { answer, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
@@ -36,10 +36,11 @@ export async function enter(
   const address = remote.slice(0, remote.lastIndexOf(':'))
   // Riak takes client certificates over Protocol Buffers only.
   const isRight =
-    given !== undefined && (await security.isRight({ ...given, address, commonName: undefined }))
+    given !== undefined &&
+    (await security.authenticate({ ...given, address, commonName: undefined }))
   if (!isRight) return statusPage(401, [['WWW-Authenticate', 'Basic realm="Riak"']])
   if (need === 'links') return forbidden(noLinks)
-  const demand: Demand = (...permissions) => security.demand(given.user, ...permissions)
+  const demand: Demand = (...permissions) => security.authorise(given.user, ...permissions)
   if (need === 'user') return demand
   try {
     demand(need)

@@ -12,14 +12,14 @@
 
 import { Readable } from 'node:stream'
 import { toBytes } from '../../../kernel/bytes.ts'
-import { structFrom, struct } from '../../mapreduce/props.ts'
+import { structFrom, struct } from '../../mapreduce/proplists.ts'
 import {
   tuple,
   atom,
   isAtom,
   isList,
-  pairOf,
-  isAtomOf,
+  pairElements,
+  isAtomNamed,
   type Term,
 } from '../../terms/external-term.ts'
 import type { Random, HttpAnswer, Log } from '../../../kernel/ports.ts'
@@ -31,7 +31,7 @@ import { printed, jobPermissions } from '../shared/job-requests.ts'
 import { type Demand, forbidden } from './http-entrance.ts'
 import { answer, crashPage, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { weightOf, type Rows } from '../../mapreduce/rows.ts'
+import { estimateRowBytes, type Rows } from '../../mapreduce/rows.ts'
 import { ListWriter, splitMixed, presentRows } from '../../mapreduce/write-results.ts'
 import { parseJsonJob } from '../../mapreduce/parse-json-job.ts'
 import { PermissionError } from '../../security/security.ts'
@@ -116,7 +116,7 @@ function endText(error: unknown): string {
   }
 }
 
-function crashed({ class: kind, reason, told }: ErlangError): HttpAnswer {
+function crashed({ class: kind, reason, stackTerms: told }: ErlangError): HttpAnswer {
   const term = printed(tuple(atom('error'), tuple(atom(kind), reason, told)))
   return answer(500, [['Content-Type', 'text/html']], toBytes(crashPage(term)))
 }
@@ -167,17 +167,17 @@ function wordOf(word: string): Term {
 /** The JSON of a job that failed while it ran, as a term. */
 function failureTerm(failure: JobFailure): Term | undefined {
   const { kind } = failure
-  if (kind === 'phase') return failure.told
+  if (kind === 'phase') return failure.details
   if (kind === 'inputs') return inputsTerm(failure.reason)
   return kind === 'timeout' || kind === 'overload' ? wordOf(kind) : undefined
 }
 
 /** The term that Riak prints for inputs that it could not send. */
 function inputsTerm(reason: Term): Term {
-  const [tag, what] = pairOf(reason)
-  if (what === undefined || !isAtomOf(tag, 'error')) return wordOf('map_reduce_error')
+  const [tag, what] = pairElements(reason)
+  if (what === undefined || !isAtomNamed(tag, 'error')) return wordOf('map_reduce_error')
   if (isAtom(what) || what instanceof Uint8Array) return structFrom({ error: what })
-  if (pairOf(what).length > 0) return struct([what])
+  if (pairElements(what).length > 0) return struct([what])
   return isList(what) ? struct(what) : wordOf('map_reduce_error')
 }
 
@@ -196,7 +196,7 @@ async function whole(run: JobRun): Promise<HttpAnswer> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
     const rows = presentRows(results.rows, run.hasPhases)
-    run.held.take(weightOf(rows))
+    run.memory.reserve(estimateRowBytes(rows))
     const known = byPhase.get(results.phase)
     if (known === undefined) byPhase.set(results.phase, [rows])
     else known.push(rows)
@@ -226,7 +226,7 @@ async function* listPieces(
   for (const rows of batches) {
     for (const piece of writer.elements(rows)) {
       text += piece
-      if (run.turns.isOver()) await run.turns.next()
+      if (run.turns.isExpired()) await run.turns.next()
       if (text.length < pieceBytes) continue
       yield toBytes(text)
       text = ''

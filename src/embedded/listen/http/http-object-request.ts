@@ -13,7 +13,7 @@ import type {
   NodeDeleteOptions,
   NodeGetOptions,
   NodePutOptions,
-  QuorumWord,
+  QuorumOption,
 } from '../../objects/requests.ts'
 import { parseIntTerm } from '../../objects/index-entries.ts'
 import type { ObjectContent } from '../../objects/riak-object.ts'
@@ -57,11 +57,11 @@ export function parseBoolean(request: ParsedRequest, name: string): boolean | un
 export function parseParameters(request: ParsedRequest): ObjectParameters {
   const timeoutMs = parseTimeout(request)
   const wrong: string[] = []
-  const quorums: Partial<Record<QuorumName, QuorumWord>> = {}
+  const quorums: Partial<Record<QuorumName, QuorumOption>> = {}
   for (const name of quorumNames) {
     const text = request.parameter(name) ?? 'default'
     if (text === 'default') continue
-    const quorum = words.has(text) ? (text as QuorumWord) : parseInteger(text)
+    const quorum = words.has(text) ? (text as QuorumOption) : parseInteger(text)
     if (quorum !== undefined) quorums[name] = quorum
     else {
       wrong.push(

@@ -9,13 +9,13 @@
  */
 
 import { VclockError, decodeVclock, equalVclocks } from '../../objects/vclock.ts'
-import { decodeTerm, ForeignTermError } from '../../terms/external-term.ts'
+import { decodeTerm, UnsupportedTermError } from '../../terms/external-term.ts'
 import type { Random } from '../../../kernel/ports.ts'
 import {
   RiakError,
   type BucketId,
   type NodeGetResult,
-  ignoreRefusal,
+  ignoreRiakError,
 } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { ObjectContent, ObjectValue, RiakObject } from '../../objects/riak-object.ts'
@@ -164,7 +164,7 @@ export class HttpObject implements HttpResource {
     const isConditional = conditional.some((name) => this.#request.header(name) !== undefined)
     // Nothing was read: a delete assumes that the object exists, a put that it does not.
     if (!isConditional) return !this.#isWrite
-    const found = await this.#get().catch(ignoreRefusal)
+    const found = await this.#get().catch(ignoreRiakError)
     if (found?.kind === 'found') this.#object = found.object
     return this.#object !== undefined && this.#hasTag()
   }
@@ -316,7 +316,7 @@ function termIn(body: Uint8Array): Uint8Array {
     const term = decodeTerm(body)
     return term instanceof Uint8Array ? term : body
   } catch (error) {
-    if (error instanceof ForeignTermError) return body
+    if (error instanceof UnsupportedTermError) return body
     throw noTerm()
   }
 }

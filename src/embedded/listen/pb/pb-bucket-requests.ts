@@ -6,7 +6,7 @@
 
 import { limits } from '../../../kernel/limits.ts'
 import { encodeFrame, decodeQuorum, encodeQuorum, type WireQuorum } from '../../../wire/messages.ts'
-import { RiakError, ignoreRefusal } from '../../objects/requests.ts'
+import { RiakError, ignoreRiakError } from '../../objects/requests.ts'
 import { functionClause } from '../shared/crash-text.ts'
 import {
   bucketId,
@@ -94,7 +94,7 @@ export const resetBucket: Handler = async ({ node }, body) => {
   const { bucket, type } = read('RpbResetBucketReq', body)
   if (bucket === undefined) throw noBucket('reset_bucket')
   // Riak answers a reset with success whatever its outcome.
-  await node.buckets.resetProps(bucketId(type, bucket)).catch(ignoreRefusal)
+  await node.buckets.resetProps(bucketId(type, bucket)).catch(ignoreRiakError)
   return encodeFrame('RpbResetBucketResp', {})
 }
 

@@ -18,7 +18,7 @@ import { sleep } from '../../../kernel/async.ts'
 import { noBytes, utf8 } from '../../../kernel/bytes.ts'
 import type { Clock } from '../../../kernel/ports.ts'
 import type { Security } from '../../security/security.ts'
-import type { Permission } from '../../security/rights.ts'
+import type { Permission } from '../../security/permissions.ts'
 import * as buckets from './pb-bucket-requests.ts'
 import * as objects from './pb-object-requests.ts'
 
@@ -143,9 +143,9 @@ export class PbEntrance {
     const { user = noBytes, password = noBytes } = read('RpbAuthReq', body)
     const name = utf8(user)
     const given = { user: name, password, address, commonName: this.#commonName }
-    if (await security.isRight(given)) {
+    if (await security.authenticate(given)) {
       this.#stage = 'in'
-      session.demand = (...permissions) => security.demand(name, ...permissions)
+      session.demand = (...permissions) => security.authorise(name, ...permissions)
       return encodeFrame('RpbAuthResp', {})
     }
     await sleep(clock, refusalMs)

@@ -15,11 +15,11 @@
 import type { Message } from '../../../wire/fields.ts'
 import { encodeFrame } from '../../../wire/messages.ts'
 import {
-  answerData,
-  type DataAnswer,
+  readCrdtResult,
+  type CrdtResult,
   type DataKind,
   type DataValue,
-  counterIn,
+  readCounterValue,
 } from '../../datatype/data-values.ts'
 import { isDefaultType } from '../../ring/preflist.ts'
 import { RiakError, type NodeGetOptions, type NodePutOptions } from '../../objects/requests.ts'
@@ -43,7 +43,7 @@ import {
   type FieldName,
   type MapEntry,
 } from '../../datatype/data-map.ts'
-import { setStep } from '../../datatype/data-set.ts'
+import { setOperation } from '../../datatype/data-set.ts'
 import { atom, integer, type Term } from '../../terms/external-term.ts'
 import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
 
@@ -61,12 +61,12 @@ export const dtFetch: Handler = async (session, body) => {
   const of = bucketId(request.type, bucket)
   const found = await session.node.get(of, key, getOptions(request))
   if (found.kind !== 'found') return fetched(datatype, undefined)
-  const { context, ...value } = answerData(found.object.values, datatype)
+  const { context, ...value } = readCrdtResult(found.object.values, datatype)
   const isContextWanted = request.include_context !== false
   return fetched(datatype, value, isContextWanted ? context : undefined)
 }
 
-function fetched(kind: DataKind, value: DataAnswer | undefined, context?: Uint8Array): Buffer {
+function fetched(kind: DataKind, value: CrdtResult | undefined, context?: Uint8Array): Buffer {
   return encodeFrame('DtFetchResp', {
     context,
     type: typeNumbers[kind],
@@ -90,7 +90,7 @@ export const dtUpdate: Handler = async (session, body) => {
   const { key, object } = await session.node.update(of, request.key, op, writeOptions(request))
   const newKey = request.key === undefined ? { key } : {}
   if (request.return_body !== true) return encodeFrame('DtUpdateResp', newKey)
-  const { context, ...value } = answerData(object.values, datatype)
+  const { context, ...value } = readCrdtResult(object.values, datatype)
   const seen = request.include_context === false ? {} : { context }
   return encodeFrame('DtUpdateResp', { ...newKey, ...seen, ...encodeValue(value) })
 }
@@ -174,7 +174,7 @@ function amountOf({ increment = 1n }: Message<'CounterOp'>): Term {
 }
 
 function setSteps({ adds = [], removes = [] }: Message<'SetOp'>): Term {
-  return [setStep('add_all', adds), setStep('remove_all', removes)]
+  return [setOperation('add_all', adds), setOperation('remove_all', removes)]
 }
 
 /** @throws RiakError for too many maps within maps. */
@@ -276,7 +276,7 @@ async function fetchOld(
 ): Promise<bigint | undefined> {
   if (bucket === undefined || key === undefined) return undefined
   const found = await node.get(bucketId(undefined, bucket), key, options)
-  return found.kind === 'found' ? counterIn(found.object.values, 'old') : undefined
+  return found.kind === 'found' ? readCounterValue(found.object.values, 'old') : undefined
 }
 
 async function countOld(
@@ -296,5 +296,5 @@ async function countOld(
     throw functionClause('riak_object', 'new', args)
   }
   const { object } = await node.update(of, key, { form: 'old', by }, options)
-  return counterIn(object.values, 'old')
+  return readCounterValue(object.values, 'old')
 }

@@ -104,7 +104,7 @@ async function* jsonMessages(
   for (const row of rows.list) {
     for (const piece of writer.elements({ kind: rows.kind, list: [row] } as Rows)) {
       text += piece
-      if (run.turns.isOver()) await run.turns.next()
+      if (run.turns.isExpired()) await run.turns.next()
     }
     if (text.length >= messageBytes) yield message()
   }
@@ -117,7 +117,7 @@ async function* termMessages(
 ): AsyncGenerator<Buffer, void> {
   const terms = asTerms(rows)
   for (let at = 0; at < terms.length; at += termsAtOnce) {
-    if (run.turns.isOver()) await run.turns.next()
+    if (run.turns.isExpired()) await run.turns.next()
     const response = encodeTerm(terms.slice(at, at + termsAtOnce))
     yield encodeFrame('RpbMapRedResp', { phase, response })
   }
@@ -144,7 +144,7 @@ function failed(failure: JobFailure): unknown {
     case 'refused':
       return new RiakError(`Phase ${printed(failure.phase)}: ${failure.text}`)
     case 'phase':
-      return toldInJson(failure.told)
+      return toldInJson(failure.details)
     case 'inputs':
       return new RiakError(sending + printed(failure.reason, sending.length + 1))
     case 'not-json':

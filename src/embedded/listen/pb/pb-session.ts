@@ -15,13 +15,13 @@ import type { Message } from '../../../wire/fields.ts'
 import {
   RiakError,
   type BucketId,
-  type QuorumWord,
+  type QuorumOption,
   type NodeGetOptions,
   type NodePutOptions,
 } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'
-import type { Permission } from '../../security/rights.ts'
+import type { Permission } from '../../security/permissions.ts'
 import { undecodable } from '../shared/crash-text.ts'
 
 /** What Riak keeps for a connection between two requests. */
@@ -72,7 +72,7 @@ export function refuseEmpty(parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' |
 }
 
 /** @returns undefined where none was given; `default` means the same. */
-export function quorum(value: number | undefined): QuorumWord | undefined {
+export function quorum(value: number | undefined): QuorumOption | undefined {
   if (value === undefined) return undefined
   const word = decodeQuorum(value)
   return word === 'default' ? undefined : word

@@ -1,7 +1,7 @@
 /** What requests for data types share, whatever the protocol. */
 
 import { dataKinds, type DataKind } from '../../datatype/data-values.ts'
-import { decodeContext, type Events } from '../../datatype/events.ts'
+import { decodeContext, type VersionVector } from '../../datatype/version-vector.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'
 import { TermError } from '../../terms/external-term.ts'
@@ -25,7 +25,7 @@ export function datatypeProps(
 }
 
 /** The context that a client gives back. @throws RiakError for bytes that are none, where a vnode of Riak crashes. */
-export function readContext(bytes: Uint8Array | undefined): Events | undefined {
+export function readContext(bytes: Uint8Array | undefined): VersionVector | undefined {
   if (bytes === undefined) return undefined
   try {
     return decodeContext(bytes)

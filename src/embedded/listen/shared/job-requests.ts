@@ -8,8 +8,8 @@ import { utf8 } from '../../../kernel/bytes.ts'
 import type { Term } from '../../terms/external-term.ts'
 import { prettyTerm } from '../../terms/pretty-term.ts'
 import type { ErlangError } from '../../mapreduce/job-errors.ts'
-import { targetOf, type Job, type JobBucket } from '../../mapreduce/job.ts'
-import type { Permission, Scope } from '../../security/rights.ts'
+import { parseMapTarget, type Job, type JobBucket } from '../../mapreduce/job.ts'
+import type { Permission, Scope } from '../../security/permissions.ts'
 
 /** At most so many characters of a client's own values are printed. */
 const crashChars = 65_536
@@ -20,11 +20,14 @@ export function printed(term: Term, column = 1): string {
 }
 
 /** `Class:Reason:[]`. */
-export function crashLine(prefix: string, { class: kind, reason, told }: ErlangError): string {
+export function crashLine(
+  prefix: string,
+  { class: kind, reason, stackTerms }: ErlangError,
+): string {
   const head = `${prefix}${kind}:`
   const line = `${head}${printed(reason, head.length + 1)}:`
   const column = line.length - line.lastIndexOf('\n')
-  return line + printed(told, column)
+  return line + printed(stackTerms, column)
 }
 
 /*
@@ -43,7 +46,7 @@ export function jobPermissions({ inputs }: Job): readonly Permission[] {
       return both('riak_kv.index', scopeOf(inputs.of))
     case 'keys': {
       const scopes = inputs.list.flatMap((input) => {
-        const at = targetOf(input)?.at
+        const at = parseMapTarget(input)?.at
         return at === undefined ? [] : [[JSON.stringify(scopeOf(at)), scopeOf(at)] as const]
       })
       return [...new Map(scopes).values()].map((on) => ({ name: mapReduce, on }))

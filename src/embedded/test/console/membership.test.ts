@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runConsole, type ConsoleNode } from '../../console/console.ts'
-import type { ClaimantRefusal } from '../../ring/staged-changes.ts'
+import type { ClaimantError } from '../../ring/staged-changes.ts'
 import type { Plan } from '../../ring/claimant.ts'
 import type { RingState } from '../../ring/ring-state.ts'
 import { readAdminCapture, withoutOrder } from '../../../../test/support/admin-captures.ts'
@@ -29,7 +29,7 @@ async function replay(name: string, node: ConsoleNode): Promise<void> {
   expect(answer.exitCode).toBe(captured.exitCode)
 }
 
-const refused = (reason: ClaimantRefusal): Announced => ({ ask: { kind: 'refused', reason } })
+const refused = (reason: ClaimantError): Announced => ({ ask: { kind: 'refused', reason } })
 const planned = (plan: Plan): Announced => ({ ask: { kind: 'planned', plan } })
 const three = ringOf({ owners: [1, 2, 3] })
 const withFour = ringOf({ owners: [1, 2, 3], statuses: { 4: 'joining' } })

@@ -4,10 +4,10 @@ import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { encodeCounter } from '../../datatype/counter-codec.ts'
 import {
-  counterIn,
+  readCounterValue,
   mergeDataValues,
   updateDataValues,
-  type DataCarrier,
+  type CrdtSibling,
 } from '../../datatype/data-values.ts'
 import { counterFrom } from '../../datatype/pn-counter.ts'
 import { SmallCluster, found } from '../../../../test/support/small-cluster.ts'
@@ -18,12 +18,12 @@ beforeEach(async () => {
 })
 
 const read = async (r?: number): Promise<bigint> =>
-  counterIn(found(await cluster.get('k', r === undefined ? {} : { r })).values, 'counter')
+  readCounterValue(found(await cluster.get('k', r === undefined ? {} : { r })).values, 'counter')
 const held = (): Promise<(bigint | undefined)[]> =>
   Promise.all(
     cluster.preflist('k').map(async (vnode) => {
       const object = await cluster.stored(vnode, 'k')
-      return object && counterIn(object.values, 'counter')
+      return object && readCounterValue(object.values, 'counter')
     }),
   )
 const names = (): string[] => cluster.preflist('k').map(({ node }) => node)
@@ -102,20 +102,20 @@ describe('a counter on three replicas', () => {
 describe('counters among the values of an object', () => {
   const actor = (n: number): Uint8Array => Buffer.of(1, 1, 1, 1, 0, 0, 0, n)
   const dot = { actor: actor(9), counter: 1, timestamp: 1 }
-  const carrier = (value: Uint8Array, micros: number, more: object = {}): DataCarrier => ({
+  const carrier = (value: Uint8Array, micros: number, more: object = {}): CrdtSibling => ({
     value,
     dot: undefined,
     vtag: `tag${micros}`,
     lastModified: { seconds: 1, micros },
     ...more,
   })
-  const counter = (form: 'counter' | 'old', who: number, up: number, micros = up): DataCarrier =>
+  const counter = (form: 'counter' | 'old', who: number, up: number, micros = up): CrdtSibling =>
     carrier(encodeCounter(form, [{ actor: actor(who), up: BigInt(up), down: 0n }]), micros)
 
   test('become one, with the tag and date of the newest', () => {
     const merged = mergeDataValues([counter('counter', 1, 5), counter('counter', 2, 7)])
     expect(merged.length).toBe(1)
-    expect(counterIn(merged, 'counter')).toBe(12n)
+    expect(readCounterValue(merged, 'counter')).toBe(12n)
     expect(merged[0]).toMatchObject({ vtag: 'tag7', contentType: 'application/riak_counter' })
   })
 
@@ -134,14 +134,14 @@ describe('counters among the values of an object', () => {
     )
     expect(raised.length).toBe(2)
     expect(raised).toContain(other)
-    expect(counterIn(raised, 'counter')).toBe(-8n)
+    expect(readCounterValue(raised, 'counter')).toBe(-8n)
   })
 
   test('old and typed counters are two counters', () => {
     const values = [counter('counter', 1, 5), counter('old', 1, 7)]
     expect(mergeDataValues(values).length).toBe(2)
-    expect(counterIn(values, 'old')).toBe(7n)
-    expect(counterIn([], 'old')).toBe(0n)
+    expect(readCounterValue(values, 'old')).toBe(7n)
+    expect(readCounterValue([], 'old')).toBe(0n)
   })
 
   test('merge to the same bytes in whatever order they are met', () => {

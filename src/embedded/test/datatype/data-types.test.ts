@@ -2,12 +2,12 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { answerData, updateDataValues } from '../../datatype/data-values.ts'
+import { readCrdtResult, updateDataValues } from '../../datatype/data-values.ts'
 import { fieldRemoval, fieldUpdate, type FieldKind } from '../../datatype/data-map.ts'
-import { setStep } from '../../datatype/data-set.ts'
+import { setOperation } from '../../datatype/data-set.ts'
 import { dataTypes, decodeData, type DataForm, type DataStates } from '../../datatype/data-type.ts'
 import { addToHyperLogLog, emptyHyperLogLog, hyperLogLogValue } from '../../datatype/hyperloglog.ts'
-import { NotPresentError } from '../../datatype/events.ts'
+import { NotPresentError } from '../../datatype/version-vector.ts'
 import { atom, integer, type Term } from '../../terms/external-term.ts'
 
 const elements = fc.array(
@@ -15,7 +15,7 @@ const elements = fc.array(
   { minLength: 1, maxLength: 3 },
 )
 const setChanges: fc.Arbitrary<Term> = fc.array(
-  fc.tuple(fc.constantFrom('add_all', 'remove_all'), elements).map((step) => setStep(...step)),
+  fc.tuple(fc.constantFrom('add_all', 'remove_all'), elements).map((step) => setOperation(...step)),
   { minLength: 1, maxLength: 2 },
 )
 
@@ -71,7 +71,7 @@ describe.each(Object.keys(changes) as Form[])('a merge: %s', (form) => {
   /** Compares what clients see of a map: with removals that wait, riak_dt may note more or fewer of them (`pairwise_equals`). */
   const shown = (state: DataStates['set']): unknown => {
     const value = encode(state)
-    return form === 'map' ? answerData([{ ...stamp, value }], form) : value.toString('latin1')
+    return form === 'map' ? readCrdtResult([{ ...stamp, value }], form) : value.toString('latin1')
   }
 
   test('gives the same in any order, however often, and it is read back from its bytes', () => {
@@ -93,13 +93,13 @@ describe.each(Object.keys(changes) as Form[])('a merge: %s', (form) => {
 describe('a set', () => {
   const { empty, merge, update, encode } = dataTypes.set
   const by = (kind: 'add_all' | 'remove_all', ...names: string[]): Term => [
-    setStep(
+    setOperation(
       kind,
       names.map((name) => Buffer.from(name)),
     ),
   ]
   const valueOf = (set: DataStates['set']) =>
-    answerData([{ ...stamp, value: encode(set) }], 'set').value
+    readCrdtResult([{ ...stamp, value: encode(set) }], 'set').value
   const both = update(empty, by('add_all', 'x', 'y'), { actor: 'a', micros: 1 })
 
   test('keeps an element that is added while another replica removes it', () => {
@@ -132,14 +132,14 @@ describe('a set', () => {
 test('a field of a map that is updated while it is removed keeps the update alone', () => {
   const { empty, merge, update, encode } = dataTypes.map
   const adding = (element: string): Term => [
-    fieldUpdate({ kind: 'set', name: 'tags' }, [setStep('add_all', [Buffer.from(element)])]),
+    fieldUpdate({ kind: 'set', name: 'tags' }, [setOperation('add_all', [Buffer.from(element)])]),
   ]
   const first = update(empty, adding('old'), { actor: 'a', micros: 1 })
   const updated = update(first, adding('new'), { actor: 'a', micros: 2 })
   const removal = [fieldRemoval({ kind: 'set', name: 'tags' })]
   const removed = update(first, removal, { actor: 'b', micros: 2, context: first.seen })
   const value = encode(merge(removed, updated))
-  expect(answerData([{ ...stamp, value }], 'map').value).toEqual([
+  expect(readCrdtResult([{ ...stamp, value }], 'map').value).toEqual([
     { kind: 'set', name: 'tags', value: ['new'] },
   ])
 })
@@ -188,6 +188,6 @@ test('only the data type that is changed changes: others and plain values of the
   const values = updateDataValues([plain, set, gset], Buffer.from('actor'), { form: 'gset', by })
   expect(values).toHaveLength(3)
   expect(values).toContain(plain)
-  expect(answerData(values, 'gset').value).toEqual(['a', 'b'])
-  expect(answerData(values, 'set').value).toEqual([])
+  expect(readCrdtResult(values, 'gset').value).toEqual(['a', 'b'])
+  expect(readCrdtResult(values, 'set').value).toEqual([])
 })

@@ -58,8 +58,8 @@ function createWorld(workers = 2): World {
 /** Promises that are due settle. */
 const settle = (): Promise<void> => new Promise((turn) => setImmediate(turn))
 
-const done = { lines: 'L[1]\n', end: 'done', reason: '', isFit: true }
-const stopped = { lines: '', end: 'stopped', reason: 'interrupted', isFit: true }
+const done = { lines: 'L[1]\n', end: 'done', reason: '', isReusable: true }
+const stopped = { lines: '', end: 'stopped', reason: 'interrupted', isReusable: true }
 
 /** What the thread was given last. */
 function sourceIn(thread: FakeThread | undefined): string | undefined {
@@ -166,7 +166,7 @@ describe('threads of JavaScript phases', () => {
     const { threads, ask } = createWorld(1)
     const first = ask('one')
     await say(threads.started[0], 'ready')
-    await say(threads.started[0], { ...done, isFit: false })
+    await say(threads.started[0], { ...done, isReusable: false })
     expect(first.results).toEqual(list)
     expect(threads.started[0]?.isTerminated).toBe(true)
     ask('two')

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { readLines } from '../../javascript/javascript-engine.ts'
+import { parseSandboxOutput } from '../../javascript/javascript-engine.ts'
 import { openSandboxPool, type SandboxPool } from '../../javascript/sandbox-pool.ts'
 
 let sandbox: SandboxPool
@@ -14,7 +14,7 @@ function call(name: string, ...given: readonly unknown[]): unknown {
     { what: { kind: 'name', name }, argumentLists: [JSON.stringify(given)] },
     () => false,
   )
-  const [result] = readLines(lines, '').results
+  const [result] = parseSandboxOutput(lines, '').results
   return result?.kind === 'list' ? (JSON.parse(result.json) as unknown) : result?.message
 }
 
@@ -126,7 +126,7 @@ describe('built-in reduce functions', () => {
 describe('built-ins inside other functions', () => {
   const run = (source: string): unknown => {
     const call = { what: { kind: 'source' as const, source }, argumentLists: ['[null]'] }
-    const [result] = readLines(sandbox.run(call, () => false).lines, source).results
+    const [result] = parseSandboxOutput(sandbox.run(call, () => false).lines, source).results
     return result?.kind === 'list' ? (JSON.parse(result.json) as unknown) : result?.message
   }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readLines, type ReadLines } from '../../javascript/javascript-engine.ts'
-import { openSandboxPool, type SandboxAnswer } from '../../javascript/sandbox-pool.ts'
+import { parseSandboxOutput, type SandboxOutput } from '../../javascript/javascript-engine.ts'
+import { openSandboxPool, type SandboxResult } from '../../javascript/sandbox-pool.ts'
 import {
   javascriptResultBytesMax,
   javascriptLogLinesMax,
@@ -11,7 +11,7 @@ import {
 /** One for most tests: that it survives them all is what they are about. */
 let shared = await openSandboxPool()
 
-interface Told extends ReadLines, SandboxAnswer {}
+interface Told extends SandboxOutput, SandboxResult {}
 
 /** @param asksMax - how often the engine may ask before it is told to stop; each some 10,000 steps. */
 function run(
@@ -22,7 +22,7 @@ function run(
   let asks = 0
   const call = { what: { kind: 'source' as const, source }, argumentLists: lists, job }
   const answer = shared.run(call, () => ++asks > asksMax)
-  return { ...answer, ...readLines(answer.lines, source) }
+  return { ...answer, ...parseSandboxOutput(answer.lines, source) }
 }
 
 /** `expect`'s own is of no type. */
@@ -238,22 +238,24 @@ describe('what wants too much gets an error', () => {
     ['recursion through a callback', 'return (function f() { return "a".replace(/a/, f) })()'],
     ['many arguments', 'return [Math.max.apply(null, new Array(1e7))]'],
   ])('%s', async (_what, body) => {
-    const { results, isFit, end } = run(`function () { ${body} }`, ['[null]'], { asksMax: 20_000 })
+    const { results, isReusable, end } = run(`function () { ${body} }`, ['[null]'], {
+      asksMax: 20_000,
+    })
     expect(end).not.toBe('stopped')
     const [result] = results
     // Short of memory, the engine may not even find the words: then it is broken and says so.
     if (end === 'broken') expect(results).toEqual([])
     else expect(result).toMatchObject({ kind: 'error', fault: 'exception' })
-    if (!isFit) shared = await openSandboxPool()
+    if (!isReusable) shared = await openSandboxPool()
     expect(run('function () { return [1] }').results).toEqual([list(1)])
   })
 
   test('an engine whose memory has grown says that it is not fit any more', async () => {
     const grown = await openSandboxPool()
-    const call = (source: string): SandboxAnswer =>
+    const call = (source: string): SandboxResult =>
       grown.run({ what: { kind: 'source', source }, argumentLists: ['[1]'] }, () => false)
-    expect(call('function () { return [1] }').isFit).toBe(true)
-    expect(call('function () { return [new Array(1e7).fill(1).length] }').isFit).toBe(false)
+    expect(call('function () { return [1] }').isReusable).toBe(true)
+    expect(call('function () { return [new Array(1e7).fill(1).length] }').isReusable).toBe(false)
   })
 })
 

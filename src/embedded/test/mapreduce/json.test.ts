@@ -7,11 +7,11 @@ import {
   readJson,
   mapReduceJsonValuesMax,
   mapReduceEscapedBytesMax,
-  type JsonRead,
+  type JsonParseResult,
 } from '../../mapreduce/json-reader.ts'
 import { ErlangError } from '../../mapreduce/job-errors.ts'
 import { jsonIolist, writeJson } from '../../mapreduce/json-writer.ts'
-import { asTerms, jsonOfTerm, termOfJson } from '../../mapreduce/rows.ts'
+import { asTerms, termToJson, jsonToTerm } from '../../mapreduce/rows.ts'
 import type { JsonValue } from '../../../kernel/json.ts'
 
 const golden = JSON.parse(
@@ -25,7 +25,7 @@ const golden = JSON.parse(
   }[]
 }
 
-function readCounting(text: string | Uint8Array): { result: JsonRead; stops: number } {
+function readCounting(text: string | Uint8Array): { result: JsonParseResult; stops: number } {
   const reading = readJson(Buffer.from(text))
   for (let stops = 0; ; stops++) {
     const step = reading.next()
@@ -33,10 +33,10 @@ function readCounting(text: string | Uint8Array): { result: JsonRead; stops: num
   }
 }
 
-const read = (text: string | Uint8Array): JsonRead => readCounting(text).result
+const read = (text: string | Uint8Array): JsonParseResult => readCounting(text).result
 
 /** What mochijson2 gave: a term, or that it fails. Its own errors are left out: ours name line and column. */
-function shown(result: JsonRead): string {
+function shown(result: JsonParseResult): string {
   if (result.kind === 'term') return prettyTerm(result.term)
   return result.kind === 'bad-utf8' ? 'invalid_utf8' : result.kind
 }
@@ -140,7 +140,7 @@ describe("Riak's JSON, written", () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
         const json = value as JsonValue
-        const text = writeJson(termOfJson(json))
+        const text = writeJson(jsonToTerm(json))
         expect(text).toMatch(/^[\x00-\x7e]*$/)
         // Riak's strings are UTF-8: half a surrogate pair becomes the replacement character.
         const plain = JSON.parse(
@@ -155,9 +155,9 @@ describe("Riak's JSON, written", () => {
 describe('rows between phases', () => {
   test('a key is [bucket, key], with its data and type where it has them', () => {
     const [b, k, d, t] = ['b', 'k', 'd', 't'].map((text) => Buffer.from(text))
-    expect(jsonOfTerm(tuple(b!, k!))).toEqual(['b', 'k'])
-    expect(jsonOfTerm(tuple(tuple(b!, k!), d!))).toEqual(['b', 'k', 'd'])
-    expect(jsonOfTerm(tuple(tuple(tuple(t!, b!), k!), d!))).toEqual(['b', 'k', 'd', 't'])
+    expect(termToJson(tuple(b!, k!))).toEqual(['b', 'k'])
+    expect(termToJson(tuple(tuple(b!, k!), d!))).toEqual(['b', 'k', 'd'])
+    expect(termToJson(tuple(tuple(tuple(t!, b!), k!), d!))).toEqual(['b', 'k', 'd', 't'])
   })
 
   test('a not_found of JavaScript is a tuple for the functions of Erlang', () => {

@@ -2,16 +2,20 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Term } from '../../terms/external-term.ts'
 import { ErlangError } from '../../mapreduce/job-errors.ts'
-import { makeKeyFilters, levenshtein, patternsWith } from '../../mapreduce/key-filters.ts'
-import { termOfJson } from '../../mapreduce/rows.ts'
+import {
+  compileKeyFilters,
+  levenshtein,
+  createPatternCompiler,
+} from '../../mapreduce/key-filters.ts'
+import { jsonToTerm } from '../../mapreduce/rows.ts'
 import { systemClock } from '../../../runtime/system-clock.ts'
 import type { JsonValue } from '../../../kernel/json.ts'
 
-const pattern = patternsWith(systemClock())
+const pattern = createPatternCompiler(systemClock())
 
 function make(exprs: readonly JsonValue[]) {
-  return makeKeyFilters(
-    exprs.map((expr): Term => termOfJson(expr)),
+  return compileKeyFilters(
+    exprs.map((expr): Term => jsonToTerm(expr)),
     pattern,
   )
 }

@@ -2,15 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Term } from '../../terms/external-term.ts'
 import {
-  type Flow,
+  type RowStream,
   type JobContext,
-  HeldBytes,
+  MemoryBudget,
   type ReduceFunction,
   TurnQueue,
-  Turns,
+  TimeSlicer,
 } from '../../mapreduce/flow.ts'
-import { batchSizeOf, runReduce } from '../../mapreduce/reduce-phase.ts'
-import { termOfJson } from '../../mapreduce/rows.ts'
+import { reduceBatchSize, runReduce } from '../../mapreduce/reduce-phase.ts'
+import { jsonToTerm } from '../../mapreduce/rows.ts'
 import { builtInReduces } from '../../mapreduce/built-ins.ts'
 import { compareTerms } from '../../mapreduce/term-order.ts'
 import { fakeClock } from '../../../../test/support/fake-clock.ts'
@@ -19,15 +19,15 @@ import type { JsonValue } from '../../../kernel/json.ts'
 function makeContext(): JobContext {
   const clock = fakeClock()
   return {
-    world: {} as JobContext['world'],
-    turns: new Turns(new TurnQueue(clock)),
-    held: new HeldBytes({ bytes: 0 }),
-    leftMs: () => 1_000,
+    deps: {} as JobContext['deps'],
+    turns: new TimeSlicer(new TurnQueue(clock)),
+    memory: new MemoryBudget({ bytes: 0 }),
+    remainingMs: () => 1_000,
     keep: () => Promise.resolve(),
   }
 }
 
-async function* batchesOf(batches: readonly (readonly JsonValue[])[]): Flow {
+async function* batchesOf(batches: readonly (readonly JsonValue[])[]): RowStream {
   for (const list of batches) yield { kind: 'values', list }
 }
 
@@ -45,7 +45,7 @@ async function reduce(
     calls.push([...values])
     return call(values, given)
   }
-  const term: Term = arg === undefined ? { atom: 'none' } : termOfJson(arg)
+  const term: Term = arg === undefined ? { atom: 'none' } : jsonToTerm(arg)
   const phase = {
     kind: 'reduce',
     call: { kind: 'registered', call: counted },
@@ -101,7 +101,7 @@ describe('a reduce phase', () => {
     ['not true', { reduce_phase_only_1: 'yes' }, 20],
     ['no object', 'abc', 20],
   ])('batch size: %s', (_name, arg, expected) => {
-    expect(batchSizeOf(termOfJson(arg))).toBe(expected)
+    expect(reduceBatchSize(jsonToTerm(arg))).toBe(expected)
   })
 
   test('a sum is the same however inputs arrive and are batched', async () => {
@@ -130,7 +130,7 @@ describe('a reduce phase', () => {
 
   test('gives back what it held', async () => {
     const total = { bytes: 0 }
-    const context = { ...makeContext(), held: new HeldBytes(total) }
+    const context = { ...makeContext(), held: new MemoryBudget(total) }
     const call: ReduceFunction = (values) => {
       expect(total.bytes).toBeGreaterThan(0)
       return values
@@ -150,7 +150,7 @@ describe('a reduce phase', () => {
 
 describe('the functions of riak_kv_mapreduce on long lists', () => {
   const clock = fakeClock()
-  const turns = new Turns(new TurnQueue(clock))
+  const turns = new TimeSlicer(new TurnQueue(clock))
 
   test('reduce_sort sorts thousands as it sorts a few, in turns', async () => {
     const list = Array.from({ length: 12_345 }, (_, at) => (at * 7_919) % 12_345)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { failThreshold, finalAction, judgeRead } from '../../quorum/get-core.ts'
-import type { ReadQuorum, VnodeAnswer } from '../../quorum/get-core.ts'
+import { failThreshold, finalAction, evaluateRead } from '../../quorum/get-core.ts'
+import type { ReadQuorum, VnodeReply } from '../../quorum/get-core.ts'
 import type { ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 
 const rules = { allowMult: true, lastWriteWins: false, dvvEnabled: true }
@@ -31,7 +31,7 @@ function answer(
   kind: Kind,
   partition: number,
   role: 'primary' | 'fallback' = 'primary',
-): VnodeAnswer {
+): VnodeReply {
   const from = { partition, node: `n${partition}`, role }
   switch (kind) {
     case 'new':
@@ -56,7 +56,7 @@ function run(
 ) {
   const answers = kinds.map((kind, n) => answer(kind, n, roles[n]))
   for (let count = 1; count <= answers.length; count++) {
-    const verdict = judgeRead(q, answers.slice(0, count))
+    const verdict = evaluateRead(q, answers.slice(0, count))
     if (verdict.kind === 'pending') continue
     const shown = verdict.kind === 'error' ? verdict.text : verdict.result.kind
     return `${shown} after ${count}`
@@ -148,13 +148,13 @@ describe('read quorum', () => {
   })
 
   test('node_confirms counts distinct nodes', () => {
-    const same = (kind: Kind, partition: number): VnodeAnswer => {
+    const same = (kind: Kind, partition: number): VnodeReply => {
       const { from, answer: what } = answer(kind, partition)
       return { from: { ...from, node: 'one' }, answer: what }
     }
     const q = quorum({ r: 1, nodeConfirms: 2 })
-    expect(judgeRead(q, [same('new', 0), same('new', 1)]).kind).toBe('pending')
-    expect(judgeRead(q, [same('new', 0), answer('new', 1)]).kind).toBe('answer')
+    expect(evaluateRead(q, [same('new', 0), same('new', 1)]).kind).toBe('pending')
+    expect(evaluateRead(q, [same('new', 0), answer('new', 1)]).kind).toBe('answer')
   })
 
   test('the fail threshold is N − max(R, PR) + 1, with basic_quorum a majority at most', () => {
@@ -173,7 +173,7 @@ describe('read quorum', () => {
           const q = quorum({ r, pr, notFoundOk: flags % 2 === 0, basicQuorum: flags > 1 })
           for (const choice of choices) {
             const answers = choice.map((kind, n) => answer(kind, n))
-            const verdicts = [1, 2, 3].map((count) => judgeRead(q, answers.slice(0, count)))
+            const verdicts = [1, 2, 3].map((count) => evaluateRead(q, answers.slice(0, count)))
             // Never left hanging once all have answered.
             expect(verdicts[2]?.kind).not.toBe('pending')
             for (const [at, verdict] of verdicts.entries()) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judgeWrite, type VnodeEvent, type WriteQuorum } from '../../quorum/put-core.ts'
+import { evaluateWrite, type VnodeEvent, type WriteQuorum } from '../../quorum/put-core.ts'
 import type { PutEvent } from '../../vnode/vnode-transport.ts'
 
 const quorum = (more: Partial<WriteQuorum> = {}): WriteQuorum => ({
@@ -28,7 +28,7 @@ const event = (
 })
 function run(q: WriteQuorum, list: readonly VnodeEvent[]): string {
   for (let count = 1; count <= list.length; count++) {
-    const verdict = judgeWrite(q, list.slice(0, count))
+    const verdict = evaluateWrite(q, list.slice(0, count))
     if (verdict.kind !== 'pending') {
       return `${verdict.kind === 'error' ? verdict.text : 'met'} after ${count}`
     }
@@ -104,7 +104,7 @@ describe('write quorum', () => {
             })
             const list = [...received, ...ends]
             const verdicts = list.map((_, at) =>
-              judgeWrite(quorum({ w, dw, pw }), list.slice(0, at + 1)),
+              evaluateWrite(quorum({ w, dw, pw }), list.slice(0, at + 1)),
             )
             const first = verdicts.findIndex(({ kind }) => kind !== 'pending')
             expect(first).toBeGreaterThanOrEqual(0)

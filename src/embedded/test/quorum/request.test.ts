@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { checkRead, checkWrite, place, type Cluster } from '../../quorum/request.ts'
+import { checkRead, checkWrite, resolvePlacement, type Cluster } from '../../quorum/request.ts'
 import type { Buckets } from '../../ring/buckets.ts'
 import { claimFresh } from '../../../../test/support/fresh-ring.ts'
 import type { NodeGetOptions, NodePutOptions } from '../../objects/requests.ts'
@@ -26,9 +26,9 @@ const refusal = (work: () => unknown): string => {
   return 'ok'
 }
 const read = (up: string, options: NodeGetOptions): string =>
-  refusal(() => checkRead(place(cluster(up), at, options), options))
+  refusal(() => checkRead(resolvePlacement(cluster(up), at, options), options))
 const write = (up: string, options: NodePutOptions): string =>
-  refusal(() => checkWrite(place(cluster(up), at, options), options))
+  refusal(() => checkWrite(resolvePlacement(cluster(up), at, options), options))
 
 describe('before a read (captures/quorum/*/pb.txt)', () => {
   test.each<[string, NodeGetOptions, string]>([
@@ -73,18 +73,18 @@ describe('before a write', () => {
   })
 
   test('the coordinator always stores: dw=0 asks for one', () => {
-    expect(checkWrite(place(cluster('abc'), at, {}), { dw: 0 }).dw).toBe(1)
+    expect(checkWrite(resolvePlacement(cluster('abc'), at, {}), { dw: 0 }).dw).toBe(1)
   })
 })
 
 describe("a key's place", () => {
   test('an unknown type is no_type, a key above 65,536 bytes key_too_large', () => {
     const typed = { ...at, type: Buffer.from('nosuch') }
-    expect(refusal(() => place(cluster('abc'), typed, {}))).toBe('no_type')
+    expect(refusal(() => resolvePlacement(cluster('abc'), typed, {}))).toBe('no_type')
     const long = { ...at, key: Buffer.alloc(65_537) }
-    expect(refusal(() => place(cluster('abc'), long, {}))).toBe('key_too_large')
-    expect(refusal(() => place(cluster('abc'), { ...at, key: Buffer.alloc(65_536) }, {}))).toBe(
-      'ok',
-    )
+    expect(refusal(() => resolvePlacement(cluster('abc'), long, {}))).toBe('key_too_large')
+    expect(
+      refusal(() => resolvePlacement(cluster('abc'), { ...at, key: Buffer.alloc(65_536) }, {})),
+    ).toBe('ok')
   })
 })

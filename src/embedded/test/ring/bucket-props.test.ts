@@ -4,7 +4,7 @@ import {
   describePropError,
   newTypeProps,
   printPropErrors,
-  settingsOf,
+  resolveBucketSettings,
   validateProps,
 } from '../../ring/bucket-props.ts'
 import type { PropValue } from '../../ring/bucket-props.ts'
@@ -112,7 +112,9 @@ describe('bucket properties', () => {
   })
 
   test('settings are what requests use', () => {
-    const settings = settingsOf(new Map([...defaultTypeProps, ['pr', 'all'], ['n_val', 5]]))
+    const settings = resolveBucketSettings(
+      new Map([...defaultTypeProps, ['pr', 'all'], ['n_val', 5]]),
+    )
     expect(settings).toMatchObject({ nVal: 5, allowMult: false, notFoundOk: true })
     expect(settings.quorums).toMatchObject({ r: 'quorum', pr: 'all', node_confirms: 0 })
     expect(settings.prune).toEqual({ small: 50, big: 50, young: 20, old: 86_400 })

@@ -1,12 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { advanceRing, committed, isSamePlan, makePlan, refusal } from '../../ring/claimant.ts'
+import {
+  advanceRing,
+  commitStaged,
+  isSamePlan,
+  makePlan,
+  validateStagedChange,
+} from '../../ring/claimant.ts'
 import type { Change, Staged } from '../../ring/claimant.ts'
 import {
-  changedBy,
+  recordRingChange,
   isReady,
-  membersOf,
-  partitionsOf,
-  statusOf,
+  ringMembers,
+  ownedPartitions,
+  getMemberStatus,
   withMember,
 } from '../../ring/ring-state.ts'
 import type { RingState } from '../../ring/ring-state.ts'
@@ -17,7 +23,10 @@ const staged = (...changes: readonly (readonly [string, Change])[]): Staged => n
 
 function withJoining(ring: RingState, name: string): RingState {
   return seenByAll(
-    changedBy(withMember(ring, dev1, name, { status: 'joining', address: addressOf(9) }), dev1),
+    recordRingChange(
+      withMember(ring, dev1, name, { status: 'joining', address: addressOf(9) }),
+      dev1,
+    ),
   )
 }
 
@@ -25,13 +34,15 @@ function withJoining(ring: RingState, name: string): RingState {
 function carriedOut(ring: RingState): RingState {
   for (let state = ring; ;) {
     const transfers = state.transfers.map((transfer) => ({ ...transfer, isComplete: true }))
-    const next = membersOf(state).reduce(
+    const next = ringMembers(state).reduce(
       (seen, name) => {
         const mine = advanceRing(seenByAll(seen), name)
-        const isLeft = statusOf(mine, name) === 'leaving' && !mine.owners.includes(name)
-        return isLeft ? changedBy(withMember(mine, name, name, { status: 'exiting' }), name) : mine
+        const isLeft = getMemberStatus(mine, name) === 'leaving' && !mine.owners.includes(name)
+        return isLeft
+          ? recordRingChange(withMember(mine, name, name, { status: 'exiting' }), name)
+          : mine
       },
-      transfers.length === 0 ? state : changedBy({ ...state, transfers }, dev1),
+      transfers.length === 0 ? state : recordRingChange({ ...state, transfers }, dev1),
     )
     if (isSamePlan(next, state) && next.transfers.length === 0) return seenByAll(next)
     state = next
@@ -40,8 +51,8 @@ function carriedOut(ring: RingState): RingState {
 
 describe('what cannot be staged', () => {
   const ring = withJoining(clusterOf(3), dev4)
-  const leaving = changedBy(withMember(ring, dev1, dev3, { status: 'leaving' }), dev1)
-  test.each<readonly [string, RingState, string, Parameters<typeof refusal>[3]]>([
+  const leaving = recordRingChange(withMember(ring, dev1, dev3, { status: 'leaving' }), dev1)
+  test.each<readonly [string, RingState, string, Parameters<typeof validateStagedChange>[3]]>([
     ['not-member', ring, 'dev9', { kind: 'leave' }],
     ['only-member', clusterOf(1), dev1, { kind: 'leave' }],
     ['already-leaving', leaving, dev3, { kind: 'leave' }],
@@ -54,12 +65,14 @@ describe('what cannot be staged', () => {
     ['invalid-replacement', ring, dev2, { kind: 'force-replace', by: 'dev9' }],
     ['not-member', ring, 'dev9', { kind: 'set-location', place: 'rack1' }],
   ])('%s', (reason, state, node, change) => {
-    expect(refusal(state, staged(), node, change)).toBe(reason)
+    expect(validateStagedChange(state, staged(), node, change)).toBe(reason)
   })
 
   test('a second member replaced by the same newcomer', () => {
     const before = staged([dev3, { kind: 'replace', by: dev4 }])
-    expect(refusal(ring, before, dev2, { kind: 'replace', by: dev4 })).toBe('already-replacement')
+    expect(validateStagedChange(ring, before, dev2, { kind: 'replace', by: dev4 })).toBe(
+      'already-replacement',
+    )
   })
 })
 
@@ -87,14 +100,14 @@ describe('a plan', () => {
     (_, ring, changes, count) => {
       const { transitions } = makePlan(ring, changes)
       expect(transitions).toHaveLength(count)
-      const end = carriedOut(changedBy(committed(ring, changes), dev1))
+      const end = carriedOut(recordRingChange(commitStaged(ring, changes), dev1))
       const last = transitions.at(-1)
       if (last === undefined) return
       const owners = [...last.after.owners]
       for (const { partition, to } of last.after.transfers) owners[partition] = to
       expect(end.owners).toEqual(owners)
-      expect(membersOf(end)).toEqual(
-        membersOf(last.after).filter((name) => statusOf(last.after, name) !== 'exiting'),
+      expect(ringMembers(end)).toEqual(
+        ringMembers(last.after).filter((name) => getMemberStatus(last.after, name) !== 'exiting'),
       )
     },
   )
@@ -105,23 +118,23 @@ describe('a plan', () => {
 
   test('who replaces a member gets all it had, and nobody else anything', () => {
     const ring = withJoining(clusterOf(4), dev5)
-    const after = committed(ring, staged([dev3, { kind: 'replace', by: dev5 }]))
-    expect(after.transfers.map(({ partition }) => partition)).toEqual(partitionsOf(ring, dev3))
+    const after = commitStaged(ring, staged([dev3, { kind: 'replace', by: dev5 }]))
+    expect(after.transfers.map(({ partition }) => partition)).toEqual(ownedPartitions(ring, dev3))
     expect(new Set(after.transfers.map(({ to }) => to))).toEqual(new Set([dev5]))
   })
 
   test('a forced replacement moves nothing: the owner is another at once', () => {
     const ring = withJoining(clusterOf(4), dev5)
-    const after = committed(ring, staged([dev3, { kind: 'force-replace', by: dev5 }]))
+    const after = commitStaged(ring, staged([dev3, { kind: 'force-replace', by: dev5 }]))
     expect(after.transfers).toEqual([])
-    expect(partitionsOf(after, dev5)).toEqual(partitionsOf(ring, dev3))
-    expect(statusOf(after, dev3)).toBe('invalid')
+    expect(ownedPartitions(after, dev5)).toEqual(ownedPartitions(ring, dev3))
+    expect(getMemberStatus(after, dev3)).toBe('invalid')
   })
 })
 
 describe('the claimant', () => {
   const gone = (status: 'down' | 'invalid') =>
-    seenByAll(changedBy(withMember(clusterOf(3), dev2, dev1, { status }), dev2))
+    seenByAll(recordRingChange(withMember(clusterOf(3), dev2, dev1, { status }), dev2))
 
   test('stays who it is while it is merely away', () => {
     expect(advanceRing(clusterOf(3), dev2).claimant).toBe(dev1)
@@ -137,12 +150,12 @@ describe('the claimant', () => {
 
   test('stays the new one when the old one is back', () => {
     const led = seenByAll(advanceRing(gone('down'), dev2))
-    const back = seenByAll(changedBy(withMember(led, dev1, dev1, { status: 'valid' }), dev1))
+    const back = seenByAll(recordRingChange(withMember(led, dev1, dev1, { status: 'valid' }), dev1))
     expect(advanceRing(back, dev1).claimant).toBe(dev2)
   })
 
   test('does nothing in a ring that some member has not seen', () => {
-    const ring = changedBy(withMember(clusterOf(3), dev1, dev3, { status: 'leaving' }), dev1)
+    const ring = recordRingChange(withMember(clusterOf(3), dev1, dev3, { status: 'leaving' }), dev1)
     expect(isReady(ring)).toBe(false)
     expect(advanceRing(ring, dev1)).toBe(ring)
     expect(advanceRing(seenByAll(ring), dev1).transfers.length).toBeGreaterThan(0)
@@ -150,22 +163,22 @@ describe('the claimant', () => {
 
   test('changes the owner of what arrived, and begins nothing new while the rest is under way', () => {
     const ring = seenByAll(
-      changedBy(committed(clusterOf(5), staged([dev4, { kind: 'leave' }])), dev1),
+      recordRingChange(commitStaged(clusterOf(5), staged([dev4, { kind: 'leave' }])), dev1),
     )
     const [first, ...rest] = ring.transfers
     const arrived = { ...ring, transfers: [{ ...first!, isComplete: true }, ...rest] }
-    const after = advanceRing(seenByAll(changedBy(arrived, dev4)), dev1)
+    const after = advanceRing(seenByAll(recordRingChange(arrived, dev4)), dev1)
     expect(after.owners[first!.partition]).toBe(first!.to)
     expect(after.transfers).toEqual(rest)
   })
 
   test('gives a member that is down nothing, and takes nothing from it', () => {
     const ring = seenByAll(
-      changedBy(withMember(clusterOf(5), dev1, dev3, { status: 'down' }), dev1),
+      recordRingChange(withMember(clusterOf(5), dev1, dev3, { status: 'down' }), dev1),
     )
-    const after = committed(ring, staged([dev4, { kind: 'force-remove' }]))
-    expect(partitionsOf(after, dev3)).toEqual(partitionsOf(ring, dev3))
+    const after = commitStaged(ring, staged([dev4, { kind: 'force-remove' }]))
+    expect(ownedPartitions(after, dev3)).toEqual(ownedPartitions(ring, dev3))
     expect(after.transfers.filter(({ from, to }) => from === dev3 || to === dev3)).toEqual([])
-    expect(partitionsOf(after, dev4)).toEqual([])
+    expect(ownedPartitions(after, dev4)).toEqual([])
   })
 })

@@ -5,15 +5,15 @@ import {
   entryFromJson,
   entryToJson,
   mergeEntries,
-  replaced,
-  settled,
+  overwriteEntry,
+  resolveEntry,
 } from '../../ring/metadata-entry.ts'
 import type { MetadataEntry } from '../../ring/metadata-entry.ts'
 import { mergeLaws } from '../../../../test/support/laws.ts'
 
 const props = (entries: Readonly<Record<string, PropValue>>) => sortedProps(Object.entries(entries))
 const set = (entries: Readonly<Record<string, PropValue>>, actor: string, on?: MetadataEntry) =>
-  replaced(on, actor, props(entries))
+  overwriteEntry(on, actor, props(entries))
 
 /** Entries as three members come to them, each writing and hearing as it may. */
 const entries: fc.Arbitrary<MetadataEntry> = fc
@@ -37,16 +37,16 @@ describe('merging two members’ entries', () => {
   test('what was known when it was replaced does not come back', () => {
     const first = set({ n_val: 2 }, 'a')
     const second = set({ n_val: 3 }, 'b', first)
-    expect(settled(mergeEntries(second, first))?.get('n_val')).toBe(3)
+    expect(resolveEntry(mergeEntries(second, first))?.get('n_val')).toBe(3)
     expect(mergeEntries(first, second).values).toHaveLength(1)
   })
 
   test('removed and set at once: what was set stays', () => {
     const first = set({ n_val: 2 }, 'a')
-    const removed = replaced(first, 'b', undefined)
-    expect(settled(removed)).toBeUndefined()
+    const removed = overwriteEntry(first, 'b', undefined)
+    expect(resolveEntry(removed)).toBeUndefined()
     const merged = mergeEntries(removed, set({ n_val: 4 }, 'a', first))
-    expect(settled(merged)?.get('n_val')).toBe(4)
+    expect(resolveEntry(merged)?.get('n_val')).toBe(4)
   })
 })
 
@@ -72,14 +72,14 @@ describe('changes made apart are settled property by property, to the safer of t
     ],
   ])('%s', (name, one, other, kept) => {
     const merged = mergeEntries(set({ [name]: one }, 'a'), set({ [name]: other }, 'b'))
-    expect(settled(merged)?.get(name)).toEqual(kept)
+    expect(resolveEntry(merged)?.get(name)).toEqual(kept)
     const back = mergeEntries(set({ [name]: other }, 'b'), set({ [name]: one }, 'a'))
-    expect(settled(back)?.get(name)).toEqual(kept)
+    expect(resolveEntry(back)?.get(name)).toEqual(kept)
   })
 
   test('what only one side changed stays', () => {
     const merged = mergeEntries(set({ r: 1 }, 'a'), set({ n_val: 2 }, 'b'))
-    expect(settled(merged)).toEqual(props({ n_val: 2, r: 1 }))
+    expect(resolveEntry(merged)).toEqual(props({ n_val: 2, r: 1 }))
   })
 })
 

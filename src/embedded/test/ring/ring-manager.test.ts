@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest'
 import { decodeRing } from '../../ring/ring-codec.ts'
-import { membersOf, statusOf } from '../../ring/ring-state.ts'
+import { ringMembers, getMemberStatus } from '../../ring/ring-state.ts'
 import { metaKeys } from '../../objects/meta-keys.ts'
 import { RingWorld, type RingNode } from '../../../../test/support/ring-world.ts'
 
 const planned = async (world: RingWorld, { ring }: RingNode) =>
   [
-    await world.soon(ring.ask({ op: 'plan' })),
-    await world.soon(ring.ask({ op: 'commit' })),
+    await world.soon(ring.callClaimant({ op: 'plan' })),
+    await world.soon(ring.callClaimant({ op: 'commit' })),
   ] as const
 
 describe('joining', () => {
@@ -16,7 +16,7 @@ describe('joining', () => {
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
     expect(b.ring.ring().members).toEqual([b.name])
-    expect(statusOf(b.ring.state(), b.name)).toBe('joining')
+    expect(getMemberStatus(b.ring.state(), b.name)).toBe('joining')
     expect(await world.soon(b.ring.join(a.name))).toBe('not-single-node')
     const [plan, commit] = await planned(world, b)
     expect(plan.kind).toBe('planned')
@@ -60,9 +60,9 @@ describe('joining', () => {
     const world = new RingWorld()
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     await world.soon(b.ring.join(a.name))
-    await world.soon(a.ring.ask({ op: 'clear' }))
-    await world.peers.until(() => statusOf(b.ring.state(), b.name) === 'valid')
-    expect(membersOf(a.ring.state())).toEqual([a.name])
+    await world.soon(a.ring.callClaimant({ op: 'clear' }))
+    await world.peers.until(() => getMemberStatus(b.ring.state(), b.name) === 'valid')
+    expect(ringMembers(a.ring.state())).toEqual([a.name])
     expect(world.removed).toEqual([])
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
   })
@@ -80,9 +80,9 @@ describe('a commit', () => {
   test('needs the plan that was last shown', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
-    const ask = (op: 'plan' | 'commit') => world.soon(b.ring.ask({ op }))
+    const ask = (op: 'plan' | 'commit') => world.soon(b.ring.callClaimant({ op }))
     const leave = (node: string) =>
-      world.soon(c.ring.ask({ op: 'stage', node, change: { kind: 'leave' } }))
+      world.soon(c.ring.callClaimant({ op: 'stage', node, change: { kind: 'leave' } }))
     expect(await ask('commit')).toEqual({ kind: 'refused', reason: 'nothing-planned' })
     await leave(c.name)
     expect((await ask('plan')).kind).toBe('planned')
@@ -98,11 +98,11 @@ describe('a commit', () => {
   test('needs every member that was not marked down', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
-    await a.ring.ask({ op: 'stage', node: b.name, change: { kind: 'leave' } })
-    await world.soon(a.ring.ask({ op: 'plan' }))
+    await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
+    await world.soon(a.ring.callClaimant({ op: 'plan' }))
     await world.kill(c)
     await world.peers.until(() => !a.peers.isUp(c.name))
-    expect(await world.soon(a.ring.ask({ op: 'commit' }))).toEqual({
+    expect(await world.soon(a.ring.callClaimant({ op: 'commit' }))).toEqual({
       kind: 'refused',
       reason: 'not-ready',
     })
@@ -115,10 +115,10 @@ describe('leaving', () => {
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     let isDrained = false
     c.ring.leaveWhen(() => isDrained)
-    await a.ring.ask({ op: 'stage', node: c.name, change: { kind: 'leave' } })
+    await a.ring.callClaimant({ op: 'stage', node: c.name, change: { kind: 'leave' } })
     await planned(world, a)
     await world.peers.until(() => !a.ring.ring().owners.includes(c.name))
-    expect(statusOf(a.ring.state(), c.name)).toBe('leaving')
+    expect(getMemberStatus(a.ring.state(), c.name)).toBe('leaving')
     isDrained = true
     await world.peers.until(() => world.removed.includes(c.name))
     await world.settled([a, b])
@@ -130,9 +130,9 @@ describe('leaving', () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await c.ring
-      .ask({ op: 'stage', node: a.name, change: { kind: 'leave' } })
+      .callClaimant({ op: 'stage', node: a.name, change: { kind: 'leave' } })
       .catch(() => undefined)
-    await world.soon(c.ring.ask({ op: 'stage', node: a.name, change: { kind: 'leave' } }))
+    await world.soon(c.ring.callClaimant({ op: 'stage', node: a.name, change: { kind: 'leave' } }))
     await planned(world, b)
     await world.peers.until(() => world.removed.includes(a.name))
     await world.settled([b, c])
@@ -149,7 +149,7 @@ describe('a member that is away', () => {
     await world.kill(a)
     await world.peers.until(() => !b.peers.isUp(a.name) && !c.peers.isUp(a.name))
     expect(b.ring.ring()).toMatchObject({ owners, claimant: a.name })
-    await expect(b.ring.ask({ op: 'plan' })).rejects.toThrow('does not answer')
+    await expect(b.ring.callClaimant({ op: 'plan' })).rejects.toThrow('does not answer')
     expect(await world.soon(b.ring.down(a.name))).toBe('done')
     await world.peers.until(() => c.ring.ring().claimant === b.name)
     const back = await world.open(a.name, a.disk)
@@ -191,7 +191,7 @@ describe('a member that is away', () => {
     await world.kill(c)
     await world.peers.until(() => !a.peers.isUp(c.name) && !b.peers.isUp(c.name))
     await world.soon(a.ring.down(c.name))
-    await a.ring.ask({ op: 'stage', node: c.name, change: { kind: 'force-remove' } })
+    await a.ring.callClaimant({ op: 'stage', node: c.name, change: { kind: 'force-remove' } })
     expect((await planned(world, a))[1]).toEqual({ kind: 'done' })
     await world.settled([a, b])
     const back = await world.open(c.name, c.disk)
@@ -216,13 +216,15 @@ describe('a cluster cut in two', () => {
     const world = new RingWorld()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
-    await a.ring.ask({ op: 'stage', node: b.name, change: { kind: 'leave' } })
-    await world.soon(a.ring.ask({ op: 'plan' }))
+    await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
+    await world.soon(a.ring.callClaimant({ op: 'plan' }))
     await cut(world, [a, b], [c, d, e])
-    expect(await world.soon(a.ring.ask({ op: 'commit' }))).toMatchObject({ reason: 'not-ready' })
+    expect(await world.soon(a.ring.callClaimant({ op: 'commit' }))).toMatchObject({
+      reason: 'not-ready',
+    })
     for (const gone of [a, b]) await world.soon(c.ring.down(gone.name))
     await world.peers.until(() => d.ring.ring().claimant === c.name)
-    await world.soon(c.ring.ask({ op: 'stage', node: e.name, change: { kind: 'leave' } }))
+    await world.soon(c.ring.callClaimant({ op: 'stage', node: e.name, change: { kind: 'leave' } }))
     expect((await planned(world, d))[1]).toEqual({ kind: 'done' })
     await world.peers.until(() => world.removed.includes(e.name))
     heal(nodes)
@@ -240,11 +242,19 @@ describe('a cluster cut in two', () => {
     for (const gone of [a, b]) await world.soon(c.ring.down(gone.name))
     await world.peers.until(() => d.ring.ring().claimant === c.name)
     await world.soon(
-      a.ring.ask({ op: 'stage', node: b.name, change: { kind: 'set-location', place: 'left' } }),
+      a.ring.callClaimant({
+        op: 'stage',
+        node: b.name,
+        change: { kind: 'set-location', place: 'left' },
+      }),
     )
     await planned(world, a)
     await world.soon(
-      d.ring.ask({ op: 'stage', node: d.name, change: { kind: 'set-location', place: 'right' } }),
+      d.ring.callClaimant({
+        op: 'stage',
+        node: d.name,
+        change: { kind: 'set-location', place: 'right' },
+      }),
     )
     await planned(world, d)
     heal(nodes)

@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { advanceRing } from '../../ring/claimant.ts'
 import {
-  changedBy,
+  recordRingChange,
   futureState,
   isReady,
-  membersOf,
+  ringMembers,
   reconcile,
-  statusOf,
+  getMemberStatus,
   withMember,
 } from '../../ring/ring-state.ts'
 import type { RingState } from '../../ring/ring-state.ts'
@@ -23,7 +23,7 @@ const told = ({ owners, transfers, claimant, members }: RingState) => ({
 
 describe('a ring is ready', () => {
   test('once every member has seen its last change, whoever made it', () => {
-    const changed = changedBy(withMember(clusterOf(3), dev2, dev2, { place: 'rack1' }), dev2)
+    const changed = recordRingChange(withMember(clusterOf(3), dev2, dev2, { place: 'rack1' }), dev2)
     expect(isReady(clusterOf(3))).toBe(true)
     expect(isReady(changed)).toBe(false)
     const at1 = reconcile(clusterOf(3), changed, dev1)
@@ -35,8 +35,8 @@ describe('a ring is ready', () => {
 
   test('without a member that is down, and one that is still joining', () => {
     const ring = clusterOf(3)
-    const down = changedBy(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
-    const joining = changedBy(
+    const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
+    const joining = recordRingChange(
       withMember(down, dev1, dev4, { status: 'joining', address: addressOf(4) }),
       dev1,
     )
@@ -46,12 +46,12 @@ describe('a ring is ready', () => {
 
 describe('two rings that were changed apart', () => {
   const ring = clusterOf(3)
-  const down = changedBy(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
-  const placed = changedBy(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
+  const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
+  const placed = recordRingChange(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
 
   test('keep the changes of both', () => {
     const { state } = reconcile(down, placed, dev1)
-    expect(statusOf(state, dev3)).toBe('down')
+    expect(getMemberStatus(state, dev3)).toBe('down')
     expect(state.members.get(dev2)?.place).toBe('rack1')
   })
 
@@ -73,9 +73,11 @@ test('a member that leaves is gone from the future once it owns nothing there', 
   const transfers = [...ring.owners.keys()]
     .filter((id) => ring.owners[id] === dev2)
     .map((partition) => ({ partition, from: dev2, to: dev1, isComplete: false }))
-  expect(statusOf(futureState({ ...ring, transfers: transfers.slice(1) }), dev2)).toBe('leaving')
+  expect(getMemberStatus(futureState({ ...ring, transfers: transfers.slice(1) }), dev2)).toBe(
+    'leaving',
+  )
   const future = futureState({ ...ring, transfers })
-  expect(statusOf(future, dev2)).toBe('exiting')
+  expect(getMemberStatus(future, dev2)).toBe('exiting')
   expect(future.transfers).toEqual([])
 })
 
@@ -110,8 +112,8 @@ describe('whatever members change, and however gossip goes', () => {
           const ring = rings[a]!
           const by = nodes[a]!
           const change = (name: string, to: Parameters<typeof withMember>[3]): void => {
-            if (statusOf(ring, name) === 'invalid') return
-            rings[a] = changedBy(withMember(ring, by, name, to), by)
+            if (getMemberStatus(ring, name) === 'invalid') return
+            rings[a] = recordRingChange(withMember(ring, by, name, to), by)
           }
           if (kind === 'gossip') hear(rings, a, b)
           else if (kind === 'place' && 'place' in more) change(nodes[b]!, { place: more.place })
@@ -121,14 +123,14 @@ describe('whatever members change, and however gossip goes', () => {
             const transfers = ring.transfers.map((transfer) =>
               transfer.partition % 16 === b % 16 ? { ...transfer, isComplete: true } : transfer,
             )
-            rings[a] = changedBy({ ...ring, transfers }, by)
+            rings[a] = recordRingChange({ ...ring, transfers }, by)
           }
         }
         settle(rings)
         const [first] = rings
         for (const ring of rings) expect(told(ring)).toEqual(told(first!))
         expect(isReady(first!)).toBe(true)
-        const members = membersOf(first!)
+        const members = ringMembers(first!)
         expect(members).toContain(first!.claimant)
         expect(first!.owners.every((owner) => members.includes(owner))).toBe(true)
       }),

@@ -6,7 +6,7 @@ import { VnodeActors } from '../../vnode/actor.ts'
 import { VnodeBackend } from '../../vnode/backend.ts'
 import { objectKey } from '../../objects/disk-keys.ts'
 import { encodeObject } from '../../objects/object-codec.ts'
-import type { GetAnswer } from '../../vnode/vnode-transport.ts'
+import type { GetReply } from '../../vnode/vnode-transport.ts'
 import type { Disk } from '../../../kernel/ports.ts'
 import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
@@ -48,7 +48,7 @@ async function vnodesOn(disk: Disk) {
   })
 }
 
-const textOf = (answer: GetAnswer | undefined): string =>
+const textOf = (answer: GetReply | undefined): string =>
   answer?.kind === 'object'
     ? Buffer.from(answer.object.values[0]?.value ?? []).toString()
     : (answer?.kind ?? '')
@@ -63,7 +63,7 @@ describe('copies of one object', () => {
       [5, 'k', Buffer.from(now)],
     ])
     const backend = new VnodeBackend(disk, { write: () => undefined })
-    const read = await backend.readCopies([1, 2, 3, 4, 5], bkey('k'))
+    const read = await backend.readReplicas([1, 2, 3, 4, 5], bkey('k'))
     const texts = read.map((copy) => copy && Buffer.from(copy.values[0]?.value ?? []).toString())
     expect(texts).toEqual(['old', 'now', 'now', undefined, 'now'])
     expect(read[2]).toBe(read[1])
@@ -81,7 +81,7 @@ describe('copies of one object', () => {
     const log = {
       write: (_level: string, _event: string, fields?: object) => told.push(fields),
     }
-    const read = await new VnodeBackend(disk, log).readCopies([1, 2, 3], bkey('k'))
+    const read = await new VnodeBackend(disk, log).readReplicas([1, 2, 3], bkey('k'))
     expect(read.map((copy) => copy !== undefined)).toEqual([false, true, false])
     expect(told).toMatchObject([{ partition: 1 }, { partition: 3 }])
   })
@@ -115,7 +115,7 @@ describe('many objects at one vnode each', () => {
       { kind: 'failed', reason: 'disk_failure' },
       { kind: 'failed', reason: 'disk_failure' },
     ])
-    const heard: GetAnswer[] = []
+    const heard: GetReply[] = []
     vnodes.get([{ partition: 1, node }], bkey('a'), (_from, answer) => heard.push(answer))
     await expect.poll(() => heard).toEqual([{ kind: 'failed', reason: 'disk_failure' }])
   })

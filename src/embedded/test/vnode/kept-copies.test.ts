@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { encodeObject } from '../../objects/object-codec.ts'
 import type { RiakObject } from '../../objects/riak-object.ts'
-import { KeptCopies } from '../../vnode/backend.ts'
+import { ReplicaCache } from '../../vnode/backend.ts'
 import { objectOf } from '../../../../test/support/one-value.ts'
 
 function textOf(copies: readonly (RiakObject | undefined)[] | undefined): string[] | undefined {
@@ -10,8 +10,8 @@ function textOf(copies: readonly (RiakObject | undefined)[] | undefined): string
 
 describe('copies kept in memory', () => {
   test('are those of the partitions that were read, in any order; of others nothing is known', () => {
-    const kept = new KeptCopies(100_000)
-    kept.reading('k', [1, 2, 3])([objectOf('a'), undefined, objectOf('b')])
+    const kept = new ReplicaCache(100_000)
+    kept.beginRead('k', [1, 2, 3])([objectOf('a'), undefined, objectOf('b')])
     expect(textOf(kept.get('k', [3, 1]))).toEqual(['b', 'a'])
     expect(textOf(kept.get('k', [2]))).toEqual([''])
     expect(kept.get('k', [1, 4])).toBeUndefined()
@@ -19,26 +19,26 @@ describe('copies kept in memory', () => {
   })
 
   test('a write takes their place, and one whose outcome is unknown removes them', () => {
-    const kept = new KeptCopies(100_000)
-    kept.reading('k', [1, 2, 3])([objectOf('a'), objectOf('a'), objectOf('a')])
-    kept.wrote('k', { partitions: [1, 2], bytes: encodeObject(objectOf('b')) })
+    const kept = new ReplicaCache(100_000)
+    kept.beginRead('k', [1, 2, 3])([objectOf('a'), objectOf('a'), objectOf('a')])
+    kept.recordWrite('k', { partitions: [1, 2], bytes: encodeObject(objectOf('b')) })
     expect(textOf(kept.get('k', [1, 2]))).toEqual(['b', 'b'])
     expect(kept.get('k', [3])).toBeUndefined()
-    kept.wrote('k', undefined)
+    kept.recordWrite('k', undefined)
     expect(kept.get('k', [1])).toBeUndefined()
   })
 
   test('what was read while a write ended is not kept: it may be older', () => {
-    const kept = new KeptCopies(100_000)
-    const keep = kept.reading('k', [1])
-    kept.wrote('k', { partitions: [1], bytes: encodeObject(objectOf('new')) })
+    const kept = new ReplicaCache(100_000)
+    const keep = kept.beginRead('k', [1])
+    kept.recordWrite('k', { partitions: [1], bytes: encodeObject(objectOf('new')) })
     keep([objectOf('old')])
     expect(textOf(kept.get('k', [1]))).toEqual(['new'])
   })
 
   test('are bounded by bytes', () => {
-    const kept = new KeptCopies(100_000)
-    for (let n = 0; n < 100; n++) kept.reading(`k${n}`, [1])([objectOf('x'.repeat(5_000))])
+    const kept = new ReplicaCache(100_000)
+    for (let n = 0; n < 100; n++) kept.beginRead(`k${n}`, [1])([objectOf('x'.repeat(5_000))])
     const left = Array.from({ length: 100 }, (_, n) => kept.get(`k${n}`, [1])).filter(Boolean)
     expect(left.length).toBeGreaterThan(5)
     expect(left.length).toBeLessThan(20)

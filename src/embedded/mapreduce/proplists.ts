@@ -4,23 +4,31 @@
  */
 
 import { latin1 } from '../../kernel/bytes.ts'
-import { isAtomOf, pairOf, isAtom, atom, isList, tuple, type Term } from '../terms/external-term.ts'
+import {
+  isAtomNamed,
+  pairElements,
+  isAtom,
+  atom,
+  isList,
+  tuple,
+  type Term,
+} from '../terms/external-term.ts'
 
 /** Looks up a binary key. */
-export function memberOf(props: readonly Term[], name: string): Term | undefined {
-  return props.map(pairOf).find(([key]) => binaryText(key) === name)?.[1]
+export function getMember(props: readonly Term[], name: string): Term | undefined {
+  return props.map(pairElements).find(([key]) => binaryText(key) === name)?.[1]
 }
 
 /** Looks up an atom key. A bare atom means `{atom, true}`. */
-export function optionOf(props: readonly Term[], name: string): Term | undefined {
-  const pairs = props.map((prop) => (isAtom(prop) ? [prop, atom('true')] : pairOf(prop)))
-  return pairs.find(([key]) => isAtomOf(key, name))?.[1]
+export function getOption(props: readonly Term[], name: string): Term | undefined {
+  const pairs = props.map((prop) => (isAtom(prop) ? [prop, atom('true')] : pairElements(prop)))
+  return pairs.find(([key]) => isAtomNamed(key, name))?.[1]
 }
 
 /** The pairs of a JSON object: `{struct, Pairs}`. */
-export function structOf(term: Term | undefined): readonly Term[] | undefined {
-  const [tag, props] = pairOf(term)
-  return isAtomOf(tag, 'struct') && isList(props) ? props : undefined
+export function structMembers(term: Term | undefined): readonly Term[] | undefined {
+  const [tag, props] = pairElements(term)
+  return isAtomNamed(tag, 'struct') && isList(props) ? props : undefined
 }
 
 export function struct(props: Term): Term {

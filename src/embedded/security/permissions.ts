@@ -38,14 +38,14 @@ export const permissions: readonly string[] = [
 /**
  * Returns a role's direct and inherited grants. @param getGroups - returns the existing groups that a role belongs to.
  */
-export function grantsOf(
+export function effectiveGrants(
   role: string,
   grants: readonly Grant[],
-  groupsOf: (role: string) => readonly string[],
+  getGroups: (role: string) => readonly string[],
 ): readonly Grant[] {
   const roles = new Set(['group/all', role])
   // Iteration also visits the roles added along the way.
-  for (const each of roles) for (const group of groupsOf(each)) roles.add(`group/${group}`)
+  for (const member of roles) for (const group of getGroups(member)) roles.add(`group/${group}`)
   return grants.filter((grant) => roles.has(grant.role))
 }
 
@@ -60,7 +60,7 @@ function covers(granted: Scope | undefined, on: Scope | undefined): boolean {
 }
 
 /** Formats Riak's error message. */
-export function refusal(user: string, { name, on }: Permission): string {
-  const place = on === undefined ? 'any' : [on.type, on.bucket ?? []].flat().join('/')
-  return `Permission denied: User '${user}' does not have '${name}' on ${place}`
+export function permissionDeniedMessage(user: string, { name, on }: Permission): string {
+  const scope = on === undefined ? 'any' : [on.type, on.bucket ?? []].flat().join('/')
+  return `Permission denied: User '${user}' does not have '${name}' on ${scope}`
 }

@@ -19,19 +19,24 @@ import type { Bkey } from '../objects/disk-keys.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'
 import type { Peers } from '../peers/peers.ts'
-import { membersOf, partitionsOf, statusOf, type RingState } from '../ring/ring-state.ts'
+import {
+  ringMembers,
+  ownedPartitions,
+  getMemberStatus,
+  type RingState,
+} from '../ring/ring-state.ts'
 import {
   batchSize,
   listBuckets,
   settingsFor,
-  type QueryMachinery,
+  type QueryDeps,
   inBatches,
 } from '../query/coverage.ts'
 import { planCoverage } from '../query/coverage-plan.ts'
 import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { LocalVnodes } from '../vnode/local-vnodes.ts'
 
-export interface MissingCopiesOptions {
+export interface NodeRepairOptions {
   readonly self: string
   readonly peers: Peers
   readonly disk: Disk
@@ -44,73 +49,79 @@ export interface MissingCopiesOptions {
   readonly repair: (at: Bkey) => Promise<void>
 }
 
-const pauseMs = 1_000
-const repairsTogether = 8
+const retryDelayMs = 1_000
+const repairConcurrency = 8
 
 /** Whether a ring change gave `self` partitions without a handoff. */
 export function hasUnsentPartitions(before: RingState, after: RingState, self: string): boolean {
-  if (membersOf(after).length < 2) return false
-  const own = partitionsOf(after, self)
-  if (before.cluster !== after.cluster) return own.length > 0
-  return own.some(
+  if (ringMembers(after).length < 2) return false
+  const owned = ownedPartitions(after, self)
+  if (before.cluster !== after.cluster) return owned.length > 0
+  return owned.some(
     (partition) =>
       before.owners[partition] !== self &&
-      !before.transfers.some((each) => each.partition === partition && each.to === self),
+      !before.transfers.some(
+        (transfer) => transfer.partition === partition && transfer.to === self,
+      ),
   )
 }
 
-export class MissingCopies {
-  readonly #options: MissingCopiesOptions
-  #seen: RingState
-  #areMissing = false
+export class NodeRepair {
+  readonly #options: NodeRepairOptions
+  #lastRing: RingState
+  #needsRepair = false
   #isRunning = false
-  #pausing: Timer | undefined
+  #retryTimer: Timer | undefined
   #isStopped = false
 
-  constructor(options: MissingCopiesOptions) {
+  constructor(options: NodeRepairOptions) {
     this.#options = options
-    this.#seen = options.ring()
+    this.#lastRing = options.ring()
   }
 
   async start(): Promise<void> {
     const { disk } = this.#options
-    this.#areMissing = (await disk.get(metaKeys.missingCopies())) !== undefined
-    this.#tell()
-    if (this.#areMissing) this.#goOn()
+    this.#needsRepair = (await disk.get(metaKeys.missingCopies())) !== undefined
+    this.#announceCoverage()
+    if (this.#needsRepair) this.#startRepair()
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#pausing?.cancel()
+    this.#retryTimer?.cancel()
   }
 
   /** Must be called after every ring change. */
   ringChanged(): void {
     const { self, disk, log, ring } = this.#options
-    const before = this.#seen
-    this.#seen = ring()
-    const isNew = !this.#areMissing && hasUnsentPartitions(before, this.#seen, self)
+    const before = this.#lastRing
+    this.#lastRing = ring()
+    const isNew = !this.#needsRepair && hasUnsentPartitions(before, this.#lastRing, self)
     if (isNew) {
-      this.#areMissing = true
-      const mark = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
-      disk.write([mark], { sync: true }).catch((error: unknown) => {
+      this.#needsRepair = true
+      const marker = {
+        kind: 'put',
+        key: metaKeys.missingCopies(),
+        value: Uint8Array.of(1),
+      } as const
+      disk.write([marker], { sync: true }).catch((error: unknown) => {
         log.write('error', 'could not record that this node is missing replicas', { error })
       })
-      this.#goOn()
+      this.#startRepair()
     }
-    this.#tell()
+    this.#announceCoverage()
   }
 
   /**
    * A joining node also stays out of coverage, because it may inherit a failed node's partitions when the join is
    * committed.
    */
-  #tell(): void {
+  #announceCoverage(): void {
     const { self, peers } = this.#options
-    peers.cover(!this.#areMissing && statusOf(this.#seen, self) !== 'joining')
+    peers.cover(!this.#needsRepair && getMemberStatus(this.#lastRing, self) !== 'joining')
   }
 
-  #goOn(): void {
+  #startRepair(): void {
     if (this.#isRunning) return
     this.#isRunning = true
     const { log } = this.#options
@@ -123,41 +134,44 @@ export class MissingCopies {
 
   async #run(): Promise<void> {
     const { clock, disk, log } = this.#options
-    let isWhole = false
-    while (!isWhole && !this.#isStopped) {
+    let isComplete = false
+    while (!isComplete && !this.#isStopped) {
       try {
-        isWhole = (await this.#fetch()) === 0
+        isComplete = (await this.#repairMissing()) === 0
       } catch (error) {
         // Too few nodes are up to see every key.
         if (!(error instanceof RiakError))
           log.write('warn', 'node repair failed and will be retried', { error })
       }
-      if (!isWhole) await new Promise<void>((end) => (this.#pausing = clock.after(pauseMs, end)))
+      if (!isComplete)
+        await new Promise<void>(
+          (resolve) => (this.#retryTimer = clock.after(retryDelayMs, resolve)),
+        )
     }
     if (this.#isStopped) return
     this.#isRunning = false
-    this.#areMissing = false
+    this.#needsRepair = false
     await disk.write([{ kind: 'del', key: metaKeys.missingCopies() }], { sync: true })
-    this.#tell()
+    this.#announceCoverage()
     log.write('info', 'node repair completed; rejoining coverage queries')
   }
 
   /** @returns the number of missing keys. */
-  async #fetch(): Promise<number> {
+  async #repairMissing(): Promise<number> {
     const { missing, repair } = this.#options
     let count = 0
     for await (const keys of missing()) {
       if (this.#isStopped) break
       count += keys.length
-      await eachBounded(keys, repairsTogether, repair)
+      await eachBounded(keys, repairConcurrency, repair)
     }
     return count
   }
 }
 
-interface CopySearch {
+interface ReplicaSearch {
   readonly self: string
-  readonly queries: QueryMachinery
+  readonly queries: QueryDeps
   readonly vnodes: LocalVnodes
   /** The active bucket types. */
   readonly types: readonly string[]
@@ -167,50 +181,54 @@ interface CopySearch {
  * Yields the keys that other nodes hold and this node should hold but lacks. @throws RiakError
  * `insufficient_vnodes_available` if some keys may exist only on nodes that are down.
  */
-export async function* findMissing(search: CopySearch): AsyncGenerator<readonly Bkey[]> {
+export async function* findMissing(search: ReplicaSearch): AsyncGenerator<readonly Bkey[]> {
   for (const name of search.types) {
     const type = Buffer.from(name)
-    assertSeen(search.queries, { type, bucket: noBytes })
+    assertCoverage(search.queries, { type, bucket: noBytes })
     for await (const buckets of listBuckets(search.queries, type, { timeoutMs: 0 })) {
       for (const bucket of buckets) yield* missingIn(search, { type, bucket })
     }
   }
 }
 
-function assertSeen(queries: QueryMachinery, of: BucketId): void {
+function assertCoverage(queries: QueryDeps, bucketId: BucketId): void {
   const { ring, isUp } = queries.cluster
-  const { nVal } = settingsFor(queries, of)
+  const { nVal } = settingsFor(queries, bucketId)
   if (planCoverage(ring, nVal, queries.isCovering ?? isUp) !== undefined) return
   // Even without a coverage plan, scanning all members finds every surviving key.
   if (!ring.members.every(isUp)) throw new RiakError('insufficient_vnodes_available')
 }
 
-async function* missingIn(search: CopySearch, of: BucketId): AsyncGenerator<readonly Bkey[]> {
+async function* missingIn(
+  search: ReplicaSearch,
+  bucketId: BucketId,
+): AsyncGenerator<readonly Bkey[]> {
   const { self, queries } = search
-  assertSeen(queries, of)
+  assertCoverage(queries, bucketId)
   const { ring, isUp } = queries.cluster
   // Scan every vnode rather than a coverage plan, because other nodes may be missing replicas too.
   for (const [partition, node] of ring.owners.entries()) {
     if (node === self || !isUp(node)) continue
-    const keys = queries.folds.keys({ partition, node }, { of })
-    for await (const batch of inBatches(keys, batchSize)) yield await lackedHere(search, of, batch)
+    const keys = queries.folds.keys({ partition, node }, { of: bucketId })
+    for await (const batch of inBatches(keys, batchSize))
+      yield await findMissingLocally(search, bucketId, batch)
   }
 }
 
-async function lackedHere(
-  { self, queries, vnodes }: CopySearch,
-  of: BucketId,
+async function findMissingLocally(
+  { self, queries, vnodes }: ReplicaSearch,
+  bucketId: BucketId,
   keys: readonly Uint8Array[],
 ): Promise<readonly Bkey[]> {
   const { owners, size } = queries.cluster.ring
-  const { nVal, keyFun } = settingsFor(queries, of)
+  const { nVal, keyFun } = settingsFor(queries, bucketId)
   const reads = keys.flatMap((key) => {
-    const first = firstPrimary(hashKey(of, key, keyFun), size)
+    const first = firstPrimary(hashKey(bucketId, key, keyFun), size)
     return Array.from({ length: Math.min(nVal, size) }, (_, step) => (first + step) % size)
       .filter((partition) => owners[partition] === self)
-      .map((partition) => ({ vnode: { partition, node: self }, at: { ...of, key } }))
+      .map((partition) => ({ vnode: { partition, node: self }, at: { ...bucketId, key } }))
   })
-  const answers = await vnodes.getMany(reads)
-  const lacked = reads.filter((_, at) => answers[at]?.kind !== 'object').map(({ at }) => at)
-  return [...new Map(lacked.map((at) => [at.key, at])).values()]
+  const replies = await vnodes.getMany(reads)
+  const missing = reads.filter((_, at) => replies[at]?.kind !== 'object').map(({ at }) => at)
+  return [...new Map(missing.map((at) => [at.key, at])).values()]
 }

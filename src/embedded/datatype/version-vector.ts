@@ -17,18 +17,18 @@ import {
   tuple,
   tupleElements,
   type Term,
-  listOf,
+  expectList,
   atom,
 } from '../terms/external-term.ts'
-import { pairsOf, readTerm } from './stored-terms.ts'
+import { readDictionary, readTerm } from './stored-terms.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 import { compareText } from '../../kernel/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 
 /** Number of each actor's last event, ≥ 1. */
-export type Events = ReadonlyMap<string, number>
+export type VersionVector = ReadonlyMap<string, number>
 
-export const noEvents: Events = new Map()
+export const emptyVector: VersionVector = new Map()
 
 /** The actor, time and causal context of a CRDT update. */
 export interface Change {
@@ -38,27 +38,27 @@ export interface Change {
   /** Unix time in µs, for registers. */
   readonly micros: number
   /** If absent, the client is assumed to have seen everything. */
-  readonly context?: Events | undefined
+  readonly context?: VersionVector | undefined
 }
 
-export function hasSeen(events: Events, actor: string, event: number): boolean {
+export function hasSeen(events: VersionVector, actor: string, event: number): boolean {
   return (events.get(actor) ?? 0) >= event
 }
 
 /** Whether `a` has seen every event in `b`. */
-export function includesEvents(a: Events, b: Events): boolean {
+export function vectorDescends(a: VersionVector, b: VersionVector): boolean {
   for (const [actor, event] of b) if (!hasSeen(a, actor, event)) return false
   return true
 }
 
-export function mergeEvents(a: Events, b: Events): Events {
+export function mergeVectors(a: VersionVector, b: VersionVector): VersionVector {
   const merged = new Map(a)
   for (const [actor, event] of b) if (!hasSeen(merged, actor, event)) merged.set(actor, event)
   return merged
 }
 
 /** Returns the events that both have seen (the greatest lower bound). */
-export function commonEvents(a: Events, b: Events): Events {
+export function intersectVectors(a: VersionVector, b: VersionVector): VersionVector {
   const common = new Map<string, number>()
   for (const [actor, event] of a) {
     const other = b.get(actor)
@@ -67,29 +67,32 @@ export function commonEvents(a: Events, b: Events): Events {
   return common
 }
 
-export function unseenDots(dots: Events, seen: Events): Events {
+export function unseenDots(dots: VersionVector, seen: VersionVector): VersionVector {
   return new Map([...dots].filter(([actor, event]) => !hasSeen(seen, actor, event)))
 }
 
 /** One replica's view of a set element or flag. */
 export interface Side {
-  readonly dots: Events
-  readonly seen: Events
+  readonly dots: VersionVector
+  readonly seen: VersionVector
 }
 
 /** A dot survives if both sides have it, or if the other side has not seen it and so cannot have removed it. */
-export function survivingDots(a: Side, b: Side): Events {
-  const stays =
+export function survivingDots(a: Side, b: Side): VersionVector {
+  const survives =
     (other: Side) =>
     ([actor, event]: readonly [string, number]): boolean =>
       other.dots.get(actor) === event || !hasSeen(other.seen, actor, event)
-  return mergeEvents(new Map([...a.dots].filter(stays(b))), new Map([...b.dots].filter(stays(a))))
+  return mergeVectors(
+    new Map([...a.dots].filter(survives(b))),
+    new Map([...b.dots].filter(survives(a))),
+  )
 }
 
 /** Removals that wait for events this replica has not seen: each context, with the names to remove. */
 export type Deferred = ReadonlyMap<
   string,
-  { readonly context: Events; readonly names: ReadonlySet<string> }
+  { readonly context: VersionVector; readonly names: ReadonlySet<string> }
 >
 
 export const nothingDeferred: Deferred = new Map()
@@ -97,12 +100,12 @@ export const nothingDeferred: Deferred = new Map()
 /** Defers a removal if `seen` does not cover its context. @param names - empty to remove the entire value. */
 export function defer(
   deferred: Deferred,
-  seen: Events,
-  context: Events,
+  seen: VersionVector,
+  context: VersionVector,
   names: Iterable<string>,
 ): Deferred {
-  if (includesEvents(seen, context)) return deferred
-  const id = JSON.stringify(inOrder(context))
+  if (vectorDescends(seen, context)) return deferred
+  const id = JSON.stringify(sortedEntries(context))
   return mergeDeferred(deferred, new Map([[id, { context, names: new Set(names) }]]))
 }
 
@@ -120,25 +123,27 @@ export function deferredFromTerm(
   term: Term | undefined,
   readName: (removed: Term) => string,
 ): Deferred {
-  return pairsOf(term).reduce<Deferred>((deferred, [context, removed]) => {
-    const names = listOf(removed).map(readName)
-    return defer(deferred, noEvents, eventsFromTerm(context), names)
+  return readDictionary(term).reduce<Deferred>((deferred, [context, removed]) => {
+    const names = expectList(removed).map(readName)
+    return defer(deferred, emptyVector, vectorFromTerm(context), names)
   }, nothingDeferred)
 }
 
 /** Sorts entries by name, as Erlang does. */
-export function inOrder<V>(entries: ReadonlyMap<string, V>): readonly (readonly [string, V])[] {
+export function sortedEntries<V>(
+  entries: ReadonlyMap<string, V>,
+): readonly (readonly [string, V])[] {
   return [...entries].toSorted(([a], [b]) => compareText(a, b))
 }
 
-export function eventsToTerm(events: Events): Term {
-  return inOrder(events).map(([actor, event]) => tuple(toBytes(actor), event))
+export function vectorToTerm(events: VersionVector): Term {
+  return sortedEntries(events).map(([actor, event]) => tuple(toBytes(actor), event))
 }
 
 /** @throws {TermError} if the term is not a version vector. */
-export function eventsFromTerm(term: Term | undefined): Events {
+export function vectorFromTerm(term: Term | undefined): VersionVector {
   const events = new Map<string, number>()
-  for (const pair of listOf(term)) {
+  for (const pair of expectList(term)) {
     const [actor, event] = tupleElements(pair)
     if (!(actor instanceof Uint8Array) || typeof event !== 'number' || event < 0) {
       throw new TermError('expected an actor and a counter')
@@ -150,13 +155,13 @@ export function eventsFromTerm(term: Term | undefined): Events {
 }
 
 /** Encodes the causal context that a client sends back with a removal. */
-export function encodeContext(events: Events): Uint8Array {
-  return encodeTerm(eventsToTerm(events))
+export function encodeContext(events: VersionVector): Uint8Array {
+  return encodeTerm(vectorToTerm(events))
 }
 
 /** @throws {TermError} if the bytes are not a valid context. */
-export function decodeContext(bytes: Uint8Array): Events {
-  return eventsFromTerm(readTerm(bytes))
+export function decodeContext(bytes: Uint8Array): VersionVector {
+  return vectorFromTerm(readTerm(bytes))
 }
 
 /** Thrown when a client removes a missing element or field without a causal context. */
