@@ -89,7 +89,7 @@ const folders = {
     'media',
     'posts',
     'comments',
-    'copies',
+    'backups',
   ],
 
   'src/search/words': [],

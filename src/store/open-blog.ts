@@ -1,4 +1,4 @@
-/** Makes a `Blog` of its parts: the only file that imports all of them. */
+/** The store's composition root: assembles a `Blog` from its modules. */
 
 import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
 import { latestEntries } from '../kernel/kept-answers.ts'
@@ -63,29 +63,29 @@ export interface BlogOptions {
   readonly random: Random
   readonly log: Log
   readonly passwords: Passwords
-  /** Rejects passwords that are easily guessed. Absent: only their length is checked. */
+  /** Rejects weak passwords. If omitted, only the length is checked. */
   readonly judgePassword?: JudgePassword
   /** Name of the blog, used as the Riak bucket of every object: several blogs can share a cluster. */
   readonly site: string
-  /** The name of this data centre, if its cluster replicates with others; each has another name. */
+  /** The unique name of this data centre, if its cluster replicates with others. */
   readonly centre?: string | undefined
   /** The embedded store, whose only node has all replicas: see `objects/cluster-state.ts`. */
   readonly isSingleNode?: boolean
-  /** Address of the blog, to recognise links to it. Absent: links without a host alone. */
+  /** The blog's URL, used to recognise internal links. If omitted, only relative links count. */
   readonly url?: string | undefined
   /** No other process can write to this store at the same time. */
   readonly isAlone?: boolean
-  /** A blog of this process and `riak` that stays open longer: it watches the ring for both; this one caches little. */
+  /** A longer-lived blog on the same `riak` client. This blog then shares its ring monitor and uses a smaller cache. */
   readonly firstBlog?: Blog | undefined
 }
 
-/** What the blogs of a process know together of their cluster. */
+/** Cluster state shared by the blogs in one process. */
 const surroundings = new WeakMap<Blog, OpenedRing & { readonly cluster: ClusterState }>()
 
 /** Reads and writes nothing: the store may be unreachable when the program starts. */
 export function openBlog(options: BlogOptions): Promise<Blog> {
   if (!siteNamePattern.test(options.site)) {
-    const message = 'letters, digits, dots, hyphens and underscores, at most 63'
+    const message = 'must be at most 63 letters, digits, dots, hyphens or underscores'
     return Promise.reject(new InvalidInputError([{ field: 'site', message }]))
   }
   return Promise.resolve(assembleBlog(options))
@@ -95,7 +95,7 @@ function hostOf(url: string | undefined): string | undefined {
   return url === undefined ? undefined : parseUrl(url)?.host
 }
 
-/** As {@link openBlog}, for a site whose name is known to be one. */
+/** Like {@link openBlog}, for a site name that is already validated. */
 export function assembleBlog(options: BlogOptions): Blog {
   const { riak, clock, random, log, site, centre, isSingleNode = false, isAlone = false } = options
   const { firstBlog } = options
@@ -112,7 +112,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
   const searchListeners = new Listeners<[PostNews]>()
-  const { add: onOwnWrite, tell: tellOwnWrite } = new Listeners<Parameters<OwnWriteListener>>()
+  const { add: onOwnWrite, tell: notifyLocalWrite } = new Listeners<Parameters<OwnWriteListener>>()
   const derived = latestEntries<number>(limits.sweepRemembered)
 
   const lists = openLists(core)
@@ -122,7 +122,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const source = new PostSource({ objects, history, log, ownHost: hostOf(options.url) })
   const erasedListeners = new Listeners<[postId: string]>()
   const erased = new ErasedPosts(core, history, erasedListeners.tell)
-  const writer = new PostWriter({ source, history, queue, clock, erased, tellOwnWrite })
+  const writer = new PostWriter({ source, history, queue, clock, erased, notifyLocalWrite })
   const slugs = new Slugs(objects, queue)
   const absence = new PostAbsence(core)
   const emptyThreads = new EmptyThreads(objects)
@@ -135,11 +135,11 @@ export function assembleBlog(options: BlogOptions): Blog {
     emit,
     log,
     derived,
-    tellSearch: searchListeners.tell,
+    notifySearch: searchListeners.tell,
   })
   const desk = openDesk({ ...core, source, onChange })
 
-  const commentSource = new CommentSource({ ...core, tellOwnWrite })
+  const commentSource = new CommentSource({ ...core, notifyLocalWrite })
   const commentDeriver = new CommentDeriver({
     ...core,
     source: commentSource,
@@ -207,7 +207,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     onChange,
     onOwnWrite,
     onErased: erasedListeners.add,
-    tellSearch: searchListeners.tell,
+    notifySearch: searchListeners.tell,
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
@@ -284,7 +284,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       settings,
       counter,
       erasures,
-      passOver: (post) => newsletter.passOver(post),
+      skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
     }),
     erasures,
     importLog: openImportLog(core, catalogs),

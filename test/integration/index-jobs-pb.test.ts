@@ -71,7 +71,7 @@ describe.each([
     const after = riak.counts()
     // Posts, comments, addresses; what was refused first besides.
     expect(after['mapReduce']! - before['mapReduce']!).toBeLessThanOrEqual(3 + said.length)
-    const refused = 'the cluster does not run the index jobs in this language'
+    const refused = 'the cluster does not support index jobs in this language'
     expect(log.lines.map(({ event }) => event)).toEqual(said.map(() => refused))
     expect(log.lines.map(({ fields }) => fields['next'])).toEqual(said)
     const reads = after['get']! - before['get']!

@@ -172,7 +172,7 @@ describe('a node with an old disk', () => {
     expect(await world.pass(1)).toEqual(['b@lab'])
     expect(world.log.lines).toContainEqual({
       level: 'warn',
-      event: 'Riak nodes lack what they had stored',
+      event: 'Riak nodes have lost data',
       fields: { nodes: ['b@lab'] },
     })
     await write(10)
@@ -183,7 +183,7 @@ describe('a node with an old disk', () => {
     await vi.waitFor(async () => {
       expect(await world.pass(1)).toEqual([])
     }, patiently)
-    expect(world.log.lines.at(-1)?.event).toBe('every Riak node has again what it had stored')
+    expect(world.log.lines.at(-1)?.event).toBe('all Riak nodes have recovered their data')
   })
 
   test('is no node on which an older mark has won by its date, because the clocks were put back', async () => {
@@ -218,8 +218,6 @@ describe('a node with an old disk', () => {
     expect(await world.pass(10)).toEqual([])
     world.setClocks(400 * 24 * 3_600_000)
     expect(await world.pass(10)).toEqual([])
-    expect(world.log.lines.map(({ event }) => event)).not.toContain(
-      'Riak nodes lack what they had stored',
-    )
+    expect(world.log.lines.map(({ event }) => event)).not.toContain('Riak nodes have lost data')
   })
 })

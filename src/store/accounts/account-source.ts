@@ -1,4 +1,4 @@
-/** Reads and puts the objects of accounts: one write to an account at a time. `onChange` clears the caches. */
+/** Reads and writes stored accounts, serialising the writes to each. Caches subscribe to `onChange`. */
 
 import {
   accountName,
@@ -24,8 +24,8 @@ export class AccountSource {
   }
 
   /**
-   * @param typed - its name, as people write it.
-   * @throws OperationError `BLOG_UNSETTLED` where it was not found, but may exist; `BLOG_UNREADABLE_VALUE`
+   * @param input - the username as entered, before normalisation.
+   * @throws OperationError `BLOG_UNSETTLED` if the account was not found but may exist; `BLOG_UNREADABLE_VALUE`
    */
   async read(typed: string): Promise<AuthorValue | undefined> {
     const name = accountName(typed)
@@ -42,10 +42,9 @@ export class AccountSource {
   }
 
   /**
-   * @param make - gets the stored account, if there is one; returns undefined to write nothing. If an
-   *   existing account is wrongly not found, no harm is done: two accounts of one name are not mixed
-   *   (`buckets/authors/bucket.ts`).
-   * @returns the account as it is stored now.
+   * @param transform - receives the stored account, if any, and returns undefined to skip the write. A false "not
+   *   found" is harmless, because two accounts with the same name are never merged (`buckets/authors/bucket.ts`).
+   * @returns the account after the write.
    */
   create(
     name: string,
@@ -58,7 +57,7 @@ export class AccountSource {
     })
   }
 
-  /** @returns the account as it is stored now; undefined where there is none of this name. */
+  /** @returns the account after the write, or undefined if it does not exist. */
   async update(
     typed: string,
     make: (value: AuthorValue, clock: number) => AuthorValue,
@@ -102,7 +101,7 @@ export class AccountSource {
       const { value } = await this.#core.objects.putUnion(authorBucket, name, next, before)
       return value
     } finally {
-      // Also after an error: the write may have been stored all the same.
+      // Notify after an error too, because the write may still have been stored.
       this.#listeners.tell(name)
     }
   }

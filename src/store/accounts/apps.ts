@@ -1,8 +1,9 @@
 /**
- * Tokens of apps: each belongs to an account, and remembers which revisions its app has.
+ * App tokens. Each belongs to an account and records which revisions its app has seen.
  *
- * Invariant: a code gives one token. Each server writes its redemption and then reads, so that of two at least one sees
- * the other. Where they cannot reach each other, the token ends when both copies meet (`buckets/tokens/bucket.ts`).
+ * Invariant: an authorization code yields one token. Each server writes its redemption and then reads, so at least one
+ * of two racing servers sees the other. During a partition, the token is revoked when the siblings merge
+ * (`buckets/tokens/bucket.ts`).
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -19,11 +20,11 @@ export interface AppsOptions extends StoreCore {
   readonly accounts: AccountSource
 }
 
-/** No token of the JSON API is as long, so no version of it takes an app's token. */
+/** Makes app tokens longer than JSON API tokens, so no version of the API accepts them. */
 const prefix = 'ringpost_app_'
 const anyToken = /^ringpost_(?:app_)?[\w-]{43}$/
 
-/** @returns undefined where the account was closed, or has ended its sessions since. */
+/** @returns undefined if the account has since been closed or has revoked its sessions. */
 export async function accountOfApp(
   { accounts }: AppsOptions,
   value: Pick<TokenValue, 'name' | 'account' | 'generation'>,

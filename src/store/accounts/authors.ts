@@ -1,9 +1,9 @@
 /**
- * Creates, changes and checks accounts. A new password, another role or closing the account also ends its
- * sessions, in the same put.
+ * Creates, updates and authenticates accounts. Changing the password or role, or closing the account, revokes its
+ * sessions in the same put.
  *
- * Invariant: a failed sign-in takes the same time whether the account exists or not.
- * Not here: how passwords are hashed (`src/runtime/scrypt-passwords.ts`), who may do what (`src/http/admin`).
+ * Invariant: a failed sign-in takes the same time whether or not the account exists. See
+ * `src/runtime/scrypt-passwords.ts` for hashing and `src/http/admin` for authorization.
  */
 
 import { accountId, accountName, type AuthorValue } from '../../../buckets/authors/bucket.ts'
@@ -36,7 +36,6 @@ import {
 import { Objects } from '../objects/read-merge-write.ts'
 import { AccountSource } from './account-source.ts'
 
-/** Accounts in a list. */
 const accountsListed = 1_000
 
 export interface AuthorsOptions extends StoreCore {
@@ -129,7 +128,7 @@ export function openAuthors(options: AuthorsOptions): Authors {
   }
 }
 
-/** @param owner - name and mail address of the owner, which must not make up the password; nor may the blog's title. */
+/** @param owner - the user's names and email address. The password must not be based on these or on the blog title. */
 async function checkPassword(
   { judgePassword, siteTitle }: AuthorsOptions,
   issues: Issues,
@@ -150,7 +149,7 @@ async function addAccount(
   const issues = new Issues()
   const name = checkName(issues, input.name)
   issues.choice('role', input.role, roles)
-  // Who is called more than the account can be is shown as it was typed.
+  // If normalisation changes the username, keep the original spelling as the display name.
   const shown = input.name.trim() === name ? {} : { displayName: input.name }
   const profile = checkProfile(issues, { ...shown, ...input })
   if (input.password !== undefined) {
@@ -175,7 +174,8 @@ async function addAccount(
       url: empty,
       password: { ...empty, clock: 0 },
       ...there,
-      // The name may be another person's now.
+      // The username may now belong to a different person.
+      // defence: passkeys-of-a-closed-account
       // defence: passkeys-of-a-closed-account
       ...withoutPasskeys(there?.passkeys),
       role: writeRetractable(there?.role, register<Role | 'none'>(role), id),
@@ -183,7 +183,7 @@ async function addAccount(
     const opened = withProfile(account, profile, { clock: clockOf, by }, id)
     return withPassword(withGeneration(opened, register(id)), register(hash), id)
   })
-  // Another account of this name was stored before; it was not found when we read.
+  // An older account has this name, even if the read before the write missed it.
   if (stored?.sessions?.value !== id) {
     throw new InvalidInputError([{ field: 'name', ...reason('taken', { name }) }])
   }
@@ -208,7 +208,7 @@ async function verify(
   // Concurrent hashes stay as they are until the next password change.
   if (isDated && value.password.causal?.heads === undefined) {
     strengthen(source, value, await passwords.hash(text)).catch((error: unknown) => {
-      log.write('warn', 'a password could not be stored with its new parameters', {
+      log.write('warn', 'failed to store the rehashed password', {
         error: String(error),
       })
     })
@@ -217,8 +217,8 @@ async function verify(
 }
 
 /**
- * Stores the same password hashed with the current parameters. It keeps the clock of the old hash, so that a
- * password that was set meanwhile on any server wins.
+ * Stores the password rehashed with the current parameters. Keeps the old hash's clock, so that a concurrent password
+ * change on any server wins.
  */
 async function strengthen(
   source: AccountSource,

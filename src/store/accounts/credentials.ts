@@ -1,6 +1,6 @@
 /**
- * What tokens and sessions share. Only hashes of their secrets are stored, and their last use at most once an hour. To whom
- * they belong is remembered for a few seconds, so that not every request reads the store.
+ * Code shared by tokens and sessions. Only hashes of secrets are stored, and the last use is recorded at most once an
+ * hour. Identities are cached for a few seconds to avoid a read on every request.
  */
 
 import type { LRUCache } from 'lru-cache'
@@ -13,15 +13,15 @@ import { sha256 } from '../../kernel/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 
-/** How often its last use is stored. */
+/** Minimum interval between writes of the last-use time. */
 const sessionSeenMs = 3_600_000
-/** Tokens are cached for this long: a token that ends on another server is accepted until then. */
+/** Cache TTL. A token revoked on another server is still accepted for up to this long. */
 export const tokenCacheMs = 5_000
 const tokenCacheMax = 1_000
-/** While the store does not answer, a session or token that was valid is accepted for this long. */
+/** How long a previously valid session or token is accepted while the store is unavailable. */
 export const sessionAwayMs = 3_600_000
 
-/** @throws OperationError while a node is away that may have it: a valid one must not be called wrong. */
+/** @throws OperationError if an unreachable node may hold the credential, so that a valid one is not rejected. */
 export async function readStored(
   { objects, cluster }: Pick<StoreCore, 'objects' | 'cluster'>,
   kind: TokenValue['kind'],
@@ -32,7 +32,7 @@ export async function readStored(
   return found
 }
 
-/** @returns whether there is such a token or session, which is ended now. */
+/** Revokes a token or session. @returns whether it exists. */
 export function endStored(
   core: StoreCore,
   kind: TokenValue['kind'],
@@ -50,7 +50,7 @@ export function endStored(
   })
 }
 
-/** @param lastMs - returns the time of the last use that is stored, epoch ms. */
+/** @param lastMs - returns the stored last-use time, in epoch ms. */
 export function noteUse(
   { objects, queue, clock, log }: Pick<StoreCore, 'objects' | 'queue' | 'clock' | 'log'>,
   id: string,
@@ -66,12 +66,14 @@ export function noteUse(
       await objects.putUnion(tokenBucket, id, { ...found.value, seenAtMs: now }, found)
     })
     .catch((error: unknown) => {
-      log.write('warn', `the use of a ${value.kind} could not be noted`, { error: String(error) })
+      log.write('warn', `failed to record the last use of a ${value.kind}`, {
+        error: String(error),
+      })
     })
 }
 
 interface CachedIdentity<T> {
-  /** Undefined: the token or session is not valid. Cached as well, so that repeated guesses read nothing. */
+  /** Undefined for an invalid credential. Negative results are cached so that repeated guesses cause no reads. */
   readonly identity: T | undefined
   /** Monotonic ms. */
   readonly readAtMs: number
@@ -86,7 +88,7 @@ export class IdentityCache<T> {
   }
 
   /**
-   * @param read - asks the store. If it does not answer, an identity that was valid within `sessionAwayMs` is
+   * @param read - loads the identity. If the store is unavailable, an identity that was valid within `outageGraceMs` is
    *   returned instead of the error.
    */
   async get(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
@@ -97,8 +99,7 @@ export class IdentityCache<T> {
     if (ageMs < tokenCacheMs) return before?.identity
     try {
       const identity = await read()
-      // If `invalidate` was called meanwhile, this result may be out of date: it goes to the old cache, and is
-      // forgotten.
+      // After a concurrent `invalidate` this result may be stale. It then goes into the discarded cache.
       known.set(id, { identity, readAtMs: startedMs })
       return identity
     } catch (error) {
@@ -127,7 +128,7 @@ function emptyCache<T>(): LRUCache<string, CachedIdentity<T>> {
   return latestEntries(tokenCacheMax)
 }
 
-/** An unreadable value is an answer; other store errors mean that there was none. */
+/** Every store error except an unreadable value counts as an outage. */
 function isNoAnswer(error: unknown): boolean {
   return error instanceof StoreError && error.code !== 'BLOG_UNREADABLE_VALUE'
 }

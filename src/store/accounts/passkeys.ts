@@ -14,9 +14,9 @@ import type { Passkeys } from '../blog/account-verbs.ts'
 import type { AccountSource } from './account-source.ts'
 import { showAuthor } from './authors.ts'
 
-/** Passkeys of one account, with those that were removed. */
+/** Limit per account, including removed passkeys. */
 const passkeysMax = 200
-/** A use further ahead was recorded by a wrong clock, and must not lock the passkey until then. */
+/** A last-use time further in the future than this came from a wrong clock and must not lock the passkey. */
 const aheadMsMax = 3_600_000
 /** A WebAuthn credential id has at most 1,023 bytes. */
 const idPattern = /^[\w-]{1,1364}$/
@@ -73,7 +73,7 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
         used.push({ ...passkey, ...use })
         return merged(account, { live: used })
       })
-      // The put may have met a removal.
+      // The put may have been merged with a concurrent removal.
       const isLive = livePasskeys(stored).some(({ id }) => id === used[0]?.id)
       return stored !== undefined && isLive ? showAuthor(stored) : undefined
     },

@@ -1,15 +1,13 @@
 /**
- * Sessions of signed-in people. The cookie holds 256 random bits; their SHA-256 is the key in the bucket `tokens`.
+ * Sign-in sessions. The cookie holds 256 random bits, whose SHA-256 is the key in the `tokens` bucket.
  *
  *     cookie ─SHA-256─▶ tokens/<site>/<hash>  {name, account, generation, seenAtMs, …}
  *                                                │ the same account, the same generation,
  *                                                ▼ not revoked, not past its end
  *                       authors/<site>/<name> {role, sessions, …}
  *
- * A session has the rights that its account has now. Changing the account's `generation` ends all of its
- * sessions; two texts are compared for that, so wrong clocks do not matter.
- *
- * Not here: cookies (`src/http/admin`).
+ * A session has its account's current permissions. Changing the account's `generation` revokes all its sessions.
+ * Generations are compared as strings, so clock skew does not matter. Cookies are handled in `src/http/admin`.
  */
 
 import { accountName } from '../../../buckets/authors/bucket.ts'
@@ -37,10 +35,9 @@ import {
   secretHash,
 } from './credentials.ts'
 
-/** An account is shown so many of its sessions. */
 const sessionsListed = 100
 
-/** A session ends this long after it was last used. */
+/** A session expires this long after its last use. */
 export const sessionIdleMs = 1_209_600_000
 
 export interface SessionsOptions extends StoreCore {
@@ -116,7 +113,7 @@ function lastSeenMs({ seenAtMs, createdAtMs }: TokenValue): number {
   return seenAtMs ?? createdAtMs
 }
 
-/** Whether the session belongs to this account, and was not ended together with all others. */
+/** Whether the session belongs to this account and its current generation. */
 function isOf(value: TokenValue, account: AuthorView): boolean {
   // defence: sessions-after-a-new-password
   return value.account === account.account && value.generation === account.generation
@@ -130,7 +127,7 @@ async function identify(options: SessionsOptions, id: string): Promise<Identity 
   if (stored === undefined || stored.role.value === 'none') return undefined
   const account = showAuthor(stored)
   if (!isOf(value, account)) return undefined
-  // Keeps a session alive that is in use.
+  // Reset the idle timeout.
   noteUse(options, id, lastSeenMs, value)
   return { id, account }
 }

@@ -1,8 +1,4 @@
-/**
- * API tokens: 32 random bytes each. Only the SHA-256 of a token is stored, as its key.
- *
- * Not here: which scope a request needs (`src/http`).
- */
+/** API tokens of 32 random bytes. Only a token's SHA-256 is stored, as its key. Scopes are enforced in `src/http`. */
 
 import {
   isLive,
@@ -32,7 +28,7 @@ import {
 
 type Identity = { readonly name: string; readonly scope: Scope }
 
-/** Lets people, and tools that look for leaked secrets, recognise a token. */
+/** Makes tokens recognisable to users and secret scanners. */
 const prefix = 'ringpost_'
 const tokenPattern = /^ringpost_[A-Za-z0-9_-]{43}$/
 
@@ -93,7 +89,7 @@ function firstValue(input: TokenInput, nowMs: number): TokenValue {
   issues.choice('scope', input.scope, ['read', 'write', 'admin'])
   const expiresAt = issues.time('expiresAt', input.expiresAt ?? null)
   if (expiresAt !== null && Date.parse(expiresAt) <= nowMs) {
-    issues.add('expiresAt', 'is over already')
+    issues.add('expiresAt', 'must be in the future')
   }
   issues.throwIfAny()
   const { scope } = input
@@ -108,7 +104,9 @@ function assertRepeated(known: TokenValue, value: TokenValue): void {
     known.scope === value.scope &&
     known.expiresAtMs === value.expiresAtMs
   if (isSame && known.revokedAtMs === undefined) return
-  const why = isSame ? 'has been ended' : 'was made by a different request of the same key'
+  const why = isSame
+    ? 'has been revoked'
+    : 'was created by a different request with the same idempotency key'
   throw new OperationError('BLOG_KEY_REUSED', `this token ${why}`)
 }
 
@@ -119,13 +117,15 @@ async function identify(options: StoreCore, id: string): Promise<Identity | unde
   return { name: value.name, scope: value.scope }
 }
 
-/** Ids of tokens: all keys but sessions and ended ones. Older versions wrote no index entries for tokens. */
+/**
+ * Lists all keys except sessions and revoked tokens. Works by exclusion because older versions did not index tokens.
+ */
 function tokenIds({ riak, site }: StoreCore): Promise<readonly string[]> {
   const others = ['ended', 'session'].map((equals) => ({ field: kindField, equals }))
   return unindexedKeys(riak, { type: tokenBucket.type, bucket: site }, others)
 }
 
-/** Reads a token, and stores it again if it has no index entry, as older versions left it. */
+/** Reads a token and backfills its index entry if an older version omitted it. */
 async function readIndexed(
   { objects, queue }: StoreCore,
   id: string,

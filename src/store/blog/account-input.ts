@@ -1,4 +1,4 @@
-/** Checks names, passwords and profiles of accounts. */
+/** Validates usernames, passwords and profiles. */
 
 import { accountName, isAccountName } from '../../../buckets/authors/bucket.ts'
 import { reason } from '../../kernel/faults.ts'
@@ -8,10 +8,9 @@ import { isReservedName } from '../../kernel/own-names.ts'
 import { isMailAddress } from '../../kernel/text.ts'
 import type { AuthorProfile, AuthorView } from './blog.ts'
 
-/** The longest password. */
 export const passwordCharsMax = 256
 
-/** @returns the name as it is stored. */
+/** @returns the normalised username. */
 export function checkName(issues: Issues, value: string): string {
   const name = accountName(value)
   if (name === '') issues.add('name', reason('empty'))
@@ -24,7 +23,7 @@ export function checkName(issues: Issues, value: string): string {
 }
 
 /**
- * The form in which a password is hashed: composed and decomposed letters look alike, and are made equal.
+ * Normalises a password before hashing, so that composed and decomposed characters compare equal.
  *
  * Source: RFC 8265 §4.2 (OpaqueString): NFC, no case mapping, no trimming.
  */
@@ -32,7 +31,7 @@ export function passwordForm(password: string): string {
   return password.normalize('NFC')
 }
 
-/** Strength is checked by `JudgePassword`. @returns whether the length is allowed. */
+/** Checks length only, not strength. @returns whether the length is allowed. */
 export function checkPasswordLength(issues: Issues, password: string): boolean {
   const count = charCount(passwordForm(password))
   if (count < limits.passwordCharsMin) {

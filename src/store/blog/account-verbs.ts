@@ -1,4 +1,4 @@
-/** API tokens, accounts, sessions, apps and passkeys: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for API tokens, accounts, sessions, apps and passkeys. */
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
@@ -6,16 +6,16 @@ import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
 export type Scope = 'read' | 'write' | 'admin'
 
 export interface TokenInput {
-  /** Revisions and moderation that are made with the token carry this name. */
+  /** Revisions and moderation decisions made with the token are attributed to this name. */
   readonly name: string
   readonly scope: Scope
-  /** ISO 8601; null or absent: it never expires. */
+  /** ISO 8601. If null or omitted, the token never expires. */
   readonly expiresAt?: string | null
-  /** 256 random bits in base64url: a repeated request makes the same token. Absent: the store draws them. */
+  /** 256 random bits in base64url, so that a retry creates the same token. Generated if omitted. */
   readonly secret?: string
 }
 
-/** What is shown of a token later; never the token itself. */
+/** Token metadata, without the secret. */
 export interface TokenView {
   /** SHA-256 of the token. */
   readonly id: string
@@ -24,23 +24,23 @@ export interface TokenView {
   /** Times in ISO 8601 UTC. */
   readonly createdAt: string
   readonly expiresAt: string | null
-  /** Exact to the hour; null: never, as far as is known. */
+  /** Accurate to one hour. Null if no use is recorded. */
   readonly usedAt: string | null
-  /** The address or name of the app that the account `name` has let in. Absent: a token of the JSON API. */
+  /** URL or name of the app that account `name` authorized. Absent for JSON API tokens. */
   readonly app?: string
 }
 
 export interface Tokens {
   /**
-   * @returns the token itself, once; only its hash is stored.
-   * @throws InvalidInputError; OperationError `BLOG_KEY_REUSED` where the secret belongs to another token.
+   * @returns the token, which cannot be retrieved later because only its hash is stored.
+   * @throws InvalidInputError; OperationError `BLOG_KEY_REUSED` if the secret belongs to another token.
    */
   create(input: TokenInput): Promise<TokenView & { readonly token: string }>
   /** Valid tokens, newest first. */
   list(): Promise<readonly TokenView[]>
   /** `admin` includes `write`, which includes `read`. */
   authenticate(token: string): Promise<{ readonly name: string; readonly scope: Scope } | undefined>
-  /** Revokes it; other servers notice within seconds. @returns false where there is no such token. */
+  /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
   end(id: string): Promise<boolean>
 }
 
@@ -48,58 +48,58 @@ export type Role = 'admin' | 'editor' | 'author'
 
 /** An account, without its password. */
 export interface AuthorView {
-  /** The name to sign in with: lower case, unique. */
+  /** The unique, lower-case username. */
   readonly name: string
-  /** Id of the account: a name can be given to a new account later. */
+  /** The account id. Unlike the username, it is never reused. */
   readonly account: string
-  /** `none`: closed. */
+  /** `none` means that the account is closed. */
   readonly role: Role | 'none'
-  /** False: invited, and has not chosen one yet. */
+  /** False while an invitation is pending. */
   readonly hasPassword: boolean
   readonly displayName: string
   readonly email: string
   readonly url: string
   /** ISO 8601 UTC. */
   readonly createdAt: string
-  /** A new one ends every session that carries the old one. */
+  /** Changing the generation revokes all existing sessions. */
   readonly generation: string
-  /** Accounts of this name from another server, made at the same time: disabled (`buckets/authors/bucket.ts`). */
+  /** Disabled duplicates, created concurrently with this name on other servers (`buckets/authors/bucket.ts`). */
   readonly setAside: readonly { readonly account: string; readonly createdAt: string }[]
 }
 
-/** What people may change of their own account without typing the password. */
+/** Fields that users can change without re-entering their password. */
 export type AuthorProfile = Pick<AuthorView, 'displayName' | 'email' | 'url'>
 
 export interface Authors {
   /**
    * Creates an account, or reopens a closed one with this password and role.
    *
-   * @throws InvalidInputError; for a name that is taken it names the field `name`.
+   * @throws InvalidInputError, on the field `name` if the username is taken.
    */
   add(
     input: {
       readonly name: string
       readonly role: Role
-      /** Absent: nobody can sign in until one is set. */
+      /** If omitted, sign-in is impossible until a password is set. */
       readonly password?: string
     } & Partial<AuthorProfile>,
     by: string,
   ): Promise<AuthorView>
-  /** Closed ones too. */
+  /** Also returns closed accounts. */
   read(name: string): Promise<AuthorView | undefined>
-  /** Sorted by name; closed ones too. */
+  /** Lists accounts by name, including closed ones. */
   list(): Promise<readonly AuthorView[]>
-  /** Those of these other sites where an account of this name has a role. */
+  /** Filters `sites` to those where this username has a role. */
   sitesOf(name: string, sites: readonly string[]): Promise<readonly string[]>
   /**
-   * @returns the account where the password is right and it is not closed. A wrong name takes as long as a
-   *   wrong password.
-   * @throws OperationError `BLOG_OVERLOADED` where too many wait to be checked.
+   * @returns the account if it is open and the password is correct. An unknown username takes as long as a wrong
+   *   password.
+   * @throws OperationError `BLOG_OVERLOADED` if too many password checks are queued.
    */
   verify(name: string, password: string): Promise<AuthorView | undefined>
-  /** @returns undefined where there is no such account; so do the methods below. */
+  /** @returns undefined if the account does not exist, as do the methods below. */
   change(name: string, profile: Partial<AuthorProfile>, by: string): Promise<AuthorView | undefined>
-  /** Ends every session of the account, as `setRole` and `close` do. @throws InvalidInputError */
+  /** Revokes all the account's sessions, as do `setRole` and `close`. @throws InvalidInputError */
   setPassword(name: string, password: string, by: string): Promise<AuthorView | undefined>
   /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
   setRole(
@@ -117,54 +117,56 @@ export interface SessionView {
   readonly id: string
   /** Times in ISO 8601 UTC. */
   readonly startedAt: string
-  /** Exact to the hour. */
+  /** Accurate to one hour. */
   readonly seenAt: string
   /** The browser's User-Agent. */
   readonly agent: string
 }
 
 export interface Sessions {
-  /** @returns the cookie's value, once: only its hash is stored. */
+  /** @returns the cookie value, which cannot be retrieved later because only its hash is stored. */
   start(
     account: AuthorView,
     about: { readonly agent: string },
   ): Promise<{ readonly token: string; readonly id: string }>
   /**
-   * The account of a session, as it is now.
+   * Returns the current state of the session's account.
    *
-   * @throws StoreError where the store does not answer. A session that was valid on this server within the
-   *   last hour stays valid meanwhile.
+   * @throws StoreError if the store is unavailable, unless this server validated the session within the last hour.
    */
   authenticate(
     token: string,
   ): Promise<{ readonly id: string; readonly account: AuthorView } | undefined>
-  /** On this server at once, on others within 5 s. @returns false where the session is not this account's. */
+  /**
+   * Revokes a session immediately on this server and within 5 s on others. @returns false if the account does not own
+   * it.
+   */
   end(name: string, id: string): Promise<boolean>
-  /** Ends all sessions of an account. @returns undefined where there is no such account. */
+  /** Revokes all of an account's sessions. @returns undefined if the account does not exist. */
   endAll(name: string, by: string): Promise<AuthorView | undefined>
   /** Newest first. */
   list(account: AuthorView): Promise<readonly SessionView[]>
 }
 
-/* Apps that write posts, by Micropub or MetaWeblog. */
+/* Micropub and MetaWeblog clients. */
 
-/** What an account lets an app do. */
+/** The permissions that an account grants to an app. */
 export interface AppGrant {
-  /** The app's address, or a name for it. */
+  /** The app's URL or name. */
   readonly client: string
-  /** Scopes of Micropub, such as `create`. */
+  /** Micropub scopes, such as `create`. */
   readonly grants: readonly string[]
 }
 
-/** Who holds a token: an app of an account, or any program with a token of the JSON API. */
+/** The bearer of a token: an authorized app or a JSON API client. */
 export interface TokenHolder {
   /** SHA-256 of the token. */
   readonly id: string
   readonly name: string
   readonly scope: Scope
-  /** With the account as it is now. Absent: it is a token of the JSON API. */
+  /** The grant and its account's current state. Absent for JSON API tokens. */
   readonly app?: AppGrant & { readonly account: AuthorView }
-  /** The revision that it last read or wrote, by the id of the post. */
+  /** The revision that the client last read or wrote, by post id. */
   readonly known: ReadonlyMap<string, string>
   /** Its recent reads and saves, oldest first. */
   readonly accesses?: readonly RevisionAccess[]
@@ -173,15 +175,16 @@ export interface TokenHolder {
 }
 
 export interface Apps {
-  /** @returns undefined where the account was closed, or has ended its sessions since. */
+  /** @returns undefined if the account has since been closed or has revoked its sessions. */
   accountOf(
     held: Pick<AuthorView, 'name' | 'account' | 'generation'>,
   ): Promise<AuthorView | undefined>
   /**
-   * Makes a token that ends with the sessions of the account. `Tokens` lists and ends it; the JSON API does not take it.
+   * Issues a token that is revoked along with the account's sessions. `Tokens` can list and revoke it, but the JSON API
+   * does not accept it.
    *
-   * @param secret - 256 bits in base64url, which work once: a second call with them, on any server, ends the token.
-   * @returns undefined for such a second call.
+   * @param secret - 256 single-use bits in base64url. Reusing them on any server revokes the token.
+   * @returns undefined if the secret was reused.
    */
   grant(
     account: AuthorView,
@@ -190,7 +193,7 @@ export interface Apps {
   ): Promise<{ readonly id: string; readonly token: string } | undefined>
   /** @returns undefined for a token that is not valid. */
   holder(token: string): Promise<TokenHolder | undefined>
-  /** Remembers what the holder has of these posts, for the 500 latest posts, and adds to its `accesses`. */
+  /** Records the revisions that the client has seen, for its 500 most recent posts, and appends to `accesses`. */
   remember(
     holder: TokenHolder,
     revisions: ReadonlyMap<string, string>,
@@ -202,15 +205,15 @@ export interface Apps {
 export type { Passkey }
 
 export interface Passkeys {
-  /** The oldest first; none of a closed or unknown account. */
+  /** Lists passkeys, oldest first. Empty for a closed or unknown account. */
   of(name: string): Promise<readonly Passkey[]>
-  /** @returns false where the account has too many, or has removed this one before. */
+  /** @returns false if the account has too many passkeys or has previously removed this one. */
   add(name: string, passkey: Omit<Passkey, 'addedAtMs' | 'usedAtMs'>): Promise<boolean>
   remove(name: string, id: string): Promise<void>
   /**
    * Records a sign-in.
    *
-   * @returns the account; undefined where the passkey is gone, or has signed this challenge or a later one before.
+   * @returns the account, or undefined if the passkey was removed or has already signed this or a later challenge.
    */
   use(
     name: string,

@@ -1,5 +1,5 @@
 /**
- * The interface of the store: what pages, the API, the importer and the commands may call.
+ * The store's interface, used by pages, the API, the importer and the CLI.
  *
  * Every call returns a value or throws a `StoreError`. When a write returns, Riak has acknowledged its source
  * object (the post, the comment). Derived objects (slugs, listings, threads) are written in the same request
@@ -40,30 +40,33 @@ export type MergeOutcome = 'none' | 'clean' | 'conflict' | 'pending'
 export interface Saved {
   readonly post: PostView
   readonly merge: MergeOutcome
-  /** False where nothing was written: a repeated request, or no change. */
+  /** False if nothing was written, because the request was a retry or changed nothing. */
   readonly changed: boolean
-  /** Revision ids of the text as it was sent: name them in `ifMatch` for what was typed after it. */
+  /** Revision ids of the submitted content before merging. Pass them as `ifMatch` for further edits to that content. */
   readonly own: readonly string[]
-  /** Some derived objects were not written yet when this was returned. */
+  /** Whether some derived objects are still being written in the background. */
   readonly isTrailing: boolean
-  /** What others saved since the text that this save was based on, newest first; the latest 20. */
+  /** Up to 20 saves by others since this save's base revision, newest first. */
   readonly cameIn: readonly CameIn[]
 }
 
 export interface SaveOptions extends WriteTuning {
-  /** Ids of the revisions that the text is based on; `*`: the latest ones. */
+  /** Ids of the base revisions, or `*` for the current heads. */
   readonly ifMatch: readonly string[] | '*'
   /** `replace`: PUT; `change`: PATCH. */
   readonly mode: 'replace' | 'change'
-  /** Who saves it, as the revision shows it. */
+  /** The user to whom the revision is attributed. */
   readonly by: string
-  /** Ids of open conflicts that this save settles. */
+  /** Ids of the open conflicts that this save resolves. */
   readonly resolves?: readonly string[]
-  /** The input is a form, which sends every checkbox: one that is unchanged does not unlist or close comments again. */
+  /**
+   * The input is a form, which submits every checkbox. An unchanged checkbox then does not count as unlisting or
+   * closing comments again.
+   */
   readonly isForm?: boolean
-  /** Given where the body comes from a shared text. */
+  /** Set if the body comes from a collaborative working copy. */
   readonly together?: WrittenTogether | undefined
-  /** It takes a restored export back (`Revision.returnsTo`). */
+  /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
 }
 
@@ -71,15 +74,15 @@ export interface CreateOptions extends WriteTuning {
   readonly by: string
   /** The same key always means the same post id. */
   readonly idempotencyKey?: string
-  /** Given by importers; absent: a new ULID. */
+  /** Set by importers. Defaults to a new ULID. */
   readonly id?: string
   /** Awaited before a new post is stored. */
   readonly beforeNew?: () => Promise<void>
-  /** For imports: the post is listed by the next `listMany`, together with others. Bring its comments before that. */
+  /** Defers listing the post to the next `listMany` batch. Import its comments before that call. */
   readonly isOneOfMany?: boolean
 }
 
-/** Where a slug leads. */
+/** The result of resolving a slug. */
 export type SlugAnswer =
   | { readonly kind: 'post'; readonly post: PostView }
   /** The post has another slug now: redirect (301). */
@@ -89,35 +92,38 @@ export type SlugAnswer =
   | { readonly kind: 'hidden' }
   | { readonly kind: 'none' }
 
-/** A slug, or an old address without a slash at either end. */
+/** A slug, or an alias path without leading or trailing slashes. */
 export type PostAddress = { readonly slug: string } | { readonly alias: string }
 
 export interface Posts {
-  /** An unused id, for a post that is still to be written. Nothing is stored. */
+  /** Generates an id for a new post without storing anything. */
   freshId(): string
   create(input: PostInput, options: CreateOptions): Promise<Saved>
   /**
-   * Is never refused because others have saved meanwhile. If the input has every field, it also works while
-   * the post cannot be read.
+   * Saves a post. Concurrent saves are merged, never rejected. If the input has every field, the save succeeds even
+   * while the post cannot be read.
    *
-   * @throws OperationError BLOG_NOT_A_REVISION; @returns undefined where there is no such post.
+   * @returns undefined if the post does not exist.
+   * @throws OperationError `BLOG_NOT_A_REVISION`
    */
   save(id: string, input: PostInput, options: SaveOptions): Promise<Saved | undefined>
-  /** Derives everything from a stored post again: its addresses at once, its listings at the next `listMany`. */
+  /** Rederives a stored post: its slugs immediately, and its listings on the next `listMany`. */
   complete(id: string): Promise<void>
   /**
-   * Lists the posts that were created with `isOneOfMany`, or completed, since the last call. If this process
-   * dies before, the sweeper lists them.
+   * Adds to the listings all posts created with `isOneOfMany` or passed to `complete` since the last call. If the
+   * process crashes first, the sweeper adds them.
    *
-   * @throws StoreError: posts that were not listed are tried again by the next call.
+   * @throws StoreError. The next call retries the remaining posts.
    */
   listMany(): Promise<void>
-  /** A post of any status. @throws OperationError `BLOG_UNSETTLED` where it is not found, but may exist. */
+  /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
   read(id: string, options?: OwnTuning): Promise<PostView | undefined>
   bySlug(slug: string, options?: ReadTuning): Promise<SlugAnswer>
   /** An imported old path (without leading slash). */
   byAlias(path: string): Promise<SlugAnswer>
-  /** Id of the post that an address leads to, or led to, even if readers cannot see that post. One read. */
+  /**
+   * Returns the id of the post that owns a current or former slug or alias, even if it is not public. Costs one read.
+   */
   holder(address: PostAddress): Promise<string | undefined>
   revisions(
     id: string,
@@ -130,9 +136,9 @@ export interface Posts {
     { readonly revisions: readonly RevisionSummary[]; readonly next: string | null } | undefined
   >
   revision(id: string, revision: string): Promise<PostFields | undefined>
-  /** As `revision`, with who saved it and when. */
+  /** Like `revision`, but includes the author and time of the save. */
   revisionAt(id: string, revision: string): Promise<RevisionView | undefined>
-  /** The open conflicts of a post with their texts. @returns undefined where there is no such post. */
+  /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
   conflicts(id: string, options?: OwnTuning): Promise<readonly ConflictView[] | undefined>
 }
 
@@ -142,7 +148,7 @@ export type ListingName =
   /** In UTC, unless there is a time zone. */
   | { readonly kind: 'month'; readonly month: string; readonly timeZone?: string }
 
-/** Also those that are parts of `all`, and change with it. `author`: a key of `buckets/names.ts`. */
+/** Adds the listings that are subsets of `all` and change with it. `author` is a key from `buckets/names.ts`. */
 export type AnyListing =
   | ListingName
   | { readonly kind: 'author'; readonly author: string }
@@ -155,23 +161,23 @@ export interface ListingPage {
   readonly next: string | null
   /** Entries in the whole listing, by the counts in its directory. */
   readonly total: number
-  /** When the next scheduled post of this listing is published, epoch ms: a cached page must end by then. */
+  /** When this listing's next scheduled post is published, in epoch ms. Cached pages must expire by then. */
   readonly nextPublicationMs: number | undefined
 }
 
 export interface TagCount {
-  /** The tag's key, as in addresses and names of listings. */
+  /** The normalised key used in URLs and listing names. */
   readonly tag: string
-  /** The tag as its authors write it. */
+  /** The display name. */
   readonly name: string
   readonly count: number
 }
 
 export interface Listings {
   /**
-   * One of `cursor`, `page` (1-based) or `olderThan` (ISO 8601). A constant number of Riak reads.
+   * Reads a page by `cursor`, `page` (1-based) or `olderThan` (ISO 8601), in a constant number of Riak reads.
    *
-   * @throws OperationError `BLOG_BAD_REQUEST` where no page gave out the cursor.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
    */
   page(
     name: AnyListing,
@@ -180,7 +186,7 @@ export interface Listings {
       readonly cursor?: string | undefined
       readonly page?: number | undefined
       readonly olderThan?: string | undefined
-      /** Leaves out posts that are at home in other sites. */
+      /** Excludes crossposts from other sites. */
       readonly isHomeOnly?: boolean
     },
     options?: ReadTuning,
@@ -194,46 +200,43 @@ export interface SiteSettings {
   readonly title: string
   readonly tagline: string
   readonly about: string
-  /** Picture shown beside `about`: an https address, or a path of this site; empty: none. */
+  /** HTTPS URL or local path of the image shown next to `about`. May be empty. */
   readonly aboutPicture: string
   readonly colophon: string
   readonly stuff: readonly { readonly name: string; readonly url: string }[]
-  /** Further links in the navigation. */
+  /** Additional navigation links. */
   readonly menu: readonly { readonly name: string; readonly url: string }[]
   /** Language of the blog, BCP 47. */
   readonly language: string
   /** Time zone in which dates and months are shown, an IANA name. */
   readonly timeZone: string
-  /** Year shown as the beginning of the spam count; null: none is shown. */
+  /** Start year displayed with the spam count, or null to omit it. */
   readonly spamSince: number | null
   /** Number of spam comments before this store began to count. */
   readonly spamBefore: number
-  /** `closed`: no post takes further comments. */
+  /** `closed` disables new comments on all posts. */
   readonly comments: 'open' | 'closed'
-  /** Days after its publication for which a post takes comments; null: for ever. */
+  /** Days after publication until comments close, or null for no limit. */
   readonly commentDays: number | null
-  /** `on`: pages that new posts link to are sent a webmention. */
+  /** Whether to send webmentions to pages that new posts link to. */
   readonly webmentions: 'on' | 'off'
-  /** `off`: views are not counted. */
+  /** Whether to count page views. */
   readonly views: 'on' | 'off'
-  /** The theme; empty: the usual one. */
+  /** The theme. An empty object selects the default. */
   readonly look: Look
-  /** Kinds of posts with fields of their own. */
+  /** Custom content types. */
   readonly kinds: readonly Kind[]
 }
 
-/** What is absent stays, and so do kinds that are not named. */
+/** A partial update. Omitted settings and content types are unchanged. */
 export type SettingsChange = Partial<Omit<SiteSettings, 'kinds'>> & {
   readonly kinds?: readonly KindChange[]
 }
 
-/** The title and tagline of a blog that nobody has named yet. */
 export const unnamedTitle = 'Ringpost'
 export const unnamedTagline = 'a blog that stays up'
-/** How a blog is made, until somebody says it themselves. */
 export const unnamedColophon = 'Built using Ringpost, on Riak.'
 
-/** Settings in which nothing is said. */
 export const emptySettings: SiteSettings = {
   title: '',
   tagline: '',
@@ -255,7 +258,7 @@ export const emptySettings: SiteSettings = {
 }
 
 export interface SettingsOptions {
-  /** The values are guesses (of an import): fields that somebody has set before are left alone. */
+  /** The values were inferred by an import, and do not overwrite fields that are already set. */
   readonly isGuess?: boolean
 }
 
@@ -268,31 +271,34 @@ export interface IndexDifference {
   readonly detail: string
 }
 
-/** A post as it was read, and when it changed. */
+/** A post and the time of its last change. */
 export interface PostNews {
   readonly post: PostView
   /** Its index entry `changed_int`, epoch ms. */
   readonly changedMs: number
-  /** Nothing of it may be kept. */
+  /** The post was erased, so consumers must drop all their data about it. */
   readonly isErased?: true
 }
 
-/** Every post, for the search index. A post that is missing here may still exist. */
+/** Scans all posts for the search index. A post missing from a scan may still exist. */
 export interface PostWalk {
   /** In pages, the oldest change first; a post may appear more than once. */
   changedSince(
     sinceMs: number,
   ): AsyncIterable<readonly { readonly id: string; readonly changedMs: number }[]>
-  /** When an export was last imported, epoch ms; 0: never. Its posts have kept their times: look at all posts again. */
+  /**
+   * Time of the last restore in epoch ms, or 0. Restored posts keep their timestamps, so a restore requires a full
+   * scan.
+   */
   restoredAtMs(): Promise<number>
-  /** Reads posts as a page does, several at once. @returns by id, without those that were not found or read. */
+  /** Reads posts concurrently with the page quorum. @returns posts by id, omitting missing and unreadable ones. */
   look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostNews>>
-  /** Called with every post that this server writes or derives again. @returns a function that unsubscribes. */
+  /** Subscribes to posts that this server writes or rederives. @returns an unsubscribe function. */
   onSeen(listener: (news: PostNews) => void): () => void
 }
 
 export interface IndexJobs {
-  /** Derives everything again, by merging: nothing is replaced. */
+  /** Rebuilds all derived objects by merging into them, never by overwriting. */
   rebuild(
     progress?: (done: number) => void,
   ): Promise<{ readonly posts: number; readonly written: number }>
@@ -305,36 +311,36 @@ export interface Sweeper {
   stop(): Promise<void>
   /** One pass over what changed since `sinceMs`; for tests and commands. */
   sweepOnce(sinceMs: number): Promise<{ readonly seen: number; readonly healed: number }>
-  /** Posts and comments for which something derived was missing, since this server started. */
+  /** Number of posts and comments whose derived objects this server has repaired since startup. */
   healed(): number
 }
 
-/** Records when imports begin and end, to notice one that was interrupted. */
+/** Records the start and end of imports to detect interrupted ones. */
 export interface ImportRuns {
-  /** An import began and has not ended: it runs, or it was interrupted. */
+  /** Whether an import is running or was interrupted. */
   isOneOpen(): Promise<boolean>
-  /** Before the first write. */
+  /** Call before the first write. */
   begin(): Promise<void>
-  /** Lists every post that the import wrote or found, then records its end. Writes nothing where no import is open. */
+  /** Adds the imported posts to the listings, then records the end of the import, if one is open. */
   end(): Promise<void>
 }
 
 /** The last verification of the listings. */
 export interface KeeperState {
   readonly isRunning: boolean
-  /** When any server last finished one, epoch ms; absent: not known. */
+  /** When any server last completed a verification, in epoch ms, if known. */
   readonly verifiedAtMs?: number
-  /** This server's own last one: how long it took, how many differences it found, how many objects it wrote. */
+  /** Duration, differences found and objects repaired in this server's last run. */
   readonly tookMs?: number
   readonly differences?: number
   readonly healed?: number
 }
 
-/** Verifies and repairs the listings while a server runs: every night, and after nodes have returned. */
+/** Verifies and repairs the listings in the background, nightly and after nodes recover. */
 export interface Keeper {
   /** Idempotent. */
   start(): void
-  /** Stops at once, also in the middle of a verification. */
+  /** Stops immediately, aborting any verification in progress. */
   stop(): Promise<void>
   state(): KeeperState
   /** As `state().verifiedAtMs`, but read from the store now. */
@@ -343,45 +349,45 @@ export interface Keeper {
 
 /** Siblings that this server has read since it started. */
 export interface SiblingState {
-  /** The most that one object had. */
+  /** The highest sibling count of any object. */
   readonly largest: number
-  /** How often an object had more than one. */
+  /** How often siblings were merged. */
   readonly merges: number
-  /** Puts that Riak refused because of too many siblings; they were merged and sent again. */
+  /** Puts that Riak rejected for too many siblings, which were then merged and retried. */
   readonly refused: number
 }
 
-/** What the looks at the cluster's ring have shown. */
+/** Cluster state according to the ring probes. */
 export interface RingState {
-  /** Whether "not found" can be believed (`src/store/README.md`). */
+  /** Whether "not found" results are reliable (`src/store/README.md`). */
   readonly isSettled: boolean
-  /** Names of the nodes that own partitions, up or down; absent: the ring was not looked at yet. */
+  /** Nodes that own partitions, whether up or down. Absent before the first probe. */
   readonly nodes?: readonly string[]
-  /** How many primary replicas of the keys looked at are away and replaced by fallbacks. */
+  /** Number of primary replicas of the probe keys that are replaced by fallbacks. */
   readonly fallbacks?: number
-  /** How long ago this or another server last saw a node in trouble, ms; absent: never, as far as is known. */
+  /** Time since any server last observed a node failure. Absent if none is known. */
   readonly troubleAgeMs?: number
-  /** Nodes that lack what they had stored, as after an old backup was put back; absent: none is known of. */
+  /** Nodes known to have lost data, for example after being restored from an old backup. */
   readonly incompleteNodes?: readonly string[]
   /** The name of this data centre (RINGPOST_CENTRE). */
   readonly centre?: string
-  /** Other data centres that replicate with this one; absent: none is known of. */
+  /** Known data centres that replicate with this one. */
   readonly otherCentres?: readonly OtherCentre[]
-  /** What others wrote since then may still arrive, epoch ms; absent: nothing is late. */
+  /** Remote writes since this time (epoch ms) may still arrive. Absent if replication is not lagging. */
   readonly lateSinceMs?: number
 }
 
 export interface OtherCentre {
   readonly name: string
-  /** How long ago something last arrived from there. */
+  /** Time since the last update from that data centre. */
   readonly ageMs: number
-  /** For longer than it may take: nothing arrives from there. */
+  /** Whether replication from that data centre has stalled. */
   readonly isSilent: boolean
 }
 
-/** Looks for nodes that are away, also nodes that this server does not connect to. */
+/** Detects unreachable nodes, including those that this server does not connect to. */
 export interface Ring {
-  /** Idempotent. Resolves after the first look, or after 1.5 s: until then the store is unsettled. */
+  /** Idempotent. Resolves after the first probe or after 1.5 s. The store is unsettled until then. */
   start(): Promise<void>
   stop(): void
   state(): RingState
@@ -390,7 +396,7 @@ export interface Ring {
 export interface BlogHealth {
   readonly answers: boolean
   readonly isSettled: boolean
-  /** Why nothing can be written now, with what to do: a full disk, for example. It names a folder of the server. */
+  /** Why writes are being rejected (a full disk, for example) and how to fix it. Contains a server path. */
   readonly refusal?: string | undefined
 }
 
@@ -419,9 +425,9 @@ export interface Blog {
   readonly importLog: ImportLog
   readonly sweeper: Sweeper
   readonly keeper: Keeper
-  /** Mail to the moderators. */
+  /** The lease for emailing moderators. */
   readonly mailing: SharedWork
-  /** Mail to readers. */
+  /** Reply notifications for commenters. */
   readonly answers: Answers
   /** Webmentions to other sites. */
   readonly mentions: SentMentions
@@ -430,38 +436,38 @@ export interface Blog {
   readonly ring: Ring
   readonly others: OtherSites
   siblings(): SiblingState
-  /** How much spam was ever found; may miss some. @returns undefined where the store does not say. */
+  /** The approximate total of spam comments. @returns undefined if the counter is unavailable. */
   spamReport(): Promise<{ readonly killed: number } | undefined>
   /** @throws OperationError `BLOG_UNSETTLED` if this server has never seen them and "not found" is unreliable. */
   settings(): Promise<SiteSettings>
   /**
-   * Writes the fields that differ from what is stored. Each field is merged by itself: two people who change
-   * different fields at once lose nothing.
+   * Writes the fields that differ from the stored settings. Fields merge independently, so concurrent changes to
+   * different fields are all preserved.
    *
-   * @returns all settings as they are now.
-   * @throws InvalidInputError naming the fields.
+   * @returns the updated settings.
+   * @throws InvalidInputError naming the invalid fields.
    */
   changeSettings(
     change: SettingsChange,
     by: string,
     options?: SettingsOptions,
   ): Promise<SiteSettings>
-  /** Where tags of imported blogs stood: the last part of the address, and the key of the tag. */
+  /** Redirects for imported tags, from the last segment of the old URL to the tag key. */
   tagAddresses(): Promise<ReadonlyMap<string, string>>
-  /** Adds such addresses, up to `limits.tagAddressesMax`. Existing ones change only with `replace`. */
+  /** Adds tag redirects, up to a fixed limit. Existing ones change only with `replace`. */
   leadToTags(
     addresses: ReadonlyMap<string, string>,
     options?: { readonly replace?: boolean },
   ): Promise<void>
   readonly changes: ChangeFeed
   readonly localState: LocalState
-  /** Called after every write of this server, and when another's is heard of, so that cached pages can be dropped. */
+  /** Subscribes to local writes and detected remote writes, for cache invalidation. */
   onChange(listener: (change: StoreChange) => void): () => void
-  /** Whether the store answers now, and whether its "not found" can be believed (`src/store/README.md`). */
+  /** Reports whether the store responds and whether "not found" results are reliable (`src/store/README.md`). */
   health(): Promise<BlogHealth>
-  /** Resolves when all derived writes that have begun are done, or left to the sweeper. */
+  /** Resolves when all pending derived writes have finished or been deferred to the sweeper. */
   settle(): Promise<void>
-  /** Stops the sweeper, the keeper and the looks at the ring, then does as `settle`. Idempotent. */
+  /** Stops the sweeper, index scheduler and ring probes, then waits as `settle` does. Idempotent. */
   stop(): Promise<void>
 }
 
@@ -471,7 +477,7 @@ export type StoreChange =
       readonly id: string
       readonly slugs: readonly string[]
       readonly listings: readonly ListingName[]
-      /** Addresses of posts to which it is or was related. */
+      /** Slugs of currently or previously related posts. */
       readonly related?: readonly string[]
     }
   | { readonly kind: 'comment'; readonly postId: string }

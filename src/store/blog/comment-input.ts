@@ -1,4 +1,4 @@
-/** What may be written in a comment. */
+/** Validates comment input. */
 
 import { limits } from '../../kernel/limits.ts'
 import { isMailAddress } from '../../kernel/text.ts'
@@ -16,11 +16,11 @@ export function checkCommentInput(input: CommentInput): CheckedComment {
     isRequired: true,
   })
   const email = issues.line('email', input.email ?? '', { charsMax: limits.emailCharsMax })
-  if (email !== '' && !isMailAddress(email)) issues.add('email', 'not a mail address')
+  if (email !== '' && !isMailAddress(email)) issues.add('email', 'must be an email address')
   const url = issues.webAddress('url', input.url ?? '')
   const body = checkCommentBody(issues, input.body)
   const parent = input.parent ?? null
-  if (parent !== null && !isId(parent)) issues.add('parent', 'not the id of a comment')
+  if (parent !== null && !isId(parent)) issues.add('parent', 'must be a comment id')
   issues.throwIfAny()
   return { author, email, url, body, parent }
 }

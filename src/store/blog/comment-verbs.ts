@@ -1,4 +1,4 @@
-/** Comments, their moderation and the mail about them: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for comments, moderation and notifications. */
 
 import type {
   CheckRecord,
@@ -19,7 +19,7 @@ export interface CommentView {
   readonly postId: string
   readonly parent: string | null
   readonly author: string
-  /** Shown to nobody but moderators. */
+  /** Visible only to moderators. */
   readonly email: string
   readonly url: string
   readonly body: string
@@ -28,7 +28,7 @@ export interface CommentView {
   readonly createdAt: string
   /** When it was last written, edited by its author, or moderated. */
   readonly updatedAt: string
-  /** Written by somebody who was signed in. */
+  /** Written by a signed-in user. */
   readonly byAccount?: true
 }
 
@@ -40,26 +40,26 @@ export interface CommentInput {
   readonly parent?: string | null
 }
 
-/** A comment of another blog program or store, with its date and status. */
+/** A comment from another CMS or store, with its original date and status. */
 export interface CommentToBring extends Omit<CommentView, 'postId' | 'updatedAt' | 'byAccount'> {
   /** A ULID, derived from its id in the source. */
   readonly id: string
-  /** Id of the comment it answers, which may come later, or never. */
+  /** Id of the parent comment, which may be imported later or not at all. */
   readonly parent: string | null
 }
 
 export interface BroughtComments {
   readonly created: number
-  /** Comments that were stored before: later edits and decisions are kept. */
+  /** Comments that already existed. Their later edits and decisions are preserved. */
   readonly unchanged: number
-  /** Comments with invalid fields, and what is wrong with them. */
+  /** Comments that failed validation. */
   readonly refused: readonly { readonly id: string; readonly reason: string }[]
 }
 
 export interface Comments {
   /**
-   * @param options.verdict - the result of the spam check; `approved` with a write token.
-   * @returns undefined where there is no such post, or it is not public.
+   * @param options.verdict - the spam check's result, or `approved` for a request with a write token.
+   * @returns undefined if the post does not exist or is not public.
    */
   add(
     postId: string,
@@ -70,21 +70,21 @@ export interface Comments {
       readonly check?: CheckRecord
       /** Name of the account that wrote it. */
       readonly account?: string
-      /** Its writer wants mail when somebody answers it; without a mail address nothing comes of it. */
+      /** The commenter wants reply notifications. Ignored without an email address. */
       readonly wantsAnswers?: boolean
       readonly idempotencyKey?: string
-      /** True: a signed form proves that the post exists, so it is not read. */
+      /** Skips reading the post, because a signed form proves that it exists. */
       readonly postIsKnown?: boolean
       /**
-       * True: a comment that is not published enters its thread after the answer, which then comes a third sooner.
-       * `read`, `queue` and this server's `ofPost` find it at once.
+       * Adds an unpublished comment to its thread in the background, which cuts latency by a third. `read`, `queue` and
+       * this server's `ofPost` still find it immediately.
        */
       readonly listsHeldLater?: boolean
     },
   ): Promise<{ readonly comment: CommentView; readonly changed: boolean } | undefined>
   /**
-   * The commenter's own edit. A changed text waits for a moderator again, unless the spam check (`judged`)
-   * approves it and no moderator had removed the comment before.
+   * Applies the commenter's own edit. The comment returns to moderation, unless the spam check approves it and no
+   * moderator had removed it.
    */
   edit(
     id: string,
@@ -92,28 +92,28 @@ export interface Comments {
     judged?: {
       readonly verdict: 'approved' | 'pending' | 'spam'
       readonly check?: CheckRecord
-      /** Account that edits its own comment: it is not checked. */
+      /** The signed-in author, whose edits skip the spam check. */
       readonly account?: string
     },
   ): Promise<CommentView | undefined>
   /**
-   * Imports comments of one post, with their own dates, parents and statuses; nothing is checked for spam, counted or
-   * reported. A comment that is stored already is left alone: later edits and decisions are never undone.
+   * Imports one post's comments with their original dates, parents and statuses, without checking, counting or
+   * reporting spam. Existing comments keep their later edits and decisions.
    *
    * The post is not read, and need not exist yet. Its thread is written once for all comments.
    *
-   * @throws StoreError where not all were stored: call it again with the same comments.
+   * @throws StoreError if some were not stored. Retry with the same comments.
    */
   bring(
     postId: string,
     comments: readonly CommentToBring[],
     note?: NoteSteps,
   ): Promise<BroughtComments>
-  /** Counts a comment that the spam check threw away; nothing else of it is stored. */
+  /** Counts a comment that the spam check discarded, without storing it. */
   discard(): void
   /**
-   * @param options - the text and status that the moderator saw: where the comment has changed since, the
-   *   decision is not stored, and the comment is returned as it is.
+   * @param options - the text and status that the moderator saw. If the comment has changed since, the decision is
+   *   dropped and the current comment is returned.
    */
   moderate(
     id: string,
@@ -121,17 +121,17 @@ export interface Comments {
     by: string,
     options?: Omit<CommentPick, 'id'>,
   ): Promise<CommentView | undefined>
-  /** The comment that was added with this key. */
+  /** Finds a comment by idempotency key. */
   withKey(postId: string, idempotencyKey: string): Promise<CommentView | undefined>
-  /** @param postId - its post, where that is known: then no index is asked, for which more nodes must answer. */
+  /** @param postId - avoids a secondary index query, which needs more nodes to be up. */
   read(id: string, postId?: string): Promise<CommentView | undefined>
   /**
    * Comments of a post, oldest first by default; only approved ones, unless `all`.
    *
-   * @param page.all - `found`: without the others where they are not found, but may exist (nodes are away or have just
-   *   returned), which `isWhole` tells; `true`: that is BLOG_UNSETTLED.
-   * @param page.order - `newest first` returns approved ones only. A cursor is valid for one order.
-   * @throws OperationError `BLOG_BAD_REQUEST` where no page gave out the cursor.
+   * @param page.all - includes unapproved comments. If these are not found while the cluster is unsettled, `true`
+   *   throws `BLOG_UNSETTLED`, whereas `found` omits them and sets `isWhole` to false.
+   * @param page.order - `newest first` returns only approved comments. A cursor is valid for one order.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
    */
   ofPost(
     postId: string,
@@ -145,7 +145,7 @@ export interface Comments {
     readonly comments: readonly CommentView[]
     readonly next: string | null
     readonly total: number
-    /** False where only approved ones were found. */
+    /** False if unapproved comments may be missing. */
     readonly isWhole?: false
   }>
   /** The cursor of a page that begins with this comment, oldest first. */
@@ -153,12 +153,12 @@ export interface Comments {
   /** Counts for listings: approved comments of each post, in one read each. */
   counts(postIds: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, number>>
   /**
-   * Comments of one status on all posts, newest first, for moderators. Following `next` shows every comment
-   * once, except those whose status changes meanwhile.
+   * Reads the moderation queue: all comments with one status, newest first. Pagination returns each comment once,
+   * unless its status changes meanwhile.
    *
-   * @param request.find - words that must all occur in the comment's author, mail, IP address or text, or in
-   *   the title of its post. A search may return a short page before the end; `next` continues it.
-   * @throws OperationError `BLOG_BAD_REQUEST` where no page of this status gave out the cursor.
+   * @param request.find - terms that must all occur in the author, email, IP address, body or post title. A search may
+   *   return a short page before the end; continue with `next`.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid for this status.
    */
   queue(request: QueueRequest): Promise<QueuePage>
   /** How many comments have a status; up to a few seconds old. */
@@ -176,7 +176,7 @@ export interface QueueRequest {
   readonly limit: number
   readonly cursor?: string | undefined
   readonly find?: string | undefined
-  /** Only comments written at this time or later, epoch ms: older ones are not even read. */
+  /** Skips comments written before this time (epoch ms) without reading them. */
   readonly sinceMs?: number
 }
 
@@ -186,27 +186,30 @@ export interface QueuePage {
   readonly next: string | null
   /** How many comments were read for this page. */
   readonly searched: number
-  /** Ids of comments that could not be read just now. */
+  /** Ids of temporarily unavailable comments. */
   readonly unread: readonly string[]
 }
 
 export type QueuedPost = Pick<PostFields, 'title' | 'slug' | 'kind' | 'status'>
 
 export interface QueuedComment extends CommentView {
-  /** Identifies what was shown: a decision with it applies to this text only, and reverses no newer retraction. */
+  /**
+   * Identifies the displayed state. A decision carrying this token applies only to that text and cannot reverse a newer
+   * retraction.
+   */
   readonly seen: string
-  /** The last decision. If the text was edited since, it does not count, and the comment waits. */
+  /** The last decision. A later edit invalidates it and makes the comment pending. */
   readonly decision: {
     readonly status: CommentStatus
-    /** An account, a token's name, `check` (the spam check), or `server` where nobody decided. */
+    /** An account, a token name, `check` (the spam check), or `server` if there was no decision. */
     readonly by: string
     /** ISO 8601 UTC. */
     readonly at: string
     readonly isOfThisText: boolean
   }
-  /** Undefined where it could not be read just now. */
+  /** Undefined if the post is temporarily unavailable. */
   readonly post: QueuedPost | undefined
-  /** Undefined: it was not checked, because it came with a token or by an import. */
+  /** Undefined for imported comments and those submitted with a token, which are not checked. */
   readonly check: QueuedCheck | undefined
   /** The report of the decision to Akismet. */
   readonly report: Pick<CommentReport, 'want' | 'state'> | undefined
@@ -223,10 +226,10 @@ export interface BoundedCount {
   readonly isMore: boolean
 }
 
-/** A comment to decide about. */
+/** A comment selected for moderation. */
 export interface CommentPick {
   readonly id: string
-  /** Its post, where that is known: then no index is asked, for which more nodes must answer. */
+  /** Avoids a secondary index query, which needs more nodes to be up. */
   readonly postId?: string
   readonly seen?: string
   /** The status that the moderator saw: if somebody else has decided since, this decision is dropped. */
@@ -234,9 +237,8 @@ export interface CommentPick {
 }
 
 /**
- * `done`: it has the status now. `changed`: the comment was edited or decided by somebody else, so this
- * decision was dropped. `gone`: there is no such comment. `failed`: the store reported an error; the decision
- * may be stored all the same, and can be sent again.
+ * The outcome of a decision. `done`: applied. `changed`: dropped, because someone else edited or moderated the comment.
+ * `gone`: the comment does not exist. `failed`: a store error; the decision may have been stored and is safe to retry.
  */
 export interface DecidedComment {
   readonly id: string
@@ -254,11 +256,13 @@ export interface DueReport {
   readonly createdAtMs: number
   readonly permalink: string
   readonly visitor: CommentVisitor
-  /** Akismet's answer when the comment came. */
+  /** Akismet's original verdict. */
   readonly said: CheckRecord['said']
 }
 
-/** Decisions to report to Akismet. They are stored with their comments: none is lost, and any server can send them. */
+/**
+ * The outbox of Akismet reports. Reports are stored in their comments, so none is lost and any server can send them.
+ */
 export interface SpamReports {
   /** `due`: keys of reports to send now, the oldest first. `count`: all unsent reports. */
   waiting(): Promise<{
@@ -268,101 +272,103 @@ export interface SpamReports {
     readonly isMore: boolean
   }>
   /**
-   * Reserves a report for this server to send. It becomes due again after a pause, which grows with every
-   * try, in case this server dies. Two servers may both send a report; that does no harm.
+   * Claims a report for sending. In case this server crashes, it becomes due again with exponential backoff. A
+   * duplicate sent by another server is harmless.
    *
-   * @returns undefined where there is nothing left to send.
+   * @returns undefined if there is nothing to send.
    */
   claim(key: string): Promise<DueReport | undefined>
   /** Akismet has accepted the report. If the decision has changed since, the newer one stays due. */
   accepted(report: Pick<DueReport, 'key' | 'want' | 'clock'> & Partial<DueReport>): Promise<void>
   /**
-   * Deletes IP address, browser and referrer of comments that were checked more than `visitorKeptMs` ago, and
-   * gives up their unsent reports.
+   * Deletes the IP address, user agent and referrer of comments checked more than `visitorRetentionMs` ago, and
+   * abandons their unsent reports.
    *
-   * @returns how many comments were changed: call it again until 0.
+   * @returns the number of comments changed. Repeat until it is 0.
    */
   forget(): Promise<number>
   /** The last `count` of `waiting` on this server. */
   counted(): number | undefined
-  /** Called at once when a decision on this server has to be reported. @returns a function that unsubscribes. */
+  /** Subscribes to reports queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void
 }
 
-// Mail that one server sends for all, and that to readers about answers.
+// Email notifications.
 
-/** Work that one server does for all others. If they cannot reach each other, each does it. */
+/** A job that one server at a time runs under a lease. During a partition, each side may run it. */
 export interface SharedWork {
-  /** When it was last done, epoch ms; 0: never. */
+  /** Time of the last completion in epoch ms, or 0. */
   doneMs(): Promise<number>
-  /** Begins or goes on. @returns whether this server may do it now. */
+  /** Acquires or renews the lease. @returns whether this server holds it. */
   take(): Promise<boolean>
-  /** @param atMs - default: now. */
+  /** Records completion. @param atMs - defaults to now. */
   done(atMs?: number): Promise<void>
-  /** Ends without having done it. */
+  /** Releases the lease without recording completion. */
   release(): Promise<void>
 }
 
-/** A comment with what decides who is told of it. */
+/** A comment with the fields that determine who is notified. */
 export interface MailedComment extends CommentView {
   readonly wantsAnswers: boolean
-  /** Stands for the mail address where that must not be shown, as in a link; empty where there is none. */
+  /** Opaque id of the email address, for use in links. Empty if there is no email address. */
   readonly reader: string
   /** The entry of `ReaderChoices.stopped` for its post when it was written, or 0. Absent on older comments. */
   readonly seenOptOut?: number | undefined
 }
 
-/** A published comment that somebody may have to be told of. */
+/** A published comment that may require notifications. */
 export interface PublishedComment {
   readonly comment: MailedComment
   /** Epoch ms. */
   readonly publishedMs: number
-  /** What it answers; undefined: nothing that is there. */
+  /** The parent comment, if it exists. */
   readonly answered: MailedComment | undefined
   readonly postTitle: string
-  /** The one of its two letters that needs not be sent any more. */
+  /** Which of the comment's two emails has already been handled. */
   readonly mailed: CommentLetter | undefined
 }
 
-/** When the letters about a comment are looked at again. */
+/** Schedules another attempt at a comment's notifications. */
 export interface LaterLetters {
   /** Epoch ms. */
   readonly atMs: number
-  /** The letter that needs not be sent then. */
+  /** The email to skip on that attempt. */
   readonly mailed: CommentLetter | undefined
 }
 
-/** What the owner of a mail address has chosen. */
+/** The notification preferences of an email address. */
 export interface ReaderChoices {
-  /** Undefined: they have not answered yet. */
+  /** Undefined until the reader confirms or declines. */
   readonly wants: boolean | undefined
-  /** When they were last asked, epoch ms; 0: never. */
+  /** Time of the last confirmation request in epoch ms, or 0. */
   readonly askedMs: number
-  /** Post id → since when they want no mail about it, epoch ms. */
+  /** Opt-out time in epoch ms, by post id. */
   readonly stopped: ReadonlyMap<string, number>
 }
 
-/** `post`: no more about this post. `none`: no more at all. */
+/** `mail` opts in, `post` opts out for one post, and `none` opts out entirely. */
 export type ReaderChoice = 'mail' | 'post' | 'none'
 
-/** Mail to those who wrote comments, about answers to them; and how far moderators were told of new ones. */
+/** The state of reply notifications for commenters and new-comment notifications for moderators. */
 export interface Answers {
   readonly work: SharedWork
-  /** Keys of published comments that somebody may have to be told of now, the earliest first; some dozen at most. */
+  /** Keys of up to a few dozen published comments with notifications due, oldest first. */
   due(): Promise<readonly string[]>
-  /** @returns undefined where nobody needs to be told any more: the comment or its post is not public. */
+  /** @returns undefined if the comment or its post is no longer public. */
   read(key: string): Promise<PublishedComment | undefined>
-  /** @param later - a number is the time of the next attempt, epoch ms. Absent: nobody needs to be told of it any more. */
+  /**
+   * Marks the notifications as sent, or reschedules them if `later` is given. A number is the next attempt in epoch ms.
+   */
   told(key: string, later?: LaterLetters | number): Promise<void>
   choicesOf(reader: string): Promise<ReaderChoices>
-  /** Notes that they were asked now. */
+  /** Records that a confirmation request was just sent. */
   asked(reader: string): Promise<void>
-  /** @param postId - undefined: the post is not there any more. @returns all choices as they are now. */
+  /** @param postId - undefined if the post no longer exists. @returns the updated preferences. */
   choose(reader: string, choice: ReaderChoice, postId: string | undefined): Promise<ReaderChoices>
-  /** @param email - the address of a moderator. */
+  /** Reads the notification progress of the moderator with this email address. */
   newsOf(email: string): Promise<NewsProgress>
   noteNews(email: string, progress: NewsProgress): Promise<void>
-  /** Called when such a comment was published on this server. @returns a function that unsubscribes. */
+  /** Subscribes to notifications queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void
 }
 
@@ -370,9 +376,9 @@ export interface Answers {
 export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 export interface SentMentions {
-  /** It is done up to the time until which changes of posts were followed. */
+  /** The completion time is a watermark: post changes up to it have been processed. */
   readonly work: SharedWork
-  /** When sending was switched on, epoch ms; undefined: it is off. */
+  /** When sending was enabled, in epoch ms. Undefined if it is disabled. */
   sinceMs(): Promise<number | undefined>
   /** Ids of posts whose `dueMs` has come. */
   due(): Promise<readonly string[]>

@@ -1,4 +1,4 @@
-/** Revisions and conflicts as people see them: a part of `Blog` (`blog.ts`). */
+/** The revision and conflict views that `Blog` returns. */
 
 import type { DataValue } from '../../../buckets/post-fields.ts'
 import type { ConflictPlace } from '../../../buckets/posts/changed-fields.ts'
@@ -8,18 +8,18 @@ export interface RevisionSummary {
   readonly id: string
   readonly parents: readonly string[]
   readonly by: string
-  /** Other accounts that typed in it. */
+  /** Other accounts that contributed to the revision. */
   readonly with?: readonly string[]
   readonly savedAt: string
   readonly title: string
   readonly slug: string
-  /** Fields that differ from every parent; none where a parent cannot be read just now. */
+  /** Fields that differ from every parent. Empty if a parent is unavailable. */
   readonly changed: readonly PostFieldName[]
-  /** Its kind, or what it holds in the fields of that, differs from every parent. */
+  /** The content type or its custom fields differ from every parent. */
   readonly hasNewData?: true
   /** Its relations differ from those of every parent. */
   readonly isRelated?: true
-  /** How many conflicts this save opened, and how many it settled. */
+  /** The numbers of conflicts that this save opened and resolved. */
   readonly opened: number
   readonly settled: number
 }
@@ -27,9 +27,9 @@ export interface RevisionSummary {
 /** One save of a post, with all of its fields. */
 export interface RevisionView {
   readonly id: string
-  /** Sorted; none: it is the post's first revision. */
+  /** Sorted. Empty for the first revision. */
   readonly parents: readonly string[]
-  /** An account, a token's name, or one of `ownNames`. */
+  /** An account, a token name or a reserved system name. */
   readonly by: string
   /** ISO 8601 UTC. */
   readonly savedAt: string
@@ -41,26 +41,29 @@ export interface RevisionView {
 export interface ConflictSide {
   readonly revision: string
   readonly by: string
-  /** ISO 8601 UTC; empty where it cannot be read. */
+  /** ISO 8601 UTC. Empty if the revision is unavailable. */
   readonly savedAt: string
   /** The conflicting lines of the body, or the whole value of another field. */
   readonly text: string
-  /** What a field of the post's kind holds; absent: nothing. */
+  /** The value of a custom field, if it has one. */
   readonly value?: DataValue
-  /** The revision exists and cannot be read just now: `text` is empty because it is unknown. */
+  /** The revision is temporarily unavailable, so `text` is empty. */
   readonly isUnreadable: boolean
 }
 
 /** An open conflict with the texts of both sides. */
 export interface ConflictView extends ConflictPlace {
-  /** What `SaveOptions.resolves` takes. */
+  /** The id to pass in `SaveOptions.resolves`. */
   readonly id: string
-  /** Null: the two sides have no common ancestor. */
+  /** Null if the two sides have no common ancestor. */
   readonly base: ConflictSide | null
   /** Not shown to readers. */
   readonly hidden: ConflictSide
   readonly shown: ConflictSide
-  /** Body only: lines [from, to) of the post's body now that hold the shown text. Absent where it was edited since. */
+  /**
+   * For body conflicts, the lines [from, to) of the current body that hold the winning text. Absent if they were edited
+   * since.
+   */
   readonly at?: readonly [from: number, to: number]
 }
 
@@ -70,6 +73,6 @@ export interface CameIn {
   readonly by: string
   /** ISO 8601 UTC. */
   readonly savedAt: string
-  /** Fields that it changed; empty where they cannot be read just now. */
+  /** The changed fields. Empty if they are temporarily unavailable. */
   readonly fields: readonly PostFieldName[]
 }

@@ -1,4 +1,4 @@
-/** Reading the whole blog for an export, and writing an export back: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for export, restore and undoing imports. */
 
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
@@ -7,17 +7,19 @@ import type { PostView } from './post-view.ts'
 
 export type { ImportStep, PostStep }
 
-/** Awaited before the steps are written, so that a killed import can be taken back, too. */
+/**
+ * Write-ahead log callback. It is awaited before the steps are applied, so that an interrupted import can be undone.
+ */
 export type NoteSteps = (steps: readonly ImportStep[]) => Promise<void>
 
-/** How much of an import is taken back, beside its posts. */
+/** What undoing an import affected, apart from posts. */
 export interface TakenBack {
   readonly comments: Readonly<Record<'deleted' | 'restored' | 'kept', number>>
   readonly settings: number
   readonly subscribers: number
 }
 
-/** Bucket types that are exported: all that is not derived, but for accounts, tokens and sessions. */
+/** The exported bucket types: all source data except accounts, tokens and sessions. */
 export type CopyType =
   | 'posts'
   | 'revisions'
@@ -32,7 +34,7 @@ export type CopyType =
 export interface Copy {
   readonly type: CopyType
   readonly key: string
-  /** RFC 8785 JSON, one line. Of `counters`: `{"counted", "total"}`; of `quarantine`: its bytes in base64. */
+  /** One line of RFC 8785 JSON. Counters are `{"counted", "total"}`, and quarantined bytes are in base64. */
   readonly json: string
 }
 
@@ -40,7 +42,7 @@ export interface Copy {
 export interface CopyGap {
   readonly type: CopyType
   readonly key: string
-  /** `absent`: something names it, and it was not found. `unreadable`: its bytes are exported as they are. */
+  /** `absent`: referenced but not found. `unreadable`: unparsable, so the raw bytes are exported. */
   readonly kind: 'absent' | 'unreadable'
   readonly reason: string
 }
@@ -50,7 +52,7 @@ export interface CopyGap {
  * comments. After `rest` come settings, counters, media (without their bytes) and quarantine.
  */
 export type CopyStep =
-  /** `view`: the post as pages show it; undefined where it cannot be read. */
+  /** `view` is the merged post, or undefined if it cannot be read. */
   | { readonly kind: 'post'; readonly id: string; readonly view: PostView | undefined }
   | { readonly kind: 'rest' }
   | { readonly kind: 'copy'; readonly copy: Copy }
@@ -62,39 +64,38 @@ export interface Copies {
   /** How many posts `walk` will return, by the index. */
   count(): Promise<number>
   /**
-   * Everything to export, in the order of post ids: the same for a blog that has not changed.
+   * Yields everything to export in post id order, deterministically for an unchanged blog.
    *
-   * Each object is read from a quorum. The objects that it refers to are returned as well: older revisions of
-   * a post, the post of a comment, the comment that it answers.
+   * Each object is read from a quorum. Referenced objects are included: a post's older revisions, and a comment's post
+   * and parent.
    *
-   * @param options.addresses - false: leaves out commenters' mail addresses, IP addresses and browsers. True:
-   *   IP address and browser are still left out, unless the comment waits for a moderator or for its report.
-   * @throws StoreError where the store does not answer.
+   * @param options.addresses - if false, omits commenters' email addresses, IP addresses and user agents. If true, the
+   *   last two are included only for comments awaiting moderation or a spam report.
+   * @throws StoreError if the store is unavailable.
    */
   walk(options: { readonly addresses: boolean }): AsyncIterable<CopyStep>
-  /** The bytes of a file, chunk by chunk. @throws OperationError where a chunk cannot be read. */
+  /** Streams a file's bytes. @throws OperationError if a chunk cannot be read. */
   mediaChunks(value: MediaValue): AsyncIterable<Uint8Array>
   /**
-   * Merges the object into the store as if it were a sibling, then derives everything from it. Bringing the
-   * same copy again changes nothing.
+   * Restores an object by merging it like a sibling, then updates its derived objects. Idempotent.
    *
-   * Bring the revisions of a post before the post. For media call `bringMedia`.
+   * Restore a post's revisions before the post. For media, call `bringMedia`.
    *
-   * @throws InvalidInputError where it cannot be read, or does not belong to its key; OperationError.
+   * @throws InvalidInputError if the record is unparsable or does not match its key; OperationError.
    */
   bring(copy: Copy, note?: NoteSteps): Promise<BroughtAs>
-  /** What `bring` or `bringMedia` would do. Writes nothing. */
+  /** A dry run of `bring` or `bringMedia`. */
   compare(copy: Copy): Promise<BroughtAs>
-  /** Takes back all steps but those of posts, unless they were changed since. */
+  /** Undoes all import steps except those for posts, skipping objects that have changed since. */
   takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<TakenBack>
-  /** The fields of a post while it had these heads. @returns undefined where one of them is not there. */
+  /** Returns a post's fields at the given heads, or undefined if a head is missing. */
   fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
-  /** @throws InvalidInputError where the bytes are not those that the copy names. */
+  /** Restores a media file. @throws InvalidInputError if the bytes do not match the record's hash. */
   bringMedia(copy: Copy, bytes: Uint8Array): Promise<BroughtAs>
-  /** When the last complete export was begun, on any machine, epoch ms; undefined: none is known. */
+  /** Start time of the last complete export on any machine, in epoch ms, if known. */
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
-  /** Call it after the last `bring`: then searches, sitemaps and pages of all servers find what was brought. */
+  /** Call after the last `bring`, so that all servers refresh their search indexes, sitemaps and pages. */
   noteRestored(): Promise<void>
 }
 
@@ -108,18 +109,20 @@ export interface LoggedImport {
   readonly untilMs: number
 }
 
-/** The imports that can be taken back. */
+/** The log of imports that can be undone. */
 export interface ImportLog {
-  /** Before the first write. @param id - of the entry; random by default. @returns what records its end. */
+  /**
+   * Call before the first write. @param id - the entry id, random by default. @returns a function that records the end.
+   */
   begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
-  /** After `begin`. While nodes are away, nothing is noted as new: it may have been on them. */
+  /** Records steps after `begin`. While nodes are down, no object is recorded as new, because it may exist on them. */
   readonly note: NoteSteps
-  /** What was noted in its time, the earliest first. */
+  /** The steps recorded during an import, oldest first. */
   steps(logged: LoggedImport): Promise<readonly ImportStep[]>
-  /** The latest ones, newest first. */
+  /** Recent imports, newest first. */
   list(): Promise<readonly LoggedImport[]>
-  /** Records that those which were interrupted write no more. */
+  /** Marks interrupted imports as ended. */
   close(): Promise<void>
-  /** It was taken back. */
+  /** Removes the entry of an import that was undone. */
   remove(logged: LoggedImport): Promise<void>
 }

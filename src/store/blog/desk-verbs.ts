@@ -1,4 +1,4 @@
-/** The authors' desk, which lists all posts whatever their status, and their autosaved texts: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for the admin post list and autosaves. */
 
 import type { Shelf } from '../../../buckets/posts/bucket.ts'
 import type { PostKind, PostFields } from '../../../buckets/posts/schema.ts'
@@ -7,9 +7,9 @@ import type { PostView, PostInput } from './post-view.ts'
 
 export type { Shelf } from '../../../buckets/posts/bucket.ts'
 
-/** A post in that list, without its text. */
+/** A row of the admin post list. */
 export interface DeskEntry extends Omit<PostView, 'body' | 'aliases' | 'conflicts'> {
-  /** Who saved it last: an account, a token, or one of `ownNames`; empty where that cannot be read just now. */
+  /** The account, token or system name of the last save. Empty if it is unavailable. */
   readonly savedBy: string
   /** How many conflicts are open. */
   readonly conflicts: number
@@ -17,14 +17,15 @@ export interface DeskEntry extends Omit<PostView, 'body' | 'aliases' | 'conflict
 
 export interface DeskRequest {
   /**
-   * `scheduled`: published with a date in the future, the next one first. `conflict`: posts of any status
-   * with an open conflict. `unlisted`: published ones that only their link opens. All but `scheduled` are sorted by the last save, newest first.
+   * The status filter. `scheduled`: published with a future date, soonest first. `conflict`: any post with an open
+   * conflict. `unlisted`: published but reachable only by URL. All but `scheduled` are sorted by last save, newest
+   * first.
    */
   readonly shelf: Shelf
   readonly kind?: PostKind | undefined
-  /** Words that all stand in the title, address, summary, tags, byline or text. */
+  /** Terms that must all occur in the title, slug, summary, tags, byline or body. */
   readonly find?: string | undefined
-  /** Only posts that this account began, or that have its name as byline. */
+  /** Only posts that this account created or that have its name as the byline. */
   readonly by?: string | undefined
   readonly limit: number
   readonly cursor?: string | undefined
@@ -36,71 +37,77 @@ export interface DeskPage {
   readonly next: string | null
   /** How many posts were read for this page. */
   readonly searched: number
-  /** Ids of posts that could not be read just now. */
+  /** Ids of temporarily unavailable posts. */
   readonly unread: readonly string[]
 }
 
 export interface Desk {
   /**
-   * Following `next` shows every post once, except those that are saved meanwhile.
+   * Pagination returns each post once, unless it is saved meanwhile.
    *
-   * @throws OperationError `BLOG_BAD_REQUEST` where no page of this shelf gave out the cursor.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid for this filter.
    */
   page(request: DeskRequest): Promise<DeskPage>
   /** Up to a few seconds old; counts posts and pages together. */
   count(shelf: Shelf, by?: string): Promise<BoundedCount>
 }
 
-/** One text that an author has not saved yet. */
+/** One autosaved version. */
 export interface DraftVersion {
   readonly id: string
   /** As typed: an empty slug stays empty. */
   readonly fields: PostFields
-  /** Revisions of the post that the author began with; none: a new post. */
+  /** The base revisions. Empty for a new post. */
   readonly basedOn: readonly string[]
   /** ISO 8601 UTC. */
   readonly savedAt: string
-  /** The state of a shared text that its body was typed on. */
+  /** The working copy snapshot that the body is based on. */
   readonly mark?: string
 }
 
 export interface DraftView {
   readonly postId: string
   readonly author: string
-  /** Newest first, at least one: several where one author typed in two places. */
+  /** Newest first and never empty. There are several if the author edited in more than one window. */
   readonly versions: readonly DraftVersion[]
 }
 
 export interface DraftSave {
   readonly fields: PostInput
   readonly basedOn: readonly string[]
-  /** Ids of all versions that this browser window sent before, whether it got an answer or not. */
+  /** Ids of all versions that this browser window has sent, acknowledged or not. */
   readonly replaces: readonly string[]
-  /** Those of them that are kept among the older texts. Absent: none. */
+  /** The replaced versions to retain in the autosave history. None by default. */
   readonly keeps?: readonly string[]
-  /** 64 random hex digits: the browser can name this version although no answer came. Absent: the text's hash. */
+  /**
+   * 64 random hex digits, so that the browser can refer to this version even if the response is lost. Defaults to the
+   * content hash.
+   */
   readonly id?: string
   readonly mark?: string
 }
 
-/** What authors type, saved every few seconds. Readers never see it. One that comes late replaces no newer one. */
+/** Autosaves, written every few seconds and never shown to readers. A delayed autosave cannot replace a newer one. */
 export interface Drafts {
-  /** @param author - an account, or a token's name. @throws InvalidInputError; half a slug or no title is stored. */
+  /**
+   * Accepts incomplete input, such as a missing title. @param author - an account or token name. @throws
+   * InvalidInputError
+   */
   save(postId: string, author: string, save: DraftSave): Promise<DraftView>
-  /** @returns undefined where nothing is unsaved. */
+  /** @returns undefined if there is no autosave. */
   read(postId: string, author: string): Promise<DraftView | undefined>
-  /** All drafts of one author, last typed first. */
+  /** Lists an author's autosaves, newest first. */
   of(
     author: string,
     page: { readonly limit: number; readonly cursor?: string | undefined },
   ): Promise<{ readonly drafts: readonly DraftView[]; readonly next: string | null }>
-  /** Removes these versions, because they were saved or thrown away. What was typed since stays. */
+  /** Removes versions that were saved or discarded. Later versions are unaffected. */
   settle(postId: string, author: string, versions: readonly string[]): Promise<void>
-  /** Moves these versions to the older texts: they no longer count as unsaved. */
+  /** Moves versions to the autosave history, where they no longer count as unsaved changes. */
   putAside(postId: string, author: string, versions: readonly string[]): Promise<void>
-  /** Older texts, last typed first; the oldest are dropped where they are many or long. */
+  /** The autosave history, newest first. It is bounded by count and size, and drops the oldest. */
   older(postId: string, author: string): Promise<readonly DraftVersion[]>
-  /** Who else has unsaved text of this post, last typed first. */
+  /** Other authors with autosaves of this post, newest first. */
   others(
     postId: string,
     author: string,

@@ -1,12 +1,12 @@
-/** Erasing posts, comments and people for good: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for permanently erasing posts, comments and personal data. */
 
 export type ErasureKind = 'post' | 'comment' | 'person'
 
 export interface ErasureTarget {
   readonly kind: ErasureKind
-  /** The id of a post or comment; the mail address of a person, or the name of their account. */
+  /** A post or comment id, or a person's email address or username. */
   readonly id: string
-  /** Also erases the posts that a person began, or that carry their name. */
+  /** Also erases posts that the person created or is credited for. */
   readonly withPosts?: boolean
 }
 
@@ -14,37 +14,37 @@ export interface ErasureCounts {
   readonly posts: number
   /** Saved versions of these posts. */
   readonly revisions: number
-  /** Unsaved texts. */
+  /** Autosaves. */
   readonly drafts: number
   readonly comments: number
-  /** Uploaded files that nothing else shows. */
+  /** Uploaded files that nothing else references. */
   readonly files: number
   readonly accounts: number
-  /** Addresses in the list of subscribers; absent: none. */
+  /** Newsletter subscriptions, if any. */
   readonly subscriptions?: number
 }
 
 /** What an erasure would remove. */
 export interface ErasurePreview extends ErasureTarget {
-  /** For whoever confirms it: the title of the post, the beginning of the comment, the person as typed. */
+  /** Label for the confirmation prompt: the post title, the start of the comment, or the person as entered. */
   readonly title: string
   readonly counts: ErasureCounts
   /** Names of the person's accounts. */
   readonly accounts: readonly string[]
-  /** How many of the person's posts stay, and keep their name. */
+  /** Number of the person's posts that remain, still under their name. */
   readonly postsLeft: number
-  /** It was erased before: only what has come back since is counted. */
+  /** The target was already erased, so only data that has reappeared is counted. */
   readonly isRepeated: boolean
   /** Some nodes are unreachable, so there may be more to erase than was counted. */
   readonly isPartial?: true
 }
 
-/** What is written down of an erasure: nothing of what was erased. */
+/** The audit record of an erasure. It contains none of the erased data. */
 export interface ErasureRecord {
   readonly id: string
   /** ISO 8601 UTC. */
   readonly at: string
-  /** The account that did it, or `operator` for a command. */
+  /** The requesting account, or `operator` for the CLI. */
   readonly by: string
   readonly kind: ErasureKind
   readonly counts: ErasureCounts
@@ -54,17 +54,17 @@ export interface ErasureRecord {
 
 /** An erasure that is under way. */
 export interface RunningErasure extends ErasureRecord {
-  /** How many of `counts.comments` are gone: they take the time. */
+  /** Progress towards `counts.comments`. Comments dominate the running time. */
   readonly commentsErased: number
   /** The first attempt failed for a reason other than an outage. It is retried automatically. */
   readonly hasFailed: boolean
 }
 
 export interface Erasures {
-  /** Changes nothing. @returns undefined if the target is known not to exist. */
+  /** Previews an erasure without writing. @returns undefined if the target is known not to exist. */
   look(target: ErasureTarget): Promise<ErasurePreview | undefined>
   /**
-   * Removes text, names, addresses and every revision from the store, for good. May be repeated.
+   * Permanently removes content, names, email and IP addresses, and all revisions. Idempotent.
    *
    * @param progress - called with the number of comments that are gone.
    * @returns undefined if the target is known not to exist. During an outage, a record with `isPending`.
@@ -76,7 +76,8 @@ export interface Erasures {
     progress?: (commentsErased: number) => void,
   ): Promise<ErasureRecord | undefined>
   /**
-   * As `erase`, but answers after a few seconds: what takes longer goes on, and is in `running` until it has ended.
+   * Like `erase`, but returns within a few seconds. A longer erasure continues in the background and appears in
+   * `running`.
    *
    * @returns the record, which is already stored.
    */
@@ -84,16 +85,16 @@ export interface Erasures {
     target: ErasureTarget,
     by: string,
   ): Promise<{ readonly record: ErasureRecord; readonly isDone: boolean } | undefined>
-  /** Those of this server. */
+  /** Erasures in progress on this server. */
   running(): readonly RunningErasure[]
   /**
-   * Removes again what has come back of everything that was erased: from a node that was away, or from a backup.
+   * Reapplies all erasures, removing data that a recovered node or a backup has reintroduced.
    *
    * @returns how many objects had to be written or deleted.
    */
   again(): Promise<number>
   /** Newest first, including pending ones. While secondary index queries fail, the latest 100. */
   list(): Promise<readonly ErasureRecord[]>
-  /** Called when this server erases something, or learns that another did: all pages must be made again. */
+  /** Subscribes to local and detected remote erasures, which must invalidate all cached pages. */
   onErased(listener: (postId: string) => void): () => void
 }

@@ -1,7 +1,7 @@
 /**
- * The fields of a kind: as texts of a form, and checked by its schema.
+ * Formats, parses and validates the custom fields of a content type.
  *
- *     value ──dataText──▶ field of the form ──dataTyped──▶ value ──checkData──▶ what is stored
+ *     value ──formatFieldValue──▶ form input ──parseFieldValue──▶ value ──checkData──▶ stored value
  */
 
 import {
@@ -16,7 +16,7 @@ import type { Issues } from '../../kernel/input-issues.ts'
 import { webAddress, trimmedParts } from '../../kernel/text.ts'
 import { momentIn, wallMs } from '../../kernel/time-zone.ts'
 
-/** What a post holds in such fields, as JSON; and the lines of a list. */
+/** Limits on the JSON size of a post's custom fields and on the length of a list. */
 const postDataBytesMax = 32_768
 const dataLinesMax = 500
 
@@ -35,7 +35,7 @@ export function useOf({ type, format, enum: choices }: KindField): FieldUse {
 
 const storedTime = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
-/** @param zone - in which times are shown and typed. */
+/** @param zone - the time zone for displaying times. */
 export function dataText(value: DataValue, zone: string): string {
   if (typeof value === 'boolean') return value ? 'yes' : ''
   if (typeof value === 'object') return value.join('\n')
@@ -44,7 +44,7 @@ export function dataText(value: DataValue, zone: string): string {
   return new Date(wallMs(Date.parse(text), zone)).toISOString().slice(0, 16)
 }
 
-/** @returns undefined where nothing was typed. */
+/** @returns undefined for blank input. */
 export function dataTyped(field: KindField, text: string, zone: string): DataValue | undefined {
   const typed = text.trim()
   const use = useOf(field)
@@ -56,11 +56,11 @@ export function dataTyped(field: KindField, text: string, zone: string): DataVal
 }
 
 /**
- * Checks data that were sent for a post.
+ * Validates a post's custom fields.
  *
- * @param place - how faults name the fields.
- * @param kind - undefined: it is not known here, and only the form of the data is checked. So are fields that it does
- *   not have: they may be from before it was changed.
+ * @param contentType - if undefined, only the shape is validated. The same applies to fields that the type lacks, which
+ *   may predate a schema change.
+ * @param prefix - the prefix of field names in errors.
  */
 export function checkData(
   issues: Issues,
@@ -70,7 +70,7 @@ export function checkData(
 ): PostData {
   const parsed = postDataSchema.safeParse(sent)
   if (!parsed.success) {
-    issues.add('data', 'an object of texts, numbers, true or false, and lists of texts')
+    issues.add('data', 'must be an object of strings, numbers, booleans and string arrays')
     return {}
   }
   const data = parsed.data
@@ -95,23 +95,23 @@ function checkValue(issues: Issues, name: string, value: DataValue, field: KindF
   }
   const use = useOf(field)
   if (use === 'lines') {
-    if (typeof value !== 'object') return refuse('a list of texts')
+    if (typeof value !== 'object') return refuse('must be an array of strings')
     return value.length > dataLinesMax ? refuse(reason('most', { count: dataLinesMax })) : value
   }
-  if (use === 'tick') return typeof value === 'boolean' ? value : refuse('true or false')
+  if (use === 'tick') return typeof value === 'boolean' ? value : refuse('must be true or false')
   if (use === 'number') return checkNumber(refuse, value, field)
   // A cleared field.
   if (value === '') return value
-  if (typeof value !== 'string') return refuse('a text')
+  if (typeof value !== 'string') return refuse('must be a string')
   if (use === 'choice') {
     const choices = field.enum ?? []
     return choices.includes(value)
       ? value
       : refuse(reason('choice', { choices: choices.join(', ') }))
   }
-  if (use === 'address') return webAddress(value) ?? refuse('a web address')
+  if (use === 'address') return webAddress(value) ?? refuse('must be a URL')
   if (use === 'date') {
-    return isDay(value) ? value : refuse('a day such as 2026-11-23')
+    return isDay(value) ? value : refuse('must be a date such as 2026-11-23')
   }
   return use === 'time' ? (issues.time(name, value) ?? value) : value
 }

@@ -1,4 +1,4 @@
-/** Uploaded files: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for uploaded files. */
 
 /** A stored file. Its bytes never change. */
 export interface MediaFile {
@@ -6,28 +6,27 @@ export interface MediaFile {
   readonly hash: string
   /** One of the names that it was uploaded with. */
   readonly name: string
-  /** In its address; absent: it only has the long one. */
+  /** The name in the file's short URL. Absent if it only has a long URL. */
   readonly shortName?: string
   readonly byteLength: number
   readonly contentType: string
-  /** A picture's size in pixels, after it was turned upright; absent: not known. */
+  /** Image dimensions in pixels after applying the orientation, if known. */
   readonly width?: number
   readonly height?: number
-  /** Time of its first upload, ISO 8601; null: not known. */
+  /** Time of the first upload in ISO 8601, or null if unknown. */
   readonly addedAt: string | null
-  /** Who uploaded it first; '': not known. */
+  /** The first uploader, or an empty string if unknown. */
   readonly by: string
 }
 
 export interface OpenMedia extends MediaFile {
   /**
-   * The bytes from `start` to before `end` (default: all), in pieces of at most `mediaChunkBytesMax`. Only
-   * the chunks that hold them are read.
+   * Streams the byte range [start, end), by default the whole file, reading only the chunks needed. Each is at most
+   * `mediaChunkBytesMax`.
    *
-   * When the whole file is read, its hash is checked before the last piece is returned.
+   * A full read verifies the hash before yielding the last chunk.
    *
-   * @throws OperationError `BLOG_UNSETTLED` where a piece is not found, `BLOG_UNREADABLE_VALUE` where the
-   *   bytes are damaged.
+   * @throws OperationError `BLOG_UNSETTLED` if a chunk is missing, `BLOG_UNREADABLE_VALUE` if the data is corrupt.
    */
   bytes(start?: number, end?: number): AsyncIterable<Uint8Array>
 }
@@ -36,7 +35,7 @@ export interface MediaInput {
   readonly bytes: Uint8Array
   readonly name: string
   readonly contentType: string
-  /** Who uploads. */
+  /** The uploader. */
   readonly by: string
   readonly size?: { readonly width: number; readonly height: number } | undefined
 }
@@ -45,30 +44,30 @@ export interface Media {
   /** The same bytes are stored once, with all names that they were uploaded with. */
   put(input: MediaInput): Promise<{ readonly file: MediaFile; readonly isNew: boolean }>
   /**
-   * Reads what is known of the file; its bytes are read by `OpenMedia.bytes`.
+   * Reads a file's metadata. Use `OpenMedia.bytes` for its content.
    *
-   * @param mark - here and below: its hash, or the digits in its short address (`buckets/media/addresses.ts`).
+   * @param fileId - here and below, the file's hash or the hash prefix in its short URL.
    */
   open(mark: string): Promise<OpenMedia | undefined>
-  /** From then on a file is also found at its former paths, on the site that it was imported from. */
+  /** Adds redirects from the paths that the file had on the site it was imported from. */
   lead(hash: string, formerPaths: readonly string[]): Promise<void>
-  /** @param path - without a slash at either end. That of a smaller copy leads to the original. */
+  /** Finds a file by a former path, without leading or trailing slashes. A thumbnail path resolves to the original. */
   formerlyAt(path: string): Promise<MediaFile | undefined>
-  /** The first bytes of a file, at most `mediaChunkBytesMax`: enough to tell its type. */
+  /** Reads up to `mediaChunkBytesMax` leading bytes, enough to detect the file type. */
   beginning(mark: string): Promise<Uint8Array | undefined>
-  /** A smaller copy of a picture, as `keepSmaller` was given it. @returns undefined if none is found. */
+  /** Reads a resized image stored by `keepSmaller`, if there is one. */
   smaller(mark: string, width: number): Promise<Uint8Array | undefined>
   /**
-   * Keeps a smaller copy, which can be made again at any time: exports have none, and it is erased with its picture. A
-   * copy of more than `mediaChunkBytesMax` is not kept.
+   * Caches a resized image, unless it exceeds `mediaChunkBytesMax`. Resized images are not exported, and are erased
+   * with the original.
    */
   keepSmaller(mark: string, width: number, bytes: Uint8Array): Promise<void>
   /**
-   * All files, last added first.
+   * Lists files, newest first.
    *
-   * @param request.find - words that its names contain, all of them.
-   * @returns `unread`: hashes of files that cannot be read just now.
-   * @throws OperationError `BLOG_BAD_REQUEST` where no page gave out the cursor.
+   * @param request.find - terms that must all occur in the file's names.
+   * @returns a page, with the hashes of temporarily unavailable files in `unread`.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
    */
   page(request: {
     readonly limit: number

@@ -1,7 +1,6 @@
 /**
- * Checks the fields of a post: all for the API, the editor and the importer; less for an unsaved text.
- *
- * Not here: the form in which fields are stored (`buckets/post-fields.ts`).
+ * Validates post fields: strictly for the API, editor and importer, and leniently for autosaves. See
+ * `buckets/post-fields.ts` for normalisation.
  */
 
 import {
@@ -28,13 +27,13 @@ import {
 } from '../../../buckets/relations.ts'
 import { isJsonObject } from '../../kernel/json.ts'
 
-/** For all fields of an unsaved text together, except the body. */
+/** Size limit for an autosave's fields other than the body. */
 const draftFieldBytesMax = 32_768
 
 /** The checked fields; those that the input lacks stay absent. */
 export type CheckedPost = Partial<PostFields>
 
-/** @returns undefined for what is as good as absent, or wrong. */
+/** @returns undefined if the value is invalid or counts as omitted. */
 type Check<T> = (issues: Issues, value: unknown, name: string) => T | undefined
 type Checks<Fields> = { readonly [Name in keyof Fields]-?: Check<Fields[Name]> }
 
@@ -43,7 +42,7 @@ const line =
   (issues, value, name) =>
     issues.line(name, value, { charsMax, isRequired })
 
-/** What authors write. A field that was missing here would be lost with every save. */
+/** Validators for the fields that authors edit. A field missing here would be dropped on every save. */
 const typed: Checks<TypedFields> = {
   title: line(limits.titleCharsMax, true),
   body: (issues, value, name) => issues.block(name, value, { bytesMax: limits.postBodyBytesMax }),
@@ -62,14 +61,14 @@ const typed: Checks<TypedFields> = {
   author: line(limits.authorCharsMax),
   publishedAt: (issues, value, name) => issues.time(name, value),
   type: line(limits.tagCharsMax),
-  // Whether they are as their kind has them is judged where the kinds are known (`kind-data.ts`).
+  // The content type's schema is applied by callers that know the types (`custom-fields.ts`).
   data: (issues, value) => checkData(issues, value, undefined),
   aliases: checkAliases,
   relations: checkRelations,
   ...eachFlag((): Check<boolean> => (_issues, value) => value === true),
 }
 
-/** What pages and imports make. */
+/** Validators for the fields that the server and importers set. */
 const untyped: Checks<UntypedFields> = {
   feedId: line(limits.urlCharsMax),
   revisedAt: (issues, value, name) => issues.time(name, value) ?? undefined,
@@ -87,7 +86,7 @@ const blocks =
       .list(name, value, countMax)
       .map((each) => issues.block(name, each, { bytesMax: limits.aliasCharsMax * 4 }))
 
-/** Unsaved texts are kept as they were typed, also what is only begun: its faults are reported when the post is saved. */
+/** Autosaves accept incomplete input. Errors are reported when the post is saved. */
 const unsaved: Checks<TypedFields> = {
   ...typed,
   title: block,
@@ -126,7 +125,7 @@ export function checkUnsaved(issues: Issues, input: PostInput): Partial<TypedFie
   return checkFields(issues, input, unsaved)
 }
 
-/** Keeps tags as they were typed: `normaliseFields` makes keys and names of them. */
+/** Preserves the spelling of tags. Keys and display names are derived during normalisation. */
 function checkTags(issues: Issues, tags: unknown, field: string): readonly string[] {
   return issues
     .list(field, tags, limits.tagsMax)
@@ -137,7 +136,7 @@ function checkTags(issues: Issues, tags: unknown, field: string): readonly strin
 /** @returns the slug as it is stored, e.g. `winter-coast` for `Winter Coast`. */
 export function checkSlug(issues: Issues, value: unknown): string {
   const line = issues.line('slug', value, { charsMax: limits.slugCharsMax })
-  // A path would lead to another place than the post's own address.
+  // Slashes and `..` would let the URL point outside the post's own path.
   if (/[/\\]|\.\./.test(line)) {
     issues.add('slug', reason('slug'))
     return line
@@ -160,16 +159,16 @@ function checkAliases(issues: Issues, aliases: unknown): readonly string[] {
   return [...paths].sort()
 }
 
-/** An old address as it is stored and looked up: without a slash at either end. */
+/** Normalises an alias for storage and lookup, removing leading and trailing slashes. */
 export function aliasPath(path: string): string {
   return path.normalize('NFC').replace(/^\/+|\/+$/g, '')
 }
 
-/* Checks the relations of a post for the API, the editor and the importer. */
+/* Relations. */
 
-/** The place of a part in its series. */
+/** The highest position of a post in a series. */
 const relationPlaceMax = 1_000_000_000
-/** Properties of a relation, and the length of each. */
+/** Limits on the number and length of a relation's properties. */
 const relationPropertiesMax = 10
 const relationValueCharsMax = 200
 
@@ -178,7 +177,7 @@ const field = 'relations'
 function checkRelations(issues: Issues, given: unknown): readonly Relation[] {
   return issues.list(field, given, limits.relationsMax).flatMap((each) => {
     if (isJsonObject(each)) return checkRelation(issues, each)
-    issues.add(field, 'each is an object with "type" and "to"')
+    issues.add(field, 'each relation must be an object with "type" and "to')
     return []
   })
 }
@@ -206,7 +205,7 @@ function checkRelation(
 
 function checkProperties(issues: Issues, given: unknown): RelationProperties {
   if (!isJsonObject(given)) {
-    issues.add(field, '"properties" is an object of texts and numbers')
+    issues.add(field, '"properties" must be an object of strings and numbers')
     return {}
   }
   const all = Object.entries(given)

@@ -1,4 +1,4 @@
-/** A post as it is read, and as it is written: a part of `Blog` (`blog.ts`). */
+/** The post types that `Blog` accepts and returns. */
 
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import type { PostFields, Publication } from '../../../buckets/post-fields.ts'
@@ -7,33 +7,33 @@ import type { Kind } from '../../../buckets/sites/content-types.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 
 export interface Home {
-  /** Address of the post there. */
+  /** URL of the original post. */
   readonly url: string
-  /** Address of that site, without a slash at its end. */
+  /** URL of the origin site, without a trailing slash. */
   readonly site: string
-  /** Id and revision of the post there. */
+  /** Id and revision of the original post. */
   readonly id: string
   readonly revision: string
-  /** How its fields are shown where this site has no such kind. */
+  /** The content type to render with if this site does not define it. */
   readonly kind?: Kind
 }
 
 /** A post as pages and the API show it: its latest revisions, merged. */
 export interface PostView extends PostFields, Publication {
   readonly id: string
-  /** The slug at which the post is found: another than was asked for, where that was taken. */
+  /** The effective slug. It differs from the requested slug if that was taken. */
   readonly slug: string
-  /** The account that saved it first, and owns it. Absent: not known. */
+  /** The account that created and owns the post, if known. */
   readonly startedBy?: string
-  /** When its readers last saw it change; those of an imported post, at its old place. */
+  /** Time of the last change visible to readers. An imported post keeps its original time. */
   readonly updatedAt: string
   /** When it was last saved here. */
   readonly savedAt: string
-  /** The latest addresses that it had before; absent: none. */
+  /** The most recent previous slugs, if any. */
   readonly formerSlugs?: readonly string[]
-  /** Where the post is at home in another site; only the view for readers has it. */
+  /** The origin of a crosspost. Set only in the public view. */
   readonly home?: Home
-  /** Ids of the latest revisions whose text this is, sorted, joined by `.`; a pending post has one. */
+  /** Ids of the merged heads, sorted and joined by `.`. A pending post has a single id. */
   readonly revision: string
   readonly conflicts: readonly OpenConflict[]
   /** Two saves could not be merged yet, because an older revision cannot be read: only the later one is shown. */
@@ -51,9 +51,9 @@ export interface PostEntry extends Omit<PostRow, 'relations'> {
 /** Absent fields get their defaults at creation, are reset by PUT, and are kept by PATCH. */
 export type PostInput = Partial<PostFields>
 
-/* Posts that are related to something. */
+/* Related posts. */
 
-/** A public post, with what it says of the target that was asked about. */
+/** A public post with its relations to the queried target. */
 export interface RelatedEntry extends PostEntry {
   readonly relations: readonly Relation[]
 }
@@ -62,27 +62,27 @@ export interface RelatedPosts {
   readonly translations: readonly RelatedEntry[]
   /** The parts of a series, in their order; the first 100. */
   readonly parts: readonly RelatedEntry[]
-  /** Posts that mention, cite or answer it, and so on, the newest first. */
+  /** Posts with any other relation, such as a mention, citation or reply, newest first. */
   readonly others: readonly RelatedEntry[]
-  /** How many others there are. */
+  /** The total number of `others`. */
   readonly total: number
 }
 
 /**
- * The direction that is derived: who says something of a target. Targets are written as in a relation, `post:hello`; several
- * are names of the same. The number of reads does not depend on the number of posts.
+ * The reverse index of relations: which posts refer to a target such as `post:hello`. Multiple targets are aliases of
+ * the same thing. The number of reads is independent of the number of posts.
  */
 export interface Relations {
-  /** Targets under which a post is named: its address, that of its id, and former ones that still lead to it. */
+  /** The targets that identify a post: its slug, its id, and former slugs that still redirect to it. */
   namesOf(post: Pick<PostView, 'id' | 'slug'> & Partial<PostView>): Promise<readonly string[]>
   /** @param limit - how many `others` are returned. */
   to(targets: readonly string[], limit: number): Promise<RelatedPosts>
-  /** The parts of a series before and after one. @param targets - the series. */
+  /** Finds the previous and next parts of a series. @param targets - the series. */
   beside(
     targets: readonly string[],
     part: Pick<PostView, 'id' | 'publishedAt'> & { readonly relations: readonly Relation[] },
   ): Promise<{ readonly before?: RelatedEntry; readonly after?: RelatedEntry }>
-  /** All of them in pages: parts and translations first. */
+  /** Paginates all related posts, starting with series parts and translations. */
   page(
     target: string,
     at: { readonly limit: number; readonly cursor?: string | undefined },

@@ -1,17 +1,17 @@
 /**
- * Settings as text, as people type them in the form or on the command line.
+ * Converts settings to and from the text used in forms and on the command line.
  *
- *     stuff, menu a line a link: the name, then the address
- *     spamSince   a year, or nothing; so is `commentDays` a number, or nothing
- *     look        JSON: what a theme file holds
- *     the rest    as it is
+ *     stuff, menu             one link per line: the name, then the URL
+ *     spamSince, commentDays  a number, or empty
+ *     look                    the JSON of a theme file
+ *     all others              plain text
  */
 
 import type { Look } from '../../../buckets/sites/theme.ts'
 import type { SiteSettings } from './blog.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 
-/** Kinds of posts have a page of their own, and are changed one by one. */
+/** Content types are excluded because they are edited individually on their own page. */
 export type SettingName = Exclude<keyof SiteSettings, 'kinds'>
 
 const asTyped = (text: string): string => text
@@ -20,7 +20,7 @@ const numberOrNone = (text: string): number | null =>
 const readLinks = (text: string): SiteSettings['stuff'] =>
   trimmedParts(text, /\r\n?|\n/).map(readLink)
 
-/** How each is read from its text, in the order in which a form asks for them. */
+/** The parser for each setting, in form order. */
 const readers: { readonly [Name in SettingName]: (text: string) => SiteSettings[Name] } = {
   title: asTyped,
   tagline: asTyped,
@@ -31,14 +31,14 @@ const readers: { readonly [Name in SettingName]: (text: string) => SiteSettings[
   stuff: readLinks,
   menu: readLinks,
   colophon: asTyped,
-  // `checkSettings` refuses any other word.
+  // `checkSettings` rejects other values.
   comments: (text) => text.trim().toLowerCase() as SiteSettings['comments'],
   commentDays: numberOrNone,
   webmentions: (text) => text.trim().toLowerCase() as SiteSettings['webmentions'],
   views: (text) => text.trim().toLowerCase() as SiteSettings['views'],
   spamSince: numberOrNone,
   spamBefore: (text) => (text.trim() === '' ? 0 : wholeNumber(text)),
-  // `checkSettings` refuses what is no theme.
+  // `checkSettings` rejects invalid themes.
   look: (text) => readLook(text) as Look,
 }
 
@@ -59,12 +59,12 @@ export function showSetting(settings: SiteSettings, name: SettingName): string {
   return value === null ? '' : String(value)
 }
 
-/** Reads a setting from its text. Whether the value is allowed is checked by `checkSettings`. */
+/** Parses a setting. `checkSettings` validates the result. */
 export function readSetting(name: SettingName, text: string): Partial<SiteSettings> {
   return { [name]: readers[name](text) }
 }
 
-/** @returns null for a text that is no JSON. */
+/** @returns null for invalid JSON. */
 export function readLook(text: string): Look | null {
   if (text.trim() === '') return {}
   try {
@@ -74,13 +74,13 @@ export function readLook(text: string): Look | null {
   }
 }
 
-/** The address is the last word of the line. */
+/** The URL is the last word of the line. */
 function readLink(line: string): SiteSettings['stuff'][number] {
   const at = Math.max(line.lastIndexOf(' '), line.lastIndexOf('\t'))
   return { name: line.slice(0, Math.max(0, at)).trim(), url: line.slice(at + 1) }
 }
 
-/** NaN for anything else. Separators between thousands are allowed. */
+/** Allows thousands separators. @returns NaN for invalid input. */
 function wholeNumber(text: string): number {
   const digits = text.trim().replace(/(?<=\d)[ ,.'_](?=\d{3}(?:\D|$))/g, '')
   return /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN

@@ -1,4 +1,4 @@
-/** What concerns a site as a whole: other sites, views, the feed of changes. A part of `Blog` (`blog.ts`). */
+/** Site-wide `Blog` operations: additional sites, page views, local state and the change feed. */
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
 import type { Journals, WholeFile } from '../../kernel/ports.ts'
@@ -6,26 +6,29 @@ import type { Journals, WholeFile } from '../../kernel/ports.ts'
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
   readonly name: string
-  /** Its public address, without a slash at its end. */
+  /** The public URL, without a trailing slash. */
   readonly url: string
 }
 
-/** Only the first site has such a list; it is empty where a server shows one site. */
+/** The registry of additional sites, stored in the primary site. Empty on a single-site server. */
 export interface OtherSites {
-  /** Sorted by name; the same array while nothing changed. An older copy takes nothing away. @throws StoreError */
+  /**
+   * Lists sites by name, returning the same array until they change. A stale replica never removes a site. @throws
+   * StoreError
+   */
   list(): Promise<readonly OtherSite[]>
   /**
-   * Adds a site, or gives one that is listed another address. Its bucket may be new, or hold a blog already.
+   * Adds a site or changes its URL. Its bucket may be new or already hold a blog.
    *
-   * @param firstUrl - address of the first site, which no other one may have.
+   * @param firstUrl - the primary site's URL, which no other site may use.
    * @throws InvalidInputError naming `name` or `url`.
    */
   add(site: OtherSite, by: string, firstUrl?: string): Promise<OtherSite>
-  /** Nothing that the site holds is deleted. @returns false where no such site is listed. */
+  /** Unregisters a site without deleting its data. @returns false if it is not registered. */
   remove(name: string, by: string): Promise<boolean>
 }
 
-/** How often pages were read. */
+/** Page view statistics. */
 export interface ViewReport {
   /** The oldest first; `day` is `yyyy-mm-dd`. */
   readonly days: readonly { readonly day: string; readonly views: number }[]
@@ -37,15 +40,15 @@ export interface ViewReport {
 
 export interface Views {
   /**
-   * Counts one view in memory. It is stored within ten seconds, or as soon as the store answers again.
+   * Counts a view in memory. Counts are flushed within ten seconds, or when the store recovers.
    *
-   * @param timeZone - whose days are counted, an IANA name.
-   * @param referrer - a host.
+   * @param timeZone - the IANA time zone that defines day boundaries.
+   * @param referrer - a host name.
    */
   count(timeZone: string, postId?: string, referrer?: string): void
-  /** From now on views outlast this process. Those that an earlier one has left there are stored. */
+  /** Journals unflushed views so that they survive a restart, and recovers those left by an earlier process. */
   keepIn(journals: Journals): void
-  /** The last days up to today, of all servers. One read for each day. */
+  /** Reports the most recent days across all servers. Costs one read per day. */
   report(timeZone: string, days: number): Promise<ViewReport>
 }
 
@@ -57,7 +60,7 @@ export interface LocalState {
   sync(): Promise<void>
   /** Never throws. */
   save(): Promise<void>
-  /** When caches were last reset, epoch ms; 0: never. @throws StoreError */
+  /** Time of the last cache reset in epoch ms, or 0. @throws StoreError */
   resetAtMs(): Promise<number>
   /** Makes all servers discard their caches and search indexes of this site and its other sites. @returns their names. */
   reset(): Promise<readonly string[]>
@@ -69,20 +72,23 @@ export interface LocalState {
   diagnose(file: WholeFile): Promise<{ readonly resetAtMs: number; readonly lostWrite?: string }>
 }
 
-/** What other servers write, told by `onChange` and `walk.onSeen` within about a second while somebody reads. */
+/**
+ * Reports other servers' writes through `onChange` and `walk.onSeen`, within about a second while there is read
+ * traffic.
+ */
 export interface ChangeFeed {
   /**
-   * Whether everything that was written until a moment ago has been told.
+   * Whether the feed has caught up with recent writes.
    *
-   * @param isForReader - unless it is false, the feed keeps going for a minute.
+   * @param isForReader - unless false, keeps the feed polling for another minute.
    */
   isCurrent(isForReader?: boolean): boolean
-  /** Resolves when that is so, or could not be found out. */
+  /** Resolves when the feed has caught up or polling has failed. */
   caughtUp(): Promise<void>
   /** Reports pending changes once, without keeping the feed going. @returns `isCurrent`. */
   poll?(): Promise<boolean>
-  /** Monotonic ms since when no post, or no comment, has changed as far as is known: for `ReadTuning`. */
+  /** Monotonic time since which no post (or comment) is known to have changed. Used in `ReadTuning`. */
   unchangedSinceMs(kind: 'post' | 'comment'): number
-  /** Called in the place of `onChange` where too much has changed to tell each post. */
+  /** Fires instead of `onChange` when there are too many changes to report individually. */
   onMany(listener: () => void): () => void
 }

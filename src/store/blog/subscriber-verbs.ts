@@ -1,4 +1,4 @@
-/** New posts by mail: a part of `Blog` (`blog.ts`). */
+/** `Blog` operations for subscribers and the newsletter. */
 
 import type { MissedPost } from '../../../buckets/subscribers/missed-posts.ts'
 import type {
@@ -30,14 +30,14 @@ export type {
 export type SubscriberState = Subscription | 'unconfirmed'
 
 export interface Subscriber {
-  /** Stands for the address where that must not be shown, as in a link. */
+  /** Opaque id of the email address, for use in links. */
   readonly reader: string
   readonly email: string
   readonly state: SubscriberState
   readonly createdMs: number
-  /** No post that was announced until then is owed. */
+  /** Delivery watermark: posts announced up to this time are no longer due. */
   readonly toldMs: number
-  /** When the form last named the address; 0: never. */
+  /** When the subscription form was last submitted for this address, or 0. */
   readonly askedMs: number
   readonly question: Question | undefined
   readonly delivery: Delivery
@@ -49,34 +49,37 @@ export interface Subscriber {
   readonly isRestorable?: boolean
 }
 
-/** A subscriber of another program. */
+/** A subscriber imported from another platform. */
 export interface SubscriberRow {
   readonly email: string
   readonly state: Subscription
   readonly createdMs: number | undefined
 }
 
-/** What has become of a letter. */
+/** The outcome of an email delivery attempt. */
 export interface LetterProgress {
   readonly toldMs?: number
   readonly question?: Question
   readonly delivery?: Delivery
   /** Merged into the stored list. */
   readonly missed?: readonly MissedPost[]
-  /** The address is refused for good. */
+  /** The email address was permanently rejected. */
   readonly isDropped?: boolean
 }
 
 export interface Subscribers {
-  /** @throws OperationError `BLOG_UNSETTLED` where it is not found, but may exist. */
+  /** @throws OperationError `BLOG_UNSETTLED` if the subscriber was not found but may exist. */
   read(reader: string): Promise<Subscriber | undefined>
-  /** Has the address asked whether it wants mail, whatever it has chosen so far: once a day, three times a month at most. */
+  /** Queues a confirmation email regardless of the current subscription, at most once a day and three times a month. */
   ask(email: string, frequency: Frequency): Promise<void>
-  /** Called when this server has stored a question. @returns a function that unsubscribes. */
+  /** Subscribes to confirmation emails queued on this server. @returns an unsubscribe function. */
   onAsked(listener: () => void): () => void
-  /** @returns undefined where the address is not known. */
+  /** Sets the subscription. @returns undefined for an unknown subscriber. */
   choose(reader: string, subscription: Subscription, by: string): Promise<Subscriber | undefined>
-  /** What was chosen here stays; of two files, the one that says less mail counts. @returns whether anything changed. */
+  /**
+   * Imports a subscriber. A choice made on this blog wins; between two imports, the one that sends less email wins.
+   * @returns whether anything changed.
+   */
   bring(
     row: SubscriberRow,
     how?: { readonly note?: NoteSteps; readonly isDryRun?: boolean },
@@ -84,9 +87,11 @@ export interface Subscribers {
   count(state: SubscriberState): Promise<number>
   /** The newest first. */
   list(state: SubscriberState, part?: { skip: number; limit: number }): AsyncIterable<Subscriber>
-  /** Readers on this shelf with a time until `untilMs`, the earliest first. Read each: the index may be behind. */
+  /**
+   * Ids of the readers in this queue that are due by `untilMs`, oldest first. The index may be stale, so read each one.
+   */
   due(shelf: LetterShelf, untilMs: number): AsyncIterable<string>
-  /** Does nothing where the subscriber was erased meanwhile. */
+  /** Records delivery progress, unless the subscriber has been erased. */
   note(reader: string, progress: LetterProgress): Promise<void>
   /**
    * Resubscribes one dropped subscriber, or all. An unsubscribe or an erasure wins, even a concurrent one.
@@ -98,20 +103,20 @@ export interface Subscribers {
   resend(post: Announcement): Promise<number>
   /** Active subscribers who are waiting for the post or have missed it. Weekly ones count only after a failure. */
   countUndelivered(post: Announcement): Promise<BoundedCount>
-  /** Deletes addresses that nobody has confirmed within a month. */
+  /** Deletes subscribers that are still unconfirmed after a month. */
   forgetUnconfirmed(): Promise<void>
 }
 
 export interface NewsletterState {
   readonly isOn: boolean
-  /** Posts of the last weeks, the earliest first. */
+  /** Posts announced in recent weeks, oldest first. */
   readonly posts: readonly Announcement[]
   readonly sending?: SendingState
   readonly nodeWait?: NodeWait
 }
 
 export interface Newsletter {
-  /** Sending posts, and sending questions: one server at a time does each. */
+  /** The leases for sending posts and confirmation emails. */
   readonly postWork: SharedWork
   readonly questionWork: SharedWork
   read(): Promise<NewsletterState>
@@ -123,12 +128,12 @@ export interface Newsletter {
   /** Restarts the five days in which an announced post is delivered. */
   renew(id: string): Promise<void>
   turn(isOn: boolean, by: string): Promise<void>
-  /** Whether a post has appeared that is not announced yet. */
+  /** Whether a published post has yet to be announced. */
   hasNews(): Promise<boolean>
-  /** Decides of each such post, once, whether it is mailed. */
+  /** Decides, once for each newly published post, whether to email it. */
   announce(): Promise<void>
-  /** @returns undefined where it is withdrawn. */
+  /** @returns undefined if the post was withdrawn. */
   post(id: string): Promise<PostView | undefined>
-  /** Whether other servers may not see what this one writes: nodes are away, or have just returned. */
+  /** Whether nodes are down or recovering, so that other servers may not see this server's writes. */
   isUnsettled(): boolean
 }

@@ -1,49 +1,52 @@
-/** Writing the body of a post together: a part of `Blog` (`blog.ts`). Whatever is of Yjs is in base64. */
+/** `Blog` operations for collaborative editing. All Yjs data is base64-encoded. */
 
 import type { PostView } from './post-view.ts'
 
-/** What an open editor tells, several times a second while it is not alone. */
+/** The sync request that an editor window sends, several times a second while others are editing. */
 export interface WindowReport {
-  /** 16 hexadecimal digits that the window drew. */
+  /** 16 random hex digits chosen by the window. */
   readonly window: string
-  /** Grows with each of its reports. */
+  /** A sequence number. */
   readonly count: number
   readonly account: string
   readonly isClosed: boolean
   /** The revisions that its form is based on. */
   readonly was: readonly string[]
-  /** Absent: it has a text of its own. */
+  /** Absent if the window has not joined a working copy. */
   readonly shared?: SharedReport | undefined
 }
 
 export interface SharedReport {
-  /** Id of the shared text: the revision that it began with. */
+  /** The working copy's id, which is its initial revision. */
   readonly text: string
-  /** State vector: what the window has. */
+  /** The window's state vector. */
   readonly has: string
-  /** As in the last answer that it took in. */
+  /** Echoed from the last response that the window applied. */
   readonly stamp: string
   readonly basis: string
   readonly caret: string
-  /** What the server lacks, if it has everything of the state vector `since`. */
+  /** The window's changes relative to the state vector `since`. */
   readonly typed?:
     | { readonly update: string; readonly since: string; readonly client: number }
     | undefined
-  /** The window does not show the shared text yet, and asks how its own differs. That stays private. */
+  /** Sent before joining, to request a diff of the window's own body. That body is not shared. */
   readonly joining?: { readonly body: string; readonly mark: string } | undefined
 }
 
 export interface SharedNews {
   readonly stamp: string
-  /** Nothing more fits in: the windows go on alone. */
+  /** The working copy has reached its size limit, so the windows continue independently. */
   readonly isFull: boolean
-  /** It holds nothing that no revision has. */
+  /** The working copy has no unsaved changes. */
   readonly isSaved: boolean
-  /** Unless the window has this stamp: what it lacks, and a snapshot of all that is stored. */
+  /** The missing updates and a snapshot of the stored state. Omitted if the window already has this stamp. */
   readonly change?: { readonly update: string; readonly snapshot: string }
-  /** The post as it was saved last. The text includes it; or it cannot, has nothing unsaved, and gives way to it. */
+  /**
+   * The last saved post. If `isIncluded` is false, it could not be merged in, and replaces the working copy, which has
+   * no unsaved changes.
+   */
   readonly basis?: { readonly post: PostView; readonly isIncluded: boolean }
-  /** For a joining window: the state that its text was typed on, and its own changes. Absent: that is not known here. */
+  /** For a joining window, its base snapshot and local changes. Absent if this server does not know the base. */
   readonly start?: {
     readonly snapshot: string
     readonly patches: readonly (readonly [from: number, to: number, text: string])[]
@@ -59,24 +62,24 @@ export interface Meeting {
     readonly text: string
     readonly caret: string
   }[]
-  /** The shared text in which the windows should be; absent: there is only one account, or no text to begin with. */
+  /** The working copy to join. Absent if only one account is editing or there is no initial revision. */
   readonly offer: string | undefined
   readonly shared: SharedNews | undefined
 }
 
 export interface SharedSave {
-  /** Accounts that typed in it since the save before. */
+  /** Accounts that contributed since the previous save. */
   readonly writers: readonly string[]
-  /** Open conflicts between earlier saves of the same shared text, which shows both sides. */
+  /** Open conflicts between earlier saves of this working copy, which already contains both sides. */
   readonly resolves: readonly string[]
 }
 
 export interface Together {
   /**
-   * Takes a window's report. What the answer shows of a shared text is stored.
+   * Handles a window's sync request. Any working copy state in the response has already been stored.
    *
-   * @param admit - throws unless this account may edit the post; called before anything is written.
-   * @returns undefined where there is no such post.
+   * @param authorize - throws unless the account may edit the post. Called before any write.
+   * @returns undefined if the post does not exist.
    */
   meet(
     postId: string,
@@ -84,9 +87,9 @@ export interface Together {
     admit: (post: PostView) => void,
   ): Promise<Meeting | undefined>
   /**
-   * What to know for saving a shared text that is based on the revisions `was`.
+   * Returns the metadata for saving a working copy based on `baseRevisions`.
    *
-   * @param mark - `<shared text>.<snapshot>`: the state that a form's body has, or was typed on.
+   * @param snapshotRef - `<working copy>.<snapshot>`, the state that the form's body equals or is based on.
    */
   aboutSave(postId: string, mark: string, was: readonly string[]): Promise<SharedSave>
 }

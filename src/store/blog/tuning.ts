@@ -1,14 +1,14 @@
-/** Quorums that a request can ask for. */
+/** Per-request quorum overrides. */
 
 import type { Quorum } from '../../riak/riak-kv.ts'
 
-/** Quorums as they came in the URL; unset: those of `objects/quorums.ts`. */
+/** Quorums from the query string. The defaults are in `objects/quorums.ts`. */
 export interface ReadTuning {
   readonly r?: Quorum
-  /** Monotonic ms, from `changes.unchangedSinceMs`: what this server has read since then is not read again. */
+  /** Monotonic time from `changes.unchangedSinceMs`. Values read since then are served from the cache. */
   readonly unchangedSinceMs?: number
 }
-/** For reads by an author, who must find what was just saved. */
+/** Gives an author read-your-writes consistency. */
 export interface OwnTuning extends ReadTuning {
   /** Revisions that this person has saved or seen: the result is never older (`posts/post-reads.ts`). */
   readonly seen?: readonly string[]

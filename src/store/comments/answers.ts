@@ -1,8 +1,6 @@
 /**
- * Finds published comments that readers may have to be told of by mail, and keeps what the owners of mail addresses have
- * chosen.
- *
- * Not here: who is told of what (`src/mail/answer-mail.ts`).
+ * Finds published comments with notifications due, and stores readers' notification preferences. Recipients are chosen
+ * in `src/mail`.
  */
 
 import { tellField, comments as commentBucket } from '../../../buckets/comments/bucket.ts'
@@ -25,7 +23,7 @@ import { postOfKey } from '../objects/keys.ts'
 import type { PostAbsence, PostSource } from '../posts/post-source.ts'
 import { showComment, type CommentSource } from './comment-source.ts'
 
-/** Comments that are looked at in a minute. */
+/** Maximum number of comments processed per minute. */
 const answerMailsMax = 30
 
 export interface AnswersOptions extends StoreCore {
@@ -36,7 +34,7 @@ export interface AnswersOptions extends StoreCore {
 }
 
 export interface OwnAnswers extends Answers {
-  /** Call it when a comment was published that somebody may have to be told of. */
+  /** Call after publishing a comment that may require notifications. */
   announce(): void
 }
 
@@ -56,7 +54,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
     return showChoices((await objects.mergeInto(readers, key, delta)).value)
   }
 
-  /** @throws StoreError where it is not found, but may exist. */
+  /** @throws StoreError if the comment was not found but may exist. */
   const readComment = async (key: string): Promise<CommentValue | undefined> => {
     const value = await source.read(key, 'edit')
     if (value === undefined) await cluster.assertAbsent(`comment ${key}`)
@@ -72,7 +70,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
         type: commentBucket.type,
         bucket: site,
         field: tellField,
-        // What is older was published while this blog sent no mail: nobody waits for it.
+        // Skip older comments, which were published while the blog was not sending email.
         from: String(Math.max(0, nowMs - limits.letterMsMax)),
         to: String(nowMs),
         maxResults: answerMailsMax,
@@ -122,8 +120,8 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
 
     async choicesOf(reader) {
       const found = await objects.readSource(readers, readerObject(reader), 'edit')
-      // A "no" that is not found just now would be asked again.
-      if (found === undefined) await cluster.assertAbsent('the choices of a reader')
+      // Missing an opt-out would send the reader another confirmation request.
+      if (found === undefined) await cluster.assertAbsent('the preference record of a reader')
       return showChoices(found?.value ?? { schema: 1 })
     },
 

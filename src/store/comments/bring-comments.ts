@@ -1,16 +1,16 @@
 /**
- * Imports comments, all of a post at once.
+ * Imports all of a post's comments in one batch.
  *
- *     comments of a post ──8 at once──▶ comments/<post>/<id>   (each put once)
- *                        └──together──▶ threads/<post>         (written once for all)
+ *     comments ──8 concurrent──▶ comments/<post>/<id>   (one put each)
+ *              └────batched────▶ threads/<post>         (written once)
  *
- * For a new post nothing is read first.
+ * Nothing is read first for a new post.
  *
- * The clock of an imported comment is its own date, not the time of the import. So a repeated import makes
- * the same bytes, and later edits and decisions win over it, even if the stored comment is wrongly not found.
+ * An imported comment's clock is its original date. A repeated import therefore produces the same bytes, and later
+ * edits and decisions win even after a false "not found".
  *
- * Invariant: a comment that exists is not written, unless its import was taken back; but its thread entry is derived again. So an import that
- * was killed between a comment and its thread is completed by the next one.
+ * Invariant: an existing comment is rewritten only if its import was undone, but its thread entry is always rederived.
+ * The next import thus completes an interrupted one.
  */
 
 import {
@@ -46,7 +46,7 @@ export interface BringOptions {
   readonly emit: (change: StoreChange) => void
 }
 
-/** @throws StoreError where some could not be stored, after several tries. */
+/** @throws StoreError if some comments could not be stored despite retries. */
 export async function bringComments(
   options: BringOptions,
   postId: string,
@@ -93,7 +93,7 @@ async function store(
     const isTakenBack = known.moderation.returnsTo === 0
     return { key, known, next: isTakenBack ? withImported(known, value, clock.nowMs()) : known }
   })
-  // Those of a new post go with it.
+  // Undoing a new post removes its comments too, so they need no steps.
   if (!isNewPost) await note?.(planned.flatMap(({ known, next }) => commentSteps(known, next)))
   const written = await eachBounded(
     planned,
@@ -106,7 +106,7 @@ async function store(
         if (known === undefined) return source.create(key, next, { isNew: tries === 1 })
         return source.bring(key, (now = known) => mergeComments(now, next))
       })
-      // After a lost answer, the comment may exist because of our own first try.
+      // After a lost response, the comment may exist because of the first attempt.
       return { value: made.value, isWritten: made.isWritten || tries > 1 }
     },
   )
@@ -141,7 +141,7 @@ export function withImported(
   return mergeComments(known, mayReverse ? withCausalHistory(value) : value)
 }
 
-/** The step from one to the other, if the status changes. */
+/** Returns the import log step for a status change, if there is one. */
 export function commentSteps(known: CommentValue | undefined, next: CommentValue): CommentStep[] {
   const status = known?.moderation.status ?? 'deleted'
   if (status === next.moderation.status) return []
@@ -153,8 +153,8 @@ export function commentSteps(known: CommentValue | undefined, next: CommentValue
 /** @throws InvalidInputError */
 function checkedComment(postId: string, comment: CommentToBring): CommentValue {
   const issues = new Issues()
-  if (!isId(comment.id)) issues.add('id', 'not the id of a comment')
-  if (!isId(postId)) issues.add('postId', 'not the id of a post')
+  if (!isId(comment.id)) issues.add('id', 'must be a comment id')
+  if (!isId(postId)) issues.add('postId', 'must be a post id')
   const createdAt = issues.time('createdAt', comment.createdAt)
   issues.choice('status', comment.status, ['approved', 'pending', 'spam', 'deleted'])
   if (createdAt === null) issues.add('createdAt', 'is missing')

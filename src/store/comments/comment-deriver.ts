@@ -1,6 +1,6 @@
 /**
- * Derives from a stored comment its entry in the thread of its post: the approved one, which readers see, or
- * the one with comments that wait for a moderator ("held").
+ * Derives a comment's entries in its post's two threads: the public thread of approved comments, and the thread of
+ * comments held for moderation.
  */
 
 import type { LRUCache } from 'lru-cache'
@@ -40,12 +40,15 @@ export class CommentDeriver {
     this.#options = options
   }
 
-  /** Call it for a new post: its threads are written without reading them first. */
+  /** Marks a post as new, so that its threads are written without a prior read. */
   begin(postId: string): void {
     for (const name of [threadOf(postId), heldOf(postId)]) this.#options.threads.begin(name)
   }
 
-  /** @param options.isSeen - false: readers see no change, so cached pages stay. @returns whether it wrote anything. */
+  /**
+   * @param options.isSeen - false if readers see no change, which skips cache invalidation. @returns whether anything
+   *   was written.
+   */
   async derive(
     value: CommentValue,
     mode: WriteMode = 'cached',
@@ -63,14 +66,15 @@ export class CommentDeriver {
     return isWritten
   }
 
-  /** Reads, merges and derives a comment. @param key - `<post>/<comment>`. @returns undefined where it is not found. */
+  /** Reads, merges and derives a comment. @param key - `<post>/<comment>`. @returns undefined if it is not found. */
   async rederive(
     key: string,
   ): Promise<{ readonly value: CommentValue; readonly isWritten: boolean } | undefined> {
     const merged = await this.#options.source.update(key, (value) => value)
     if (merged === undefined) return undefined
     const written = (await deleteIfDuplicate(this.#options, merged.value)) ?? merged
-    // Erasing a post empties its threads at once. Comment by comment that costs five times as much as erasing them.
+    // Erasing a post empties its threads in bulk. Doing so per comment costs five times as much as erasing the
+    // comments.
     const { erased, postId } = written.value
     if (erased !== undefined && this.#options.erasedPosts.has(postId)) return written
     const isDerived = await this.derive(written.value, 'fresh')

@@ -1,9 +1,8 @@
 /**
- * The moderation queue: comments of one status on all posts, newest first (`../objects/place-walk.ts`).
+ * The moderation queue: all comments with one status, newest first (`../objects/index-pagination.ts`). Read-only; the
+ * sweeper repairs stale index entries.
  *
- * Nothing is written here. A comment whose index entries are out of date is put again by the sweeper.
- *
- * Invariant: going from the first page to the last shows every comment once that keeps its status meanwhile.
+ * Invariant: pagination returns each comment exactly once, unless its status changes meanwhile.
  */
 
 import {
@@ -71,7 +70,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
   }
 }
 
-/** @returns undefined where the post cannot be read: the queue works without its title. */
+/** @returns undefined if the post cannot be read. The queue works without its title. */
 async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | undefined> {
   const fields = (await posts.read(id, 'page').catch(ignoreStoreError))?.merged?.view.fields
   if (fields === undefined) return undefined
@@ -103,7 +102,7 @@ function showCheck(check: CommentCheck, textHashNow: string): QueuedCheck {
   return { atMs, said, reason, would, isLogOnly, traps, visitor, isOfThisText }
 }
 
-/** Whether every word occurs in something that the moderator sees of the comment. */
+/** Whether every search term occurs in a field visible to moderators. */
 function contains(comment: QueuedComment, words: readonly string[]): boolean {
   const { id, author, email, url, body, post, check } = comment
   const address = check?.visitor?.address ?? ''

@@ -1,4 +1,4 @@
-/** Reads and puts the objects of comments, and finds their keys by id. */
+/** Reads and writes stored comments, and resolves comment ids to keys. */
 
 import {
   commentClock,
@@ -17,7 +17,7 @@ import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import type { ReadUse } from '../objects/quorums.ts'
 import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
-/** While nodes may lack index entries, an id that is not found is looked up so often: of 3 copies, any may answer. */
+/** Lookup attempts while nodes may lack index entries. Each query may reach any of the 3 replicas. */
 const indexLooksMax = 8
 
 export interface WrittenComment {
@@ -27,13 +27,13 @@ export interface WrittenComment {
 
 interface CreateOptions {
   readonly tuning?: WriteTuning
-  /** It cannot exist: nothing is read first. */
+  /** The comment cannot exist yet, so the initial read is skipped. */
   readonly isNew?: boolean
   /** Looks for the same comment under another key. */
   readonly findEarlier?: (() => Promise<CommentValue | undefined>) | undefined
 }
 
-type Core = StoreCore & { readonly tellOwnWrite: OwnWriteListener }
+type Core = StoreCore & { readonly notifyLocalWrite: OwnWriteListener }
 
 export class CommentSource {
   readonly #core: Core
@@ -45,16 +45,16 @@ export class CommentSource {
   }
 
   /**
-   * @param postId - its post, where that is known: then no index is asked, for which a node of each partition must answer.
-   * @returns the key `<post>/<comment>`, or undefined where there is no such comment.
+   * @param postId - avoids a secondary index query, which needs coverage of every partition.
+   * @returns the key `<post>/<comment>`, or undefined if the comment does not exist.
    */
   async keyOf(id: string, postId?: string): Promise<string | undefined> {
-    // A comment that is found leaves its key.
+    // A successful read caches the key.
     if (!this.#keys.has(id)) await this.#readOn(postId, id)
     const known = this.#keys.get(id)
     if (known !== undefined) return known
     const { cluster } = this.#core
-    // Each query reads one copy of the index, drawn by Riak. That of a node that was away may lack the comment.
+    // Each query reads one index replica, chosen by Riak. A recovering node's replica may lack the comment.
     const looksMax = cluster.mayReadOldValues() ? indexLooksMax : 1
     for (let looks = 0; looks < looksMax; looks++) {
       const key = await this.#lookUp(id)
@@ -83,7 +83,7 @@ export class CommentSource {
     return (await this.#core.objects.read(commentBucket, key, 'edit'))?.value !== undefined
   }
 
-  /** @throws OperationError `BLOG_UNSETTLED` where it is not found, but may exist. */
+  /** @throws OperationError `BLOG_UNSETTLED` if the comment was not found but may exist. */
   async readNamed(id: string, postId?: string): Promise<CommentValue | undefined> {
     const value = await this.#readOn(postId, id)
     if (value !== undefined) return value
@@ -96,7 +96,9 @@ export class CommentSource {
     return this.read(`${postId}/${id}`, 'edit').catch(ignoreStoreError)
   }
 
-  /** Stores a comment, unless it exists. @param first - may be a promise, so that its reads overlap with those here. */
+  /**
+   * Stores a comment unless it exists. @param initial - may be a promise, so that its reads overlap with this method's.
+   */
   create(
     key: string,
     first: CommentValue | Promise<CommentValue>,
@@ -104,7 +106,7 @@ export class CommentSource {
   ): Promise<WrittenComment> {
     const { tuning, isNew = false, findEarlier } = options
     return this.#core.queue.run(`comments/${key}`, async () => {
-      // These reads only look for an earlier try. If the first misses the comment, the put is merged with it.
+      // These reads only detect retries. If the first misses the comment, the put is merged with it.
       const [found, earlier] = isNew
         ? []
         : await Promise.all([this.#read(key, 'expectAbsent'), findEarlier?.()])
@@ -114,7 +116,7 @@ export class CommentSource {
     })
   }
 
-  /** Stores a comment from an export. @param make - merges it with the stored comment, if there is one. */
+  /** Stores an imported comment. @param transform - merges it with the stored comment, if any. */
   bring(
     key: string,
     make: (known: CommentValue | undefined) => CommentValue | Promise<CommentValue>,
@@ -152,7 +154,7 @@ export class CommentSource {
 
   async #read(key: string, use: ReadUse): Promise<MergedObject<CommentValue> | undefined> {
     const found = await this.#core.objects.readSource(commentBucket, key, use)
-    // Moderators decide about comments that were just read: this saves an index query for each.
+    // Comments are usually moderated just after being read, so caching the key saves an index query.
     if (found?.value !== undefined) this.#keys.set(found.value.id, key)
     return found
   }
@@ -163,15 +165,14 @@ export class CommentSource {
     before: MergedObject<CommentValue> | undefined,
     tuning: WriteTuning | undefined,
   ): Promise<WrittenComment> {
-    const { objects, tellOwnWrite } = this.#core
+    const { objects, notifyLocalWrite } = this.#core
     const stored = await objects.putUnion(commentBucket, key, value, before, tuning)
     this.#keys.set(value.id, key)
-    if (before?.value === undefined) tellOwnWrite(`comments/${key}`, commentClock(value))
+    if (before?.value === undefined) notifyLocalWrite(`comments/${key}`, commentClock(value))
     return { value: stored.value, isWritten: true }
   }
 }
 
-/** A stored comment as the rest of the program sees it. */
 export function showComment(value: CommentValue): CommentView {
   return {
     id: value.id,

@@ -40,7 +40,7 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
         return interleave(approved, held, request.limit)
       } catch (error) {
         if (request.all !== 'found') throw error
-        // Most posts have none, which cannot be proved for minutes after a node's return.
+        // Most posts have no held comments, but that cannot be confirmed for minutes after a node recovers.
         ignoreUnsettled(error)
         return { ...approved, isWhole: false }
       }

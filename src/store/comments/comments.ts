@@ -59,7 +59,7 @@ export interface CommentsOptions extends StoreCore {
   readonly counter: SpamCounter
   /** Called when a decision was stored that has to be reported to Akismet. */
   readonly onReportDue: () => void
-  /** Called when a comment was published that somebody may have to be told of by mail. */
+  /** Called after publishing a comment that may require email notifications. */
   readonly onPublished: () => void
 }
 
@@ -67,7 +67,7 @@ type AddOptions = Parameters<Comments['add']>[2]
 
 export function openComments(options: CommentsOptions): Comments {
   const { clock, log, posts, absence, source, threads, moderation, deriver, emit } = options
-  /** Threads of held comments that are written after the answer; each promise resolves within 300 ms. */
+  /** Background thread writes for held comments. Each resolves within 300 ms. */
   const trailing = new Set<Promise<void>>()
 
   /** Only public posts are open for comments. */
@@ -77,19 +77,21 @@ export function openComments(options: CommentsOptions): Comments {
     return found?.merged !== undefined && isPublic(found.merged.post, clock.nowMs())
   }
 
-  /** Derives the thread entry, also of a comment that existed: an earlier try may have failed after storing it. */
+  /**
+   * Derives the thread entry even for an existing comment, because an earlier attempt may have failed after storing it.
+   */
   const follow = async ({ value, isWritten }: WrittenComment, isSeen = true): Promise<void> => {
     if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
     const derived = deriver.derive(value, 'cached', { isSeen })
     await waitAtMost(clock, limits.derivedInlineMsMax, derived, (error) => {
-      log.write('warn', 'what follows from a comment is left to the sweeper', {
+      log.write('warn', 'thread update deferred to the sweeper', {
         id: value.id,
         error: String(error),
       })
     })
   }
 
-  /** Changes a stored comment. @returns `following` resolves as `follow` does: after 300 ms at most. */
+  /** Updates a stored comment. The returned `following` promise tracks the thread update for at most 300 ms. */
   const store = async (
     { id, postId }: Pick<CommentPick, 'id' | 'postId'>,
     make: (value: CommentValue, nowMs: number) => CommentValue,
@@ -125,7 +127,7 @@ export function openComments(options: CommentsOptions): Comments {
       if (add.postIsKnown !== true && !(await isOpen(postId))) return undefined
       const made = await addOnce(options, postId, checked, add)
       if (made.isWritten) announce(options, undefined, made.value)
-      // A comment that waits for a moderator changes no page, so cached pages are kept.
+      // A held comment changes no page, so the cache stays valid.
       const isSeen = effectiveStatus(made.value) === 'approved'
       const following = follow(made, isSeen)
       if (isSeen || add.listsHeldLater !== true) await following
@@ -162,11 +164,11 @@ export function openComments(options: CommentsOptions): Comments {
           stored.following.catch(() => undefined)
           return { id, outcome: stored.comment.status === status ? 'done' : 'changed' } as const
         } catch (error) {
-          logStoreError(log, 'warn', 'a decision about a comment was not stored', error, { id })
+          logStoreError(log, 'warn', 'failed to store a moderation decision', error, { id })
           return { id, outcome: 'failed' } as const
         }
       })
-      // Waited for at the end: fifty decisions about one post take a few puts of its thread, not fifty.
+      // Awaiting these last batches the thread writes, so fifty decisions on one post need only a few puts.
       await Promise.all(following)
       return decided
     },
@@ -206,7 +208,7 @@ function decideAs(
   }
 }
 
-/** Updates the spam counter, and announces a report or mail that is due. */
+/** Updates the spam counter and signals any spam report or notification that is due. */
 function announce(
   { counter, onReportDue, onPublished }: CommentsOptions,
   before: CommentValue | undefined,
@@ -221,7 +223,7 @@ function keyedId({ site }: CommentsOptions, postId: string, key: string): string
   return derivedId(site, 'comment', postId, key)
 }
 
-/** Stores a comment under an id that a repeated request finds. */
+/** Stores a comment under a deterministic id, so that retries are idempotent. */
 async function addOnce(
   options: CommentsOptions,
   postId: string,
@@ -254,11 +256,11 @@ async function addOnce(
 
 /** @throws OperationError `BLOG_KEY_REUSED` */
 function assertSame(stored: CommentValue, input: CheckedComment): void {
-  // The text may have been edited since; the author's name and the answered comment cannot change.
+  // The body may have been edited since, but the author and parent are immutable.
   if (stored.text.author === input.author && stored.parent === input.parent) return
   throw new OperationError(
     'BLOG_KEY_REUSED',
-    `comment ${stored.id} exists already, made by a different request of the same key`,
+    `comment ${stored.id} was already created by a different request with the same idempotency key`,
   )
 }
 
@@ -268,14 +270,15 @@ function assertSame(stored: CommentValue, input: CheckedComment): void {
 export interface Checked {
   readonly verdict: 'approved' | 'pending' | 'spam'
   readonly check?: CheckRecord
-  /** Account that wrote it, in place of a check. */
+  /** The signed-in author, who skips the spam check. */
   readonly account?: string
 }
 
 /**
- * A moderator's decision about the current text, with its report to Akismet. @throws InvalidInputError
+ * Applies a moderator's decision to the current text and queues its Akismet report.
  *
- * @param mayBeOld - the value may be an old copy: then the decision counts, although it changes nothing there.
+ * @param mayBeOld - the value may be stale, so the decision is recorded even if it appears to change nothing.
+ * @throws InvalidInputError
  */
 function decide(
   value: CommentValue,

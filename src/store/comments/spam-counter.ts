@@ -1,9 +1,8 @@
 /**
- * Counts spam comments, in one Riak counter for all servers.
+ * Counts spam comments in a Riak counter shared by all servers. Comments do not wait for it.
  *
- * The number may be a little off: an increment that failed is not repeated, because it may have been stored, and a
- * decision counts again where the server did not find the earlier one.
- * Comments do not wait for the counter.
+ * The count is approximate. A failed increment is not retried, because it may have been applied, and a decision is
+ * counted twice if the server missed the earlier one.
  */
 
 import { counterType } from '../../../buckets/bucket-types.ts'
@@ -23,7 +22,7 @@ export class SpamCounter {
     this.#at = { type: counterType.type, bucket: core.site, key: 'spam-killed' }
   }
 
-  /** Call it when a comment gets a status. @param before - undefined: it is new. */
+  /** @param before - undefined for a new comment. */
   moved(before: CommentStatus | undefined, now: CommentStatus): void {
     const difference = step(before, now)
     if (difference !== 0) this.add(difference)
@@ -33,13 +32,13 @@ export class SpamCounter {
     const { riak, log } = this.#core
     const counting = riak.updateCounter(this.#at, amount).then(
       () => undefined,
-      (error: unknown) => logStoreError(log, 'warn', 'a spam comment was not counted', error),
+      (error: unknown) => logStoreError(log, 'warn', 'failed to update the spam counter', error),
     )
     this.#running.add(counting)
     void counting.finally(() => this.#running.delete(counting))
   }
 
-  /** @returns undefined if it cannot be read soon. Every page waits for it. */
+  /** Uses a short timeout, because every page waits for it. @returns undefined if the counter is unavailable. */
   async read(): Promise<{ readonly killed: number } | undefined> {
     const { riak, cluster } = this.#core
     try {

@@ -1,11 +1,9 @@
 /**
- * Decisions of moderators that have to be reported to Akismet. Comments with an unsent report have an index
- * entry with the time at which it is due.
+ * The outbox of moderation decisions to report to Akismet. Comments with an unsent report are indexed by due time.
  *
- * Before a report is sent, a put moves its due time into the future. So other servers leave it alone, and it
- * is sent again if this server dies.
+ * Claiming a report postpones its due time, so other servers skip it, and it is retried if this server crashes.
  *
- * Not here: which decisions are reported (`buckets/comments/report.ts`), sending (`src/spam`).
+ * See `buckets/comments/report.ts` for which decisions are reported, and `src/spam` for sending.
  */
 
 import { comments as commentBucket, textHash } from '../../../buckets/comments/bucket.ts'
@@ -24,11 +22,11 @@ import type { DueReport, SpamReports } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { CommentSource } from './comment-source.ts'
 
-/** Reports that are counted, and comments whose senders are deleted, at a time. */
+/** Batch size for counting reports and deleting visitor data. */
 const spamReportsPage = 500
-/** A commenter's address and browser are deleted after this. */
+/** How long a commenter's IP address and user agent are retained. */
 export const visitorKeptMs = 2_592_000_000
-/** A failed report is repeated after this; the pause doubles with each try up to … */
+/** Bounds of the exponential backoff for failed reports. */
 export const spamReportPauseMsMin = 15_000
 export const spamReportPauseMsMax = 21_600_000
 
@@ -112,13 +110,13 @@ export function openSpamReports(
   }
 }
 
-/** @param tries - how often it was sent before. */
+/** @param tries - the number of previous attempts. */
 function pauseMs(tries: number): number {
   const doubled = spamReportPauseMsMin * 2 ** Math.min(tries, 30)
   return Math.min(doubled, spamReportPauseMsMax)
 }
 
-/** @returns undefined where nothing is left to send. */
+/** @returns undefined if there is nothing to send. */
 function dueOf(key: string, value: CommentValue): DueReport | undefined {
   const { text, parent, createdAtMs, check, report } = value
   if (report?.state !== 'due' || check === undefined || check.visitor === null) return undefined

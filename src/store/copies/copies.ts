@@ -1,10 +1,11 @@
 /**
- * Writes an export back into the store. Each object is merged with the stored one as two siblings are, then
- * everything is derived from it. An object that the store does not have is stored byte for byte.
+ * Restores an export. Each object is merged with the stored one like a sibling, and its derived objects are updated. A
+ * new object is stored byte for byte.
  *
- * Invariants: nothing in the store is lost; bringing the same copy again writes nothing; a revision is stored
- * before its post stops containing it (`../posts/post-writer.ts`).
- * Not here: the walk (`copy-walk.ts`), files and their order (`src/export`, `src/import/own`).
+ * Invariants: no stored data is lost; restoring a record again writes nothing; a revision is stored before it is
+ * removed from its post (`../posts/post-writer.ts`).
+ *
+ * See `export-scan.ts` for reading, and `src/export` and `src/import` for the file format.
  */
 
 import type { Erasures } from '../blog/erasure-verbs.ts'
@@ -64,8 +65,8 @@ export interface CopiesOptions extends StoreCore {
   readonly settings: StoredSite
   readonly counter: SpamCounter
   readonly erasures: Pick<Erasures, 'erase'>
-  /** Keeps a post from being mailed to subscribers. */
-  readonly passOver: (post: PostView) => Promise<void>
+  /** Excludes a post from the newsletter. */
+  readonly skipAnnouncement: (post: PostView) => Promise<void>
 }
 
 export function openCopies(options: CopiesOptions): Copies {
@@ -79,7 +80,7 @@ export function openCopies(options: CopiesOptions): Copies {
       yield* walk.steps(request)
       const killed = await counter.read()
       if (killed === undefined) {
-        const reason = 'the store did not say how much spam was killed'
+        const reason = 'the spam counter is unavailable'
         yield { kind: 'gap', gap: { type: 'counters', key: spamKilled, kind: 'absent', reason } }
         return
       }
@@ -105,7 +106,7 @@ export function openCopies(options: CopiesOptions): Copies {
     async bringMedia(copy, bytes) {
       const value = parse(mediaBucket, copy)
       if (value.hash !== copy.key || sha256(bytes) !== value.hash) {
-        throw refused(copy, 'its bytes are not those that it names')
+        throw refused(copy, 'the file content does not match its hash')
       }
       const { isNew, isWritten } = await options.media.bring(bytes, value)
       return broughtAs(isNew, isWritten)
@@ -129,7 +130,7 @@ function broughtAs(isNew: boolean, isWritten: boolean): BroughtAs {
   return isWritten ? 'updated' : 'unchanged'
 }
 
-/** Brings one kind of object; `compare` tells what `bring` would do. */
+/** Restores one type of object. `compare` is the dry run. */
 interface Copier {
   readonly bring: (options: CopiesOptions, copy: Copy, note?: NoteSteps) => Promise<BroughtAs>
   readonly compare: (options: CopiesOptions, copy: Copy) => Promise<BroughtAs>
@@ -156,7 +157,8 @@ const copiers: Readonly<Record<CopyType | 'subscribers' | 'otherSites', Copier>>
   },
   quarantine: { bring: bringQuarantine, compare: () => Promise.resolve('unchanged') },
   media: {
-    bring: (_options, copy) => Promise.reject(refused(copy, 'media are brought with their bytes')),
+    bring: (_options, copy) =>
+      Promise.reject(refused(copy, 'a media record must be restored with its file content')),
     compare: merging(mediaBucket),
   },
 }
@@ -184,19 +186,20 @@ function merging<T>(
 async function bringPost(options: CopiesOptions, copy: Copy, note?: NoteSteps): Promise<BroughtAs> {
   const { source, writer, deriver, erasures } = options
   const value = parse(postBucket, copy)
-  if (value.id !== copy.key || !isId(value.id)) throw refused(copy, 'it is the post of another id')
+  if (value.id !== copy.key || !isId(value.id))
+    throw refused(copy, 'the post id does not match the key')
   if (await source.isErased(value.id)) return 'unchanged'
   if (value.erased !== undefined) {
-    // It was erased after the backup that this store was made from.
+    // The post was erased after the backup that this store was restored from.
     await erasures.erase({ kind: 'post', id: value.id }, ownNames.importer)
-    // Also if this store never had the post: an older export may follow.
+    // Write the tombstone even if this store never had the post, because an older export may follow.
     await options.objects.mergeInto(postBucket, value.id, value)
     return 'updated'
   }
   const heads = value.heads.filter((head) => 'fields' in head)
-  if (!heads.every(isGenuine)) throw refused(copy, 'a revision is not what its hash says')
+  if (!heads.every(isGenuine)) throw refused(copy, 'a revision does not match its hash')
   const written = await writer.bring(value, note)
-  if (written.isFresh) await options.passOver(written.merged.post)
+  if (written.isFresh) await options.skipAnnouncement(written.merged.post)
   await deriver.derive(written.merged, written.isFresh)
   return broughtAs(written.isFresh, written.changed)
 }
@@ -204,8 +207,8 @@ async function bringPost(options: CopiesOptions, copy: Copy, note?: NoteSteps): 
 async function bringRevision({ history, source }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
   const value = parse(revisionBucket, copy)
   const [postId = '', id] = copy.key.split('/')
-  if (id !== value.id || !isId(postId)) throw refused(copy, 'it is the revision of another key')
-  if (!isGenuine(value)) throw refused(copy, 'it is not what its hash says')
+  if (id !== value.id || !isId(postId)) throw refused(copy, 'the revision does not match the key')
+  if (!isGenuine(value)) throw refused(copy, 'the content does not match its hash')
   if (await source.isErased(postId)) return 'unchanged'
   return (await history.bring(postId, value)) ? 'created' : 'unchanged'
 }
@@ -223,7 +226,7 @@ async function bringComment(
   const value = parse(commentBucket, copy)
   const isOfKey = copy.key === `${value.postId}/${value.id}`
   if (!isOfKey || !isId(value.postId) || !isId(value.id)) {
-    throw refused(copy, 'it is the comment of another key')
+    throw refused(copy, 'the comment does not match the key')
   }
   if (await isByErasedPerson(options, value)) return 'unchanged'
   const { isFresh, isWritten, ...written } = await commentSource.bring(copy.key, async (known) => {
@@ -240,7 +243,7 @@ async function bringDraft(options: CopiesOptions, copy: Copy): Promise<BroughtAs
   const { objects, source } = options
   const value = parse(draftBucket, copy)
   if (copy.key !== `${value.postId}/${value.author}`)
-    throw refused(copy, 'it is the draft of another key')
+    throw refused(copy, 'the autosave does not match the key')
   if (await source.isErased(value.postId)) return 'unchanged'
   if (await isErasedAccount(options, value.author)) return 'unchanged'
   return outcome(await objects.mergeInto(draftBucket, copy.key, value))
@@ -255,7 +258,7 @@ async function bringSettings(
   copy: Copy,
   note?: NoteSteps,
 ): Promise<BroughtAs> {
-  if (copy.key !== 'settings') throw refused(copy, 'these are not the settings')
+  if (copy.key !== 'settings') throw refused(copy, 'unexpected key for site settings')
   return (await settings.bring(parse(siteBucket, copy), note)) ? 'updated' : 'unchanged'
 }
 
@@ -267,7 +270,7 @@ async function bringSubscriber(
   const value = parse(subscribers, copy)
   const reader = isErasedSubscriber(value) ? idOfKey(copy.key) : readerOf(value.email)
   if (!isReader(reader) || copy.key !== subscriberObject(reader)) {
-    throw refused(copy, 'it is the subscriber of another key')
+    throw refused(copy, 'the subscriber does not match the key')
   }
   const known = (await objects.read(subscribers, copy.key, 'edit'))?.value
   // Undoing the import must not delete the tombstone of an erased person.
@@ -278,13 +281,15 @@ async function bringSubscriber(
   return outcome(await objects.mergeInto(subscribers, copy.key, merged))
 }
 
-/** What `spamBefore` must be raised to for the export's total. Nothing is added up: a copy may be brought again. */
+/**
+ * Computes the `spamBefore` needed to reach the export's total. Counts are not summed, so that restoring is idempotent.
+ */
 async function spamBeforeOf(
   { counter, settings }: CopiesOptions,
   copy: Copy,
 ): Promise<number | undefined> {
   const total = readCounterCopy(copy)
-  if (total === undefined || copy.key !== spamKilled) throw refused(copy, 'it is no count')
+  if (total === undefined || copy.key !== spamKilled) throw refused(copy, 'invalid counter record')
   const here = await counter.read()
   const { spamBefore } = await settings.settings()
   return here === undefined || here.killed + spamBefore >= total ? undefined : total - here.killed
@@ -304,7 +309,7 @@ async function bringCounter(
 async function bringQuarantine({ objects, clock }: CopiesOptions, copy: Copy): Promise<BroughtAs> {
   const value = readQuarantineCopy(copy, clock.nowMs())
   if (value === undefined || quarantineKey(value) !== copy.key) {
-    throw refused(copy, 'it is not what its hash says')
+    throw refused(copy, 'the content does not match its hash')
   }
   return outcome(await objects.mergeInto(quarantineBucket, copy.key, value))
 }

@@ -1,8 +1,8 @@
 /**
- * Leaves personal data out of exported comments, and puts known data back when an export is merged.
+ * Pure functions that strip personal data from exported comments and fill it back in on restore.
  *
- * Pure. An export without mail addresses does not delete those in the store. The hash of a comment's text
- * includes the mail address, so hashes are changed along with it: decisions about the text stay valid.
+ * Restoring an export without email addresses does not delete the stored ones. A comment's text hash covers the email
+ * address, so hashes are updated with it to keep moderation decisions valid.
  */
 
 import { z } from 'zod'
@@ -17,8 +17,8 @@ import { limits } from '../../kernel/limits.ts'
 import type { Copy } from '../blog/copy-verbs.ts'
 
 /**
- * Removes IP address and browser, unless the comment waits for a moderator or its report to Akismet; and whether its
- * writer wants mail: a copy of the blog writes to nobody.
+ * Removes the IP address and user agent, unless the comment awaits moderation or an Akismet report. Also removes
+ * notification requests, so that a restored blog sends no email.
  */
 export function withoutVisitor(value: CommentValue): CommentValue {
   const isNeeded = effectiveStatus(value) === 'pending' || value.report?.state === 'due'
@@ -29,7 +29,7 @@ export function withoutAddresses(value: CommentValue): CommentValue {
   return withoutMail(visitorForgotten(withEmail(value, '')))
 }
 
-/** Fills in what was left out of the copy and is known in this store. */
+/** Fills in omitted personal data from the stored comment. */
 export function withKnownAddresses(copy: CommentValue, known: CommentValue): CommentValue {
   const isBare = copy.text.email === '' && known.text.email !== ''
   const isSameText = textHash(withoutEmail(copy.text)) === textHash(withoutEmail(known.text))
@@ -39,7 +39,7 @@ export function withKnownAddresses(copy: CommentValue, known: CommentValue): Com
   return { ...full, check: { ...full.check, visitor: known.check.visitor } }
 }
 
-/** Replaces the mail address, and the hashes of the text. */
+/** Replaces the email address and updates the text hashes. */
 function withEmail(value: CommentValue, email: string): CommentValue {
   const { text, check, report } = value
   const next = { ...text, email }
@@ -64,7 +64,7 @@ function visitorForgotten(value: CommentValue): CommentValue {
   return check === undefined ? value : { ...value, check: { ...check, visitor: null } }
 }
 
-/** Unreadable bytes as JSON. @param key - undefined: it is computed. */
+/** Encodes quarantined bytes as JSON. @param key - computed if undefined. */
 export function quarantineCopy(key: string | undefined, value: QuarantineValue): Copy {
   const { bytes, ...header } = value
   const base64 = Buffer.from(bytes).toString('base64')
@@ -75,7 +75,7 @@ export function quarantineCopy(key: string | undefined, value: QuarantineValue):
   }
 }
 
-/** @returns undefined for anything else. */
+/** @returns undefined for an invalid record. */
 export function readQuarantineCopy(copy: Copy, nowMs: number): QuarantineValue | undefined {
   const parsed = quarantineCopySchema.safeParse(JSON.parse(copy.json))
   if (!parsed.success) return undefined
@@ -84,7 +84,7 @@ export function readQuarantineCopy(copy: Copy, nowMs: number): QuarantineValue |
   return { ...header, copiedAtMs: header.copiedAtMs === 0 ? nowMs : header.copiedAtMs, bytes }
 }
 
-/** The total number of spam comments. @returns undefined for anything else. */
+/** @returns the total number of spam comments, or undefined for an invalid record. */
 export function readCounterCopy(copy: Copy): number | undefined {
   const parsed = counterCopySchema.safeParse(JSON.parse(copy.json))
   return parsed.success ? parsed.data.total : undefined
@@ -97,7 +97,7 @@ const quarantineCopySchema = z.looseObject({
   key: z.string(),
   contentType: z.string(),
   reason: z.string(),
-  /** 0: it was not in quarantine before; the export found it. */
+  /** 0 if the export found the corrupt value before it was quarantined. */
   copiedAtMs: timeMsSchema,
   base64: z.base64(),
 })

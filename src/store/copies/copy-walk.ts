@@ -9,8 +9,8 @@
  *                    ▼
  *     A: revisions, post, drafts, comments ─▶ C ─▶ D ─▶ E ─▶ settings, counters, media, quarantine
  *
- * Invariant: an object that an index or an exported object refers to is exported, or reported as a gap.
- * Not here: whether the index is complete (`../objects/cluster-state.ts`), files (`src/export`).
+ * Invariant: every object referenced by an index or an exported object is exported or reported as a gap. Callers check
+ * that the index is complete (`../objects/cluster-state.ts`) and write the files (`src/export`).
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
@@ -47,12 +47,12 @@ export interface CopyWalkOptions extends StoreCore {
   readonly source: PostSource
 }
 
-/** An object that was read because an index or another object names it. */
+/** The result of reading an object that an index or another object references. */
 interface NamedObject<T> {
   readonly key: string
-  /** Why it could not be read: too few replicas answered. */
+  /** The error, if too few replicas responded. */
   readonly failure?: string
-  /** Undefined: not found. A tombstone counts as found, without a value. */
+  /** Undefined if not found. A tombstone counts as found, without a value. */
   readonly found: MergedObject<T> | undefined
 }
 
@@ -120,7 +120,7 @@ export class CopyWalk {
     const isNew = drafts.some(({ found }) =>
       found?.value?.heads.some(({ basedOn }) => basedOn.length === 0),
     )
-    // A new text that its author has not saved yet has no post.
+    // The autosave of a post that was never saved has no post object.
     if (!isNew || asked.found !== undefined || asked.failure !== undefined) {
       yield* this.#object('posts', postBucket, asked)
     }
@@ -129,7 +129,7 @@ export class CopyWalk {
   }
 
   async #view(value: PostValue | undefined): Promise<PostView | undefined> {
-    // Where its text is in revisions that cannot be read now, each of them is reported as a gap.
+    // Unavailable revisions are reported as gaps separately.
     const merged = value && (await this.#options.source.merged(value).catch(ignoreUnsettled))
     return merged && merged.post
   }
@@ -176,11 +176,11 @@ export class CopyWalk {
       return this.#object('comments', commentBucket, trimmed, { addresses })
     }
     for await (const comment of takeOf(walk, postId)) yield* one(comment)
-    // A comment that was written meanwhile may be missing although its answer was read.
+    // The scan may have seen a reply but missed a parent written during the export.
     for (const key of answered) {
       if (seen.has(key)) continue
       const asked = await this.#ask(commentBucket, key)
-      // The comment that an imported one answers may have been missing in its source.
+      // An imported reply's parent may never have existed in the source.
       if (asked.found?.value !== undefined) yield* one(asked)
     }
   }
@@ -218,7 +218,7 @@ export class CopyWalk {
     }
   }
 
-  /** The steps for one object: its copy, and gaps for what is missing or unreadable. */
+  /** Yields an object's record, and gaps for missing or unreadable data. */
   *#object<T>(
     type: CopyType,
     bucket: Bucket<T>,
@@ -230,7 +230,7 @@ export class CopyWalk {
       gap: { type, key, kind, reason },
     })
     if (found === undefined) {
-      yield gap('absent', failure ?? 'it is named, and was not found')
+      yield gap('absent', failure ?? 'referenced but not found')
       return
     }
     for (const { sibling, reason } of found.unreadable) {
@@ -244,7 +244,7 @@ export class CopyWalk {
     if (found.value !== undefined) {
       yield { kind: 'copy', copy: copyOf(type, bucket, key, found.value) }
     } else if (isNeeded && found.unreadable.length === 0) {
-      yield gap('absent', 'only its tombstone is there')
+      yield gap('absent', 'only a tombstone was found')
     }
   }
 
@@ -288,7 +288,7 @@ function copyOf<T>(type: CopyType, bucket: Bucket<T>, key: string, value: T): Co
   return { type, key, json: decoder.decode(bucket.encode(value)) }
 }
 
-/** The next objects of a walk, as far as they are of this post. */
+/** Consumes the scan's next objects while they belong to this post. */
 async function* takeOf<T>(
   walk: Peekable<NamedObject<T>>,
   postId: string,

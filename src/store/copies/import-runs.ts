@@ -1,14 +1,15 @@
 /**
- * Notices an import that was interrupted: its last posts may be stored without being listed.
+ * Detects an interrupted import, whose last posts may be stored but not listed.
  *
  *     begun  ──────▶ ended         everything that it wrote is listed
  *     begun  ──╳                   the next import derives existing posts again
  *
- * Both are stored times that only grow, so any server can set them. Imports that run at the same time share
- * them: after the first has ended, the sweeper completes what another leaves undone.
+ * Both times are monotonic watermarks that any server can raise. Concurrent imports share them; after the first ends,
+ * the sweeper completes anything the others leave unfinished.
  *
- * If no other process uses the store, and nothing changed since the last such import, then everything is derived when
- * the import ends. That time is stored as `sweep/whole`, and a server that starts later skips everything before it.
+ * If this process has exclusive use of the store and nothing has changed since the last such import, all derived
+ * objects are complete when the import ends. That time is stored as `sweep/whole`, and the startup sweep skips
+ * everything before it.
  */
 
 import type { ImportRuns } from '../blog/blog.ts'
@@ -20,8 +21,8 @@ import type { StoreCore } from '../objects/core.ts'
 /** Key of the time up to which everything is derived. */
 export const wholeMark = 'sweep/whole'
 /**
- * Key of the time when all posts of older versions recorded the listings that are new to them (`../upkeep/sweeper.ts`).
- * A new kind of listing needs a new key.
+ * Key of the time when the sweeper finished backfilling new listings for older posts. Each new listing type needs a new
+ * key.
  */
 export const relatedMark = 'relate/coauthors'
 

@@ -1,7 +1,6 @@
 /**
- * Takes back the comments, settings and subscribers of an import. What was changed since stays. It may be repeated.
- *
- * Not here: posts, which are taken back by ordinary saves (`src/import/run/undo-import.ts`).
+ * Undoes an import's comments, settings and subscribers, preserving later changes. Idempotent. Posts are reverted by
+ * ordinary saves (`src/import/run/undo-import.ts`).
  */
 
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
@@ -29,7 +28,7 @@ interface Options extends StoreCore {
   readonly settings: StoredSite
 }
 
-/** Their threads are written together. */
+/** High enough to batch the thread writes. */
 const commentsAtOnce = 256
 
 export async function takeBack(
@@ -64,7 +63,7 @@ async function takeComment(
   const found = await commentSource.read(key, 'edit')
   if (found === undefined) return undefined
   if (found.moderation.status === status) {
-    // A run that was killed may have left it in its thread.
+    // An interrupted undo may have left the comment in its thread.
     if (!isDryRun) await commentDeriver.derive(found)
     return undefined
   }
@@ -82,7 +81,7 @@ async function takeComment(
   return before === null ? 'deleted' : 'restored'
 }
 
-/** No address is kept that nobody gave to this blog. */
+/** Deletes imported subscribers outright, because they never gave their addresses to this blog. */
 async function removeSubscribers(
   core: StoreCore,
   hashes: ReadonlySet<string>,

@@ -1,4 +1,4 @@
-/** Erases accounts with their sessions, tokens and unsaved text. */
+/** Erases accounts with their sessions, tokens and autosaves. */
 
 import { authors as authorBucket, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
@@ -47,7 +47,7 @@ export async function closeAccount(
   })
 }
 
-/** Deletes the accounts in `names`, and everything stored under a name that `isTheirs` accepts. */
+/** Deletes the accounts in `names`, and everything stored under a name that `belongsToPerson` accepts. */
 export async function deleteAccounts(
   options: AccountEraserOptions,
   names: readonly string[],
@@ -59,7 +59,7 @@ export async function deleteAccounts(
   await removeObjects(options, authorBucket.type, names)
 }
 
-/** Ends API tokens and deletes sessions, also those that an old disk brought back. @returns how many it changed. */
+/** Revokes API tokens and deletes sessions, including any restored from an old disk. @returns how many changed. */
 export async function eraseTokens(
   core: StoreCore,
   isTheirs: (value: TokenValue) => boolean,
@@ -74,7 +74,7 @@ export async function eraseTokens(
         const wasErased = isErasedToken(found.value)
         if (wasErased ? isAsFound(tokenBucket, erasedToken, found) : !isTheirs(found.value)) return
         written += 1
-        // A session is worth nothing without its account.
+        // A session needs no tombstone, because it is invalid without its account.
         if (found.value.kind === 'session') await removeObjects(core, tokenBucket.type, [key])
         else await objects.put(tokenBucket, key, erasedToken, found)
       }),

@@ -1,12 +1,12 @@
 /**
- * Takes erased posts and comments out of listings, threads and addresses.
+ * Removes erased posts and comments from listings, threads and slugs.
  *
- *     entry {title, summary, …}  ──▶  entry {id, time}, absent: it wins over old copies
- *     tag that only they had     ──▶  its listing is deleted, and its line in the catalog
- *     address that only they had ──▶  deleted
+ *     entry {title, summary, …}  ──▶  tombstone {id, time}, which wins over stale replicas
+ *     tag with no other posts    ──▶  listing and catalog entry deleted
+ *     slug with no other claims  ──▶  deleted
  *
- * Derived objects are read from a quorum and put in the place of what was read. Somebody who writes the same
- * listing at the same moment merges with it: the absent entries have the later clock.
+ * Derived objects are read from a quorum and replaced. A concurrent write to the same listing is merged, and the
+ * tombstones win by their later clock.
  */
 
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
@@ -28,9 +28,9 @@ export type IsErased = (id: string) => boolean
 type EntriesOptions = StoreCore & Pick<Lists, 'listings' | 'catalogs' | 'counts'>
 
 /**
- * Leaves of erased entries only id and time.
+ * Replaces erased entries with tombstones that hold only the id and time.
  *
- * @returns how many objects were written, whether nothing but erased entries was in them, and the keys of all.
+ * @returns the number of objects written, whether the listing held only erased entries, and the keys of its objects.
  */
 export async function stripListing<D>(
   core: StoreCore,
@@ -119,7 +119,8 @@ export async function leaveListings(
     const stripped = await stripListing(options, postListings, name, isErased)
     written += stripped.written
     options.listings.writer.forgetCached()
-    // The name of an author's listing is that of a person. During an outage, a listing may only appear to be empty.
+    // Delete empty author listings too, because their keys name a person. During an outage, a listing may only appear
+    // empty.
     if (/^(?:tag|author)\//.test(name) && stripped.isEmpty && options.cluster.isSettled()) {
       await removeObjects(options, postListings.type, stripped.keys)
       written += stripped.keys.length
@@ -129,7 +130,7 @@ export async function leaveListings(
   return written + (options.cluster.isSettled() ? await forgetTags(options, gone) : 0)
 }
 
-/** Removes the lines of tags whose listing is gone from the catalog. */
+/** Removes the catalog entries of tags whose listings were deleted. */
 async function forgetTags(options: EntriesOptions, gone: ReadonlySet<string>): Promise<number> {
   const { objects } = options
   const under = await keysUnder(options, postListings.type, 'tag')

@@ -25,7 +25,7 @@ import { noCounts, planErasure } from './preview.ts'
 import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resume-erasures.ts'
 
 export interface StoredErasures extends Erasures {
-  /** As `again`, with pauses. */
+  /** A throttled version of `again`. */
   keep(pace: Pace): Promise<number>
   readonly scheduler: ErasureScheduler
 }
@@ -36,7 +36,7 @@ const waitMsMax = 3_000
 interface Progress {
   readonly record: ErasureValue
   commentsErased: number
-  /** Of the first attempt. */
+  /** The state of the first attempt. */
   state: 'running' | 'postponed' | 'failed'
 }
 

@@ -52,7 +52,10 @@ export async function findAccounts(
   return all ?? (await Promise.all(fallbackNames.map(read))).filter((each) => each !== undefined)
 }
 
-/** @param person.id - of the erasure: comments that were written after seeing it are left out. @returns keys. */
+/**
+ * @param person.id - the erasure id. Comments written with knowledge of the erasure are excluded. @returns comment
+ *   keys.
+ */
 export async function findComments(
   options: PersonOptions,
   lookups: Lookups,

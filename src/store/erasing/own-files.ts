@@ -1,8 +1,7 @@
 /**
- * Finds uploaded files that only erased posts show, and deletes them.
+ * Finds and deletes uploaded files that only erased posts reference.
  *
- * A file counts as used if the latest text of any other post, an unsaved text or a setting has its address. Older
- * revisions of other posts do not count.
+ * A file is in use if its URL appears in another post's heads, an autosave or a setting. Older revisions do not count.
  */
 
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
@@ -23,7 +22,7 @@ import type { IsErased } from './erased-entries.ts'
 
 const marksIn = (text: string): readonly string[] => filesIn(text).map(({ mark }) => mark)
 
-/** Marks of the uploaded files whose address is in a post. */
+/** Ids of the uploaded files whose URLs appear in a post. */
 export function filesOf({
   body,
   summary,
@@ -32,8 +31,8 @@ export function filesOf({
 }
 
 /**
- * @param marks - the marks of files. @param settings - the settings as text.
- * @returns hashes of those that nothing else shows.
+ * @param settings - the serialised site settings.
+ * @returns hashes of the files in `fileIds` that nothing else references.
  */
 export async function ownFiles(
   core: StoreCore,
@@ -41,7 +40,7 @@ export async function ownFiles(
   isErased: IsErased,
   settings: string,
 ): Promise<readonly string[]> {
-  // One text may have the short address of a file, and another one the long one.
+  // Compare by hash prefix, because one post may use a file's short URL and another its long URL.
   const own = new Map([...marks].map((mark) => [digitsOf(mark), mark]))
   const keep = (used: readonly string[]): void => {
     for (const mark of used) own.delete(digitsOf(mark))
@@ -77,9 +76,10 @@ async function filesAt(core: StoreCore, type: string, key: string): Promise<read
 }
 
 /**
- * Deletes files that an old disk has brought back. What was uploaded again since is newer than the erasure, and stays.
+ * Deletes erased files that an old disk has reintroduced. Files uploaded again after the erasure are preserved.
  *
- * @param erasedAtMs - by hash. @returns how many objects were deleted.
+ * @param erasedAtMs - erasure times by hash.
+ * @returns the number of objects deleted.
  */
 export async function removeReturnedFiles(
   core: StoreCore,
@@ -106,7 +106,7 @@ export async function removeFiles(core: StoreCore, hashes: readonly string[]): P
   for (const hash of hashes) {
     const { formerly = [] } =
       (await core.objects.readSource(mediaBucket, hash, 'edit'))?.value ?? {}
-    // First what names the chunks: then nobody reads a file of which a part is missing.
+    // Delete the manifest first, so that readers never find a file with missing chunks.
     await removeObjects(core, mediaBucket.type, [hash])
     await removeObjects(core, mediaBucket.type, await keysUnder(core, mediaBucket.type, hash))
     const digits = [digitsOf(hash), ...formerly.map(digitsOfPath)]

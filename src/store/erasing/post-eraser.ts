@@ -1,10 +1,10 @@
 /**
- * Erases comments, and posts with everything that is made of them or belongs to them alone.
+ * Erases comments, and posts with all their derived and dependent objects.
  *
- *     read what the posts left where ──▶ put their marks ──▶ revisions, drafts, comments
- *                                                       └──▶ slugs, listings, quarantine
+ *     collect references ──▶ write tombstones ──▶ revisions, drafts, comments
+ *                                            └──▶ slugs, listings, quarantine
  *
- * Where it is interrupted, `eraseAgain` completes it: it looks everywhere.
+ * After an interruption, `purgeErasedData` finishes the work with a full scan.
  */
 
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
@@ -58,7 +58,7 @@ export interface PostEraserOptions extends StoreCore, Lists {
   readonly listeners: Listeners<[postId: string]>
 }
 
-/** Where posts have left something, besides the keys that begin with their ids. */
+/** Where data from the posts is stored, other than under keys that begin with their ids. */
 export interface Traces {
   readonly ids: readonly string[]
   readonly counts: Pick<ErasureCounts, 'posts' | 'revisions' | 'drafts' | 'comments'>
@@ -70,7 +70,7 @@ export interface Traces {
   readonly fileReferences: readonly string[]
 }
 
-/** Reads every revision and unsaved text of the posts. Changes nothing. */
+/** Reads every revision and autosave of the posts, without writing. */
 export async function tracesOf(
   options: PostEraserOptions,
   lookups: Lookups,
@@ -125,7 +125,7 @@ export async function findOwnFiles(
   return ownFiles(options, references, isAmong(ids), await options.settingsText())
 }
 
-/** Comments of a post that are not erased yet, by the indexes alone: there may be 100,000. */
+/** Lists a post's unerased comments using only the indexes, because there may be 100,000. */
 async function writtenComments(core: StoreCore, postId: string): Promise<readonly string[]> {
   const keys = await keysUnder(core, commentBucket.type, postId)
   if (keys.length === 0) return keys
@@ -178,7 +178,7 @@ function markPost({ objects, queue, clock }: PostEraserOptions, id: string): Pro
 }
 
 /**
- * Puts the mark in the place of each comment, then takes them out of the threads of their post.
+ * Replaces each comment with a tombstone, then removes it from its threads.
  *
  * @param keys - `<post>/<comment>`.
  * @param onComment - called after each.
@@ -206,7 +206,7 @@ async function markComments(
   return marked.filter((isWritten) => isWritten).length
 }
 
-/** Reads the whole threads of each of their posts. @returns how many objects were written. */
+/** Scans the full threads of the affected posts. @returns the number of objects written. */
 async function leaveThreads(
   core: StoreCore & Pick<Lists, 'threads'>,
   keys: readonly string[],
@@ -226,7 +226,7 @@ async function leaveThreads(
   return written
 }
 
-/** @returns whether it was written: false where it was erased before, and nothing has come back. */
+/** @returns false if the tombstone was already in place. */
 function markComment(core: StoreCore, key: string): Promise<boolean> {
   const { objects, queue, clock } = core
   return queue.run(`comments/${key}`, async () => {
@@ -243,7 +243,7 @@ function markComment(core: StoreCore, key: string): Promise<boolean> {
   })
 }
 
-/** Deletes copies of unreadable bytes that were stored under the posts. @returns how many. */
+/** Deletes the posts' quarantined values. @returns how many were deleted. */
 async function emptyQuarantine(core: StoreCore, isErased: IsErased): Promise<number> {
   const { riak, site, objects } = core
   let removed = 0
@@ -265,12 +265,10 @@ function isAmong(ids: readonly string[]): IsErased {
 }
 
 /**
- * Removes again what has come back of everything that was erased. A node that was away, or a backup, may bring
- * old objects back; the marks of posts and comments win over them, but what was deleted beside them does not.
+ * Removes erased data that a recovered node or a backup has reintroduced. Post and comment tombstones win over stale
+ * values, but deleted dependent objects can reappear.
  *
- *     marks in the indexes of posts and comments ──▶ their ids ──▶ every place where one may stand
- *
- * Reads all addresses and listings.
+ * Finds the tombstones by secondary index, then scans all slugs and listings for their ids.
  *
  * @returns how many objects had to be written or deleted.
  */

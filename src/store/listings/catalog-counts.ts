@@ -1,11 +1,10 @@
 /**
- * Keeps the number of posts of each tag and month, in the catalogs. Scheduled posts, and posts near the end
- * of a month in another time zone, count only at some times or in some zones: their dates are stored as well
- * (`buckets/indexes/bucket.ts`).
+ * Maintains the catalogs' post counts per tag and month. Whether a scheduled post or a post near a month boundary
+ * counts depends on the time or time zone, so those dates are stored too (`buckets/indexes/bucket.ts`).
  *
  *     directory ─▶ segments with such posts, a few at most ─▶ { count, moments } ─▶ catalog
  *
- * Counts cannot be merged: the last one wins, and the sweeper counts again.
+ * Counts cannot be merged. The last write wins, and the sweeper recounts.
  */
 
 import { boundsOfSure, momentsApart } from '../../../buckets/indexes/bucket.ts'
@@ -22,7 +21,7 @@ import type { ListingWriter, WriteMode, ListingAccess } from './listing-writer.t
 import { monthCatalog, parseListingKey, tagCatalog } from './listings.ts'
 import type { Renewal } from './stored-listings.ts'
 
-/** Segments that are read to count the posts of a tag or month. */
+/** Maximum number of segments read to count a listing. */
 const catalogSegmentsMax = 8
 
 /** The catalog entry that counts a listing. */
@@ -56,13 +55,13 @@ export class CatalogCounts {
     this.#clock = options.clock
   }
 
-  /** Counts a listing after a write. @param directory - as it was just put. */
+  /** Counts a listing after a write. @param directory - the directory just written. */
   async update(name: string, directory: Directory<PostRow>, mode: WriteMode): Promise<void> {
     const at = countedAt(name)
     if (at === undefined) return
     const row = await this.#count(name, directory, at)
     const renewed = this.#renew(at, row, mode)
-    // In a batch nobody waits for single counts: the catalogs are flushed at the end.
+    // A batch does not wait for individual counts, because the catalogs are flushed at its end.
     if (mode !== 'batched') await renewed
   }
 
@@ -92,7 +91,7 @@ export class CatalogCounts {
     return found.flat()
   }
 
-  /** As `recount`, from entries that were read before. */
+  /** Like `recount`, but uses entries that were already read. */
   async set(name: string, entries: readonly Entry<PostRow>[]): Promise<boolean> {
     const at = countedAt(name)
     if (at === undefined) return false
@@ -119,11 +118,11 @@ export class CatalogCounts {
     const at = { month: counted.month, nowMs: this.#clock.nowMs() }
     const unsure = unsurePlaces(directory, at)
     const refs = unsure.slice(0, catalogSegmentsMax).map(({ ref }) => ref)
-    // Without these segments the count is less exact; it must not fail.
+    // Ignore read errors: missing segments only make the count less precise.
     const read = await this.#listings.segments(name, refs, 'edit').catch(ignoreStoreError)
     const moments = unsure.flatMap(({ ref, endMs }): readonly Moment[] => {
       const segment = read?.get(ref.id)
-      // Posts of a segment that was not read count from the time of its last one.
+      // The posts of an unread segment are all dated at the segment's end.
       return segment === undefined ? [[endMs, ref.count]] : momentsOf(directory, segment)
     })
     return {
@@ -134,7 +133,7 @@ export class CatalogCounts {
   }
 }
 
-/** Segments that may hold posts which do not always count, in order of time. */
+/** Segments that may hold posts whose counting depends on the time or time zone, oldest first. */
 function unsurePlaces(
   { segments, floor }: Directory<unknown>,
   at: Reckoning,
@@ -187,7 +186,7 @@ function renewCount(id: string, row: CatalogRow, at: Reckoning): Renewal<Catalog
   }
 }
 
-/** Dates that have passed since are no difference: they are dropped with the next change. */
+/** Ignores scheduled dates that have since passed. The next change drops them. */
 function isSameCount(known: CatalogRow | null, row: CatalogRow, at: Reckoning): boolean {
   if (known === null) return row.count === 0
   const isSame = known.count === row.count && known.name === row.name

@@ -1,9 +1,9 @@
 /**
- * Which imports have written, and from when until when: revisions that the importer saved in that time are theirs, and so
- * are the steps that were noted in it (`buckets/imports/bucket.ts`).
+ * Records each import's time range. The importer's revisions and logged steps (`buckets/imports/bucket.ts`) within that
+ * range belong to it.
  *
- * Each is an entry of a catalog that no page shows. Its sort key has the beginning, its clock the end.
- * Imports that ran at the same time cannot be told apart, and count as one.
+ * Each import is an entry in an internal catalog, with the start as its sort key and the end as its clock. Overlapping
+ * imports are indistinguishable and count as one.
  */
 
 import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
@@ -23,9 +23,9 @@ import { keysUnder, removeObjects } from '../objects/remove.ts'
 type Logged = Entry<CatalogRow>
 
 const logKey = 'import/log'
-/** Older ones are not offered any more. */
+/** Older imports can no longer be undone. */
 const importsListed = 20
-/** In one object: some 100 kB. */
+/** About 100 kB. */
 const stepsAtOnce = 1_000
 /** The version of an entry whose import runs, or was interrupted. */
 const open = 'open'
@@ -50,7 +50,7 @@ export function openImportLog(
     const ended = { ...entry, version: 'ended', clock: Math.max(atMs, entry.clock) }
     await writer.put(logKey, ended, 'fresh')
   }
-  /** One that still runs puts its real end later. */
+  /** An import that is still running records its real end later. */
   const endOpen = async (entries: readonly Logged[], atMs: number): Promise<void> => {
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
@@ -58,7 +58,7 @@ export function openImportLog(
     async begin(name, sinceMs, id = freshId(clock, random)) {
       const entries = await newest()
       const [last] = entries
-      // The same file goes on where it was interrupted.
+      // Importing the same file resumes the interrupted entry.
       if (last?.version === open && last.data?.name === name) return () => end(last, clock.nowMs())
       await endOpen(entries, sinceMs - 1)
       const oldest = entries[importsListed - 1]
@@ -96,7 +96,7 @@ export function openImportLog(
   }
 }
 
-/** Steps that come while a put is under way share the next one. */
+/** Group commit: steps that arrive during a put share the next one. */
 function stepWriter({ clock, random, objects, cluster }: StoreCore): NoteSteps {
   let waiting: ImportStep[] = []
   let last: Promise<void> = Promise.resolve()

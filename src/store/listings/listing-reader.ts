@@ -1,8 +1,8 @@
 /**
- * Reads listings. A page takes the directory and at most three segments, however long the listing is.
+ * Reads listings. A page needs the directory and at most three segments, regardless of the listing's length.
  *
- * A listing that is not found is empty only if "not found" can be believed (`../objects/cluster-state.ts`). Otherwise,
- * and if it is unreadable, there is an error, so that pages are served from the cache instead of empty.
+ * A missing listing counts as empty only if the cluster is settled (`../objects/cluster-state.ts`). Otherwise, or if it
+ * is unreadable, the read fails so that a cached page is served instead of an empty one.
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
@@ -33,9 +33,9 @@ import type { ReadUse } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
 export interface ListingHealth {
-  /** False where the directory or a segment is missing or damaged. */
+  /** False if the directory or a segment is missing or corrupt. */
   readonly isWhole: boolean
-  /** For the directory and each segment that has siblings: ids of its entries. Its next write removes the siblings. */
+  /** The entry ids of each directory or segment that has siblings. The next write resolves them. */
   readonly split: readonly (readonly string[])[]
   /** First sort keys of the objects with a wrong count or with misplaced entries. Their next write repairs them. */
   readonly inconsistent: readonly string[]
@@ -52,7 +52,7 @@ export class ListingReader<D> {
   readonly #cluster: ClusterState
   readonly #lost: Set<string>
 
-  /** @param options.lost - names of damaged listings are added to it: the sweeper has them derived again. */
+  /** @param options.lost - collects the names of damaged listings for the sweeper to rebuild. */
   constructor(options: {
     readonly bucket: Bucket<Listing<D>>
     readonly objects: Objects
@@ -65,7 +65,7 @@ export class ListingReader<D> {
     this.#lost = options.lost
   }
 
-  /** @param health - notes what is damaged. @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
+  /** @param health - collects any damage found. @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
   async directory(
     name: string,
     use: ReadUse,
@@ -106,14 +106,14 @@ export class ListingReader<D> {
     return newestOfEach(await this.everything(name, use))
   }
 
-  /** All stored entries, with removed ones and older copies. */
+  /** All stored entries, including tombstones and superseded versions. */
   async everything(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
     const directory = await this.directory(name, use)
     const segments = await this.segments(name, directory.segments, use)
     return [directory, ...segments.values()].flatMap((place) => place.entries)
   }
 
-  /** As `everything`, with the damage that was found, but without what the entries show, which may be gigabytes. */
+  /** Like `rawEntries`, but reports damage and omits the entries' data, which may total gigabytes. */
   async look(
     name: string,
     use: ReadUse,
@@ -176,7 +176,7 @@ function note(health: Health, found: MergedObject<Listing<unknown>>): void {
   else if (!found.isUniform) health.split.push(ids)
 }
 
-/** @param cut - segments that `below` divides. */
+/** @param boundarySegments - the segments that `below` falls within. */
 function nextShowingMs(
   directory: Directory<unknown>,
   cut: Iterable<Segment<unknown>>,
@@ -195,10 +195,10 @@ function nextShowingMs(
   return first === undefined ? undefined : sortTime(first)
 }
 
-/** A sort key (`sortKey`); followed by NUL where the next page begins right after it. */
+/** A sort key, followed by NUL if the next page starts just after it. */
 const cursorShape = /^\d{17}:([0-9A-Z]{26})\u0000?$/
 
-/** @throws OperationError `BLOG_BAD_REQUEST` for text that is no cursor: it would sort somewhere, and give a wrong page. */
+/** @throws OperationError `BLOG_BAD_REQUEST` for a malformed cursor, which would otherwise select an arbitrary page. */
 export function assertCursor(cursor: string | undefined): void {
   if (cursor === undefined) return
   const id = cursorShape.exec(cursor)?.[1]

@@ -1,5 +1,5 @@
 /**
- * Writes entries into listings. Entries that come while a listing is being written are collected for its next write.
+ * Writes listing entries with group commit: entries that arrive during a write are batched into the next one.
  *
  *     put(name, entry) ─┐
  *     put(name, entry) ─┼─▶ pending ─▶ written together (`stored-listings.ts`)
@@ -8,7 +8,7 @@
  *
  * Entries of an import are `batched`: `flush` writes each listing once for all of them.
  *
- * Invariant: only the newest version of each entry waits.
+ * Invariant: only the newest version of each entry is pending.
  */
 
 import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
@@ -24,11 +24,10 @@ import {
   type StoredListingsOptions,
 } from './stored-listings.ts'
 
-/** Listings that are written at the same time. */
 const listingsFlushedAtOnce = 32
 /** Pause between two writes of a listing, in which entries are collected. */
 const listingRestMs = 40
-/** After a slow write the pause is so many times as long as the write, up to `listingRestMsMax`. */
+/** The pause is this multiple of the last write's duration, up to `pauseMsMax`. */
 const listingRestShare = 3
 const listingRestMsMax = 250
 
@@ -50,7 +49,7 @@ interface Waiting<D> extends EntryChange<D> {
 interface Batch<D> {
   /** `fresh` if any of its entries needs it. */
   mode: WriteMode
-  /** Write it now: not all of its entries are `batched`, or `flush` was called. */
+  /** Whether to write now, because an entry is not `batched` or `flush` was called. */
   isDue: boolean
   readonly waiting: Map<string, Waiting<D>>
   readonly flushed: Promise<Flushed>
@@ -82,8 +81,9 @@ export class ListingWriter<D> {
   }
 
   /**
-   * @param knows - whether the entry's source contains a given version, from which the stored entry was made.
-   * @returns when this entry or a newer one is stored.
+   * Resolves when this entry or a newer one is stored.
+   *
+   * @param supersedes - whether the entry's source already includes the stored entry's version.
    */
   put(
     name: string,
@@ -95,19 +95,19 @@ export class ListingWriter<D> {
     const renew: Renewal<D> = (stored) => {
       if (stored === undefined) return entry
       const order = compareFreshness(stored, entry)
-      // The present one wins a tie: an older server may have listed a post that only its link opens.
+      // A present entry wins a tie, so it must be overtaken: an older server may have listed an unlisted post.
       const wouldLose = order > 0 || (order === 0 && stored.present && !entry.present)
       return wouldLose ? overtake(stored, entry, knows) : entry
     }
     return this.#add(name, { id, sort }, renew, mode, JSON.stringify(entry).length)
   }
 
-  /** Call it for a new listing: its first entries are put without reading it. */
+  /** Marks a listing as new, so that its first write skips the read. */
   begin(name: string): void {
     this.#stored.begin(name)
   }
 
-  /** Reads every listing before its next write: some were changed by another way. */
+  /** Clears the cache after listings were modified without this writer. */
   forgetCached(): void {
     this.#stored.forgetCached()
   }
@@ -193,7 +193,7 @@ export class ListingWriter<D> {
   #start(name: string): void {
     const running = this.#run(name).finally(() => {
       this.#running.delete(name)
-      // Entries that came while the last write was ending.
+      // Pick up entries that arrived as the last write finished.
       if (this.#pending.get(name)?.isDue === true) this.#start(name)
     })
     this.#running.set(name, running)
@@ -218,7 +218,7 @@ export class ListingWriter<D> {
           batch.resolve({ isWritten })
         }, batch.reject)
       } catch (error) {
-        this.#log.write('warn', 'a listing could not be written', {
+        this.#log.write('warn', 'failed to write a listing', {
           listing: `${this.#type}/${name}`,
           error: String(error),
         })
@@ -263,7 +263,7 @@ function portions<D>(waiting: readonly Waiting<D>[]): readonly (readonly Waiting
   return all
 }
 
-/** Applies the second renewal to the result of the first. */
+/** Applies the second update to the result of the first. */
 function chain<D>(first: Renewal<D>, second: Renewal<D>): Renewal<D> {
   return (stored) => {
     const between = first(stored)
@@ -271,7 +271,7 @@ function chain<D>(first: Renewal<D>, second: Renewal<D>): Renewal<D> {
   }
 }
 
-/** Reader and writer of one kind of listings. */
+/** The reader and writer for one type of listing. */
 export interface ListingAccess<D> {
   readonly reader: ListingReader<D>
   readonly writer: ListingWriter<D>

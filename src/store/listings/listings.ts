@@ -1,4 +1,7 @@
-/** Pages of posts: all, by tag, month or author, pinned ones; and the lists of tags and months with their counts ("catalogs"). */
+/**
+ * Paginated post listings (all, pinned, or by tag, month or author), and the catalogs of tags and months with their
+ * counts.
+ */
 
 import { countMoments, countToCome } from '../../../buckets/indexes/bucket.ts'
 import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'

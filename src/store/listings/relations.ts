@@ -1,4 +1,4 @@
-/** Who is related to a target: the listings that record it, and reading them. */
+/** The reverse index of relations: for each target, a listing of the posts that refer to it. */
 
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import { planPage, showPage, type Page, type PageRequest } from '../../../buckets/listing-pages.ts'
@@ -16,12 +16,12 @@ import { partOf, relationsOf, translationOf, type Relation } from '../../../buck
 import { placesOf } from '../../../mapreduce/rows.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-/** Parts of a series that its own page lists. */
+/** Maximum number of parts listed on a series page. */
 const partsShown = 100
 
 type PostRowEntry = Entry<PostRow>
 
-/** Some neighbours may not be published yet. */
+/** Several neighbours are read, because some may not be published yet. */
 const besideMax = 5
 
 export function openRelations(options: {
@@ -31,13 +31,13 @@ export function openRelations(options: {
 }): Relations {
   const { reader, clock, posts } = options
 
-  /** Several pages of one listing. Most are a single object, which is read once. */
+  /** Reads several pages of one listing. Most listings are a single object, which is read once. */
   const pages = async (
     target: string,
     requests: readonly PageRequest[],
   ): Promise<readonly Page<PostRow>[]> => {
     const name = listingOfTarget(target)
-    // Nobody is related to most posts.
+    // Most posts have no incoming relations.
     const directory = await reader.directory(name, 'expectAbsent')
     if (directory.segments.length === 0) {
       return requests.map((request) => showPage(directory, planPage(directory, request), new Map()))
@@ -45,7 +45,7 @@ export function openRelations(options: {
     return Promise.all(requests.map(async (request) => (await reader.page(name, request)).page))
   }
 
-  /** The same pages of every target, each post once. */
+  /** Reads the same pages for every target and merges them. */
   const ofAll = async (
     targets: readonly string[],
     requests: readonly PageRequest[],
@@ -110,7 +110,7 @@ export function openRelations(options: {
   }
 }
 
-/** In the order of their sort keys; a post that names the target in two ways once. */
+/** Deduplicates posts that refer to the target by several names, and orders them by sort key. */
 function unite(found: readonly PostRowEntry[]): PostRowEntry[] {
   const byId = new Map<string, PostRowEntry>()
   for (const entry of found) {
@@ -126,26 +126,26 @@ function showRelated({ id, version, data }: PostRowEntry): readonly RelatedEntry
 }
 
 /*
- * The listings of what a post is related to: `in/<target>` has every public post that says something of the target.
+ * The listing `in/<target>` holds every public post with a relation to the target.
  *
  *     in/post:hello     translations (de, fr, …) │ parts 1, 2, 3 … │ others, newest first
  *     order of keys     languagesMs              │ partsMs + place │ publication date
  *
- * A post is in it once, with all its relations to that target. Places of parts and translations lie beyond every date
- * that a post can have, so both kinds are one range each, and readers need a constant number of reads. Pure.
+ * A post appears once, with all its relations to that target. The sort keys of parts and translations lie beyond any
+ * valid date, so each group is a contiguous range and needs a constant number of reads.
  */
 
 /** Sort keys are exact up to 3.6e14 ms; posts are dated before the year 10,000, which is 2.54e14. */
 export const languagesMs = 260_000_000_000_000
 export const partsMs = 270_000_000_000_000
-/** Parts without a place follow the others, in the order of their publication. */
+/** Parts without a position come last, in publication order. */
 const unplacedMs = 300_000_000_000_000
 
 const prefix = 'in/'
 
-/** @param target - as in a relation: `post:hello`. */
+/** @param target - a relation target, such as `post:hello`. */
 export function listingOfTarget(target: string): string {
-  // Keys of segments are told by their slash.
+  // Escape slashes, which identify segment keys.
   return prefix + target.replaceAll('%', '%25').replaceAll('/', '%2F')
 }
 
@@ -153,18 +153,18 @@ export function isTargetListing(name: string): boolean {
   return name.startsWith(prefix) && !name.includes('/', prefix.length)
 }
 
-/** The address of the post whose related posts a listing has; undefined: it is another listing. */
+/** Returns the slug in an `in/post:<slug>` listing name, or undefined for other listings. */
 export function slugOfListing(name: string): string | undefined {
   return name.startsWith(`${prefix}post:`) ? name.slice(`${prefix}post:`.length) : undefined
 }
 
-/** What a post says, by listing. */
+/** A post's relations, grouped by listing. */
 export type RelationsByListing = ReadonlyMap<string, readonly Relation[]>
 
 /**
- * @param recorded - the places that are stored in the post: a link with a whole address leads to this blog if a server
- *   that knows its host has recorded that.
- * @param ownHost - the host of the blog, if it is known: `blog.example`.
+ * @param recorded - the post's stored memberships. An absolute URL counts as internal if a server that knows the blog's
+ *   host has recorded it as such.
+ * @param ownHost - the blog's host, if known, such as `blog.example`.
  */
 export function relationsByListing(
   fields: PostFields,
@@ -189,7 +189,7 @@ export function allPlacesOf(
   return [...placesOf(fields), ...related]
 }
 
-/** Where the post stands in the listing of a target. @param relations - to that target. */
+/** The post's sort position in a target's listing. @param relations - its relations to that target. */
 export function placeMs(relations: readonly Relation[], publishedMs: number): number {
   const part = relations.find(({ type }) => type === partOf)
   if (part !== undefined) {

@@ -7,10 +7,10 @@
  * has split the segment meanwhile (`buckets/listing-split.ts`). Segments that are too large are split, and
  * entries in the wrong segment are moved.
  *
- * A write may start from the objects as this server last put them, seconds ago. That is safe because of the
- * put's context: what another server wrote meanwhile comes back as a sibling, and is merged.
+ * A write may start from objects cached a few seconds ago. The put's causal context makes this safe: another server's
+ * intervening write comes back as a sibling and is merged.
  *
- * Invariant: nothing is written that would change nothing.
+ * Invariant: no-op writes are skipped.
  */
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
@@ -46,11 +46,11 @@ import type { MergedObject } from '../objects/merged-object.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** Cache of listing segments between writes, up to 64 KiB each, and how long it is valid. */
+/** Size and TTL of the cache of recently written objects, each up to 64 KiB. */
 const warmPlaces = 128
 const warmMs = 5_000
 
-/** Makes the new entry from the stored one; undefined: leave it as it is. */
+/** Computes the new entry from the stored one, or returns undefined to leave it unchanged. */
 export type Renewal<D> = (stored: Entry<D> | undefined) => Entry<D> | undefined
 
 export interface EntryChange<D> {
@@ -68,7 +68,7 @@ interface ListingObject<D, L extends Listing<D>> {
   readonly found: MergedObject<Listing<D>> | undefined
 }
 
-/** A split segment may have to be split again: so often at most, the next write continues. */
+/** Maximum number of repeated splits per write. The next write continues the work. */
 const relocationsMax = 8
 
 /** A directory or segment as this server last put it. */
@@ -79,7 +79,7 @@ interface Warm<D> {
 
 export interface StoredListingsOptions<D> extends Pick<StoreCore, 'objects' | 'clock'> {
   readonly bucket: Bucket<Listing<D>>
-  /** Names of damaged listings are added to it: the sweeper has them derived again. */
+  /** Collects the names of damaged listings for the sweeper to rebuild. */
   readonly lost: Set<string>
 }
 
@@ -97,18 +97,17 @@ export class StoredListings<D> {
     this.#lost = options.lost
   }
 
-  /** Call it for a new listing: its first entries are put without reading it. */
+  /** Marks a listing as new, so that its first write skips the read. */
   begin(name: string): void {
     const value = emptyDirectory<D>()
     this.#warmUp({ key: name, value, byteLength: 0, found: undefined })
   }
 
-  /** Forgets what this server put last. */
   forgetCached(): void {
     this.#warm.clear()
   }
 
-  /** Writes changed entries of one listing. @returns its directory as it is then. */
+  /** Writes the changed entries of one listing. @returns the resulting directory. */
   async write(
     name: string,
     changes: readonly EntryChange<D>[],
@@ -156,7 +155,7 @@ export class StoredListings<D> {
       const before = stored.get(key)
       const entry = renew(before)
       if (entry === undefined || (before !== undefined && isSameEntry(before, entry))) return []
-      // Removed entries are forgotten after 30 days (`compact`): do not write them again.
+      // `compact` drops tombstones after 30 days, so do not rewrite expired ones.
       const isForgotten = !entry.present && entry.clock < now - absentMsMax
       return isForgotten && before === undefined ? [] : [entry]
     })
@@ -168,7 +167,7 @@ export class StoredListings<D> {
     next: L,
   ): Promise<ListingObject<D, L> & { readonly isWritten: boolean }> {
     const isWhole = place.found === undefined || place.found.isUniform
-    // Every step before returns the same object where it changed nothing.
+    // Identity comparison suffices, because each earlier step returns the same object if it changed nothing.
     if (isWhole && next === place.value) return { ...place, isWritten: false }
     this.#warm.delete(place.key)
     const found = await this.#objects.putUnion<Listing<D>>(
@@ -190,7 +189,7 @@ export class StoredListings<D> {
   ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
     let directory = start.value
     const known: readonly ListingObject<D, Listing<D>>[] = [start, ...touched]
-    // Small listings whose entries all belong there stay as they are.
+    // Only oversized objects and those with misplaced entries need work.
     const next = known
       .filter(({ value, byteLength }) => {
         const isLarge = byteLength > limits.segmentBytesMax
@@ -280,7 +279,7 @@ export class StoredListings<D> {
   }
 }
 
-/** Undefined: the directory. */
+/** @returns undefined for the directory. */
 function fromOf(value: Listing<unknown>): string | undefined {
   return value.kind === 'segment' ? value.from : undefined
 }

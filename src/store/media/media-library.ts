@@ -1,10 +1,7 @@
 /**
- * The list of uploaded files, last added first; and finding files that are missing from its index.
+ * Lists uploaded files by the `added_bin` index, newest first, and finds files missing from that index.
  *
- *     added_bin ──places, in order──▶ read and merge each ──▶ a page
- *
- * A file that was uploaded twice at the same time may have two index entries. It is shown once, at the time
- * in its merged value.
+ * Concurrent uploads of one file may leave two index entries. The file is listed once, at the time in its merged value.
  */
 
 import {
@@ -53,14 +50,14 @@ export async function readLibrary(
 
 type Library = Pick<StoreCore, 'riak' | 'site' | 'objects'>
 
-/** Files that the library does not find. Keys with a slash are chunks. */
+/** Finds files without an index entry. Keys with a slash are chunks. */
 function unlisted({ riak, site }: Library, pace: Pace): Promise<readonly string[]> {
   const of = { type: mediaBucket.type, bucket: site }
   const listed = { field: libraryField, ...rangeOf(libraryShelf) }
   return unindexedKeys(riak, of, [listed], { isWanted: (key) => !key.includes('/'), pace })
 }
 
-/** The same as differences, for `index verify`. */
+/** Reports unindexed files for `index verify`. */
 export async function libraryDifferences(
   library: Library,
   pace: Pace,
@@ -70,11 +67,11 @@ export async function libraryDifferences(
     kind: 'missing',
     object: showLocation({ type: mediaBucket.type, bucket: library.site, key: hash }),
     id: hash,
-    detail: 'the library does not find it',
+    detail: 'missing from the media library index',
   }))
 }
 
-/** Stores them again with their index entry. @returns how many. */
+/** Rewrites unindexed files with their index entries. @returns how many were written. */
 export async function fillLibrary(library: Library, pace: Pace): Promise<number> {
   const { objects } = library
   let written = 0

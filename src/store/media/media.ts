@@ -1,13 +1,13 @@
 /**
- * Uploaded files. Their key is the hash of their bytes, so the same file is stored once; it is cut into
- * chunks that fit Riak's objects.
+ * Content-addressed storage for uploaded files, split into chunks that fit in Riak objects.
  *
- *     bytes ─▶ hash ─▶ media/<hash>/0 … n  ─▶  media/<hash>: type, names, time of upload
- *                      media/<hash>/w480 …     smaller copies of a picture
- *                      media/short/<digits>    its short address, before what names it
+ *     media/<hash>           manifest: type, names, upload time
+ *     media/<hash>/0 … n     chunks
+ *     media/<hash>/w480 …    resized images
+ *     media/short/<prefix>   short URL lookup
  *
- * Chunks are acknowledged before the value that names them is put, so a file that is found can be read.
- * Not here: types and names of files (`buckets/media`); the list of all files (`media-library.ts`).
+ * The chunks and short URL are acknowledged before the manifest is written, so any file that is found can be read. See
+ * `buckets/media` for types and names, and `media-library.ts` for listing.
  */
 
 import { digitsOf, isMark, shortNameOf } from '../../../buckets/media/addresses.ts'
@@ -35,9 +35,9 @@ import { originalOf } from '../../../buckets/media/file-types.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
 import { Sha256, isHash } from '../../kernel/ids.ts'
 
-/** Files whose hash was checked since the server started; they are not hashed again. */
+/** Size of the cache of files whose hash has been verified and need not be checked again. */
 const mediaProvenRemembered = 10_000
-/** Short addresses of files whose hash is known without a read. */
+/** Size of the cache from short ids to hashes. */
 const shortNamesRemembered = 10_000
 
 const contentTypePattern = /^[\w.+-]+\/[\w.+-]+(?:\s*;\s*[\w-]+=[\w.+-]+)*$/
@@ -50,11 +50,11 @@ interface Stored {
   readonly isWritten: boolean
 }
 
-/** `Media`, with what exports and their import need besides. */
+/** Extends `Media` for export and restore. */
 export interface StoredMedia extends Media {
-  /** Stores a file of an export, without the checks of `put`. */
+  /** Stores an exported file, skipping the validation in `put`. */
   bring(bytes: Uint8Array, value: MediaValue): Promise<Stored>
-  /** The chunks in their order. @throws OperationError `BLOG_UNSETTLED` where one is not found. */
+  /** Yields the chunks in order. @throws OperationError `BLOG_UNSETTLED` if one is not found. */
   chunks(value: MediaValue): AsyncIterable<Uint8Array>
 }
 
@@ -76,7 +76,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     const last = value.byteLength - value.chunkBytes * (value.chunkCount - 1)
     const byteLength = chunk === value.chunkCount - 1 ? last : value.chunkBytes
     const sibling = found?.siblings.find((each) => each.value.length === byteLength)
-    // The file's own value was found, so the chunk exists.
+    // The manifest was found, so the chunk exists.
     if (sibling === undefined) throw unsettled(`chunk ${key}`)
     return sibling.value
   }
@@ -89,7 +89,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     return found?.value
   }
 
-  /** @param shorten - called where the file has no short name yet. */
+  /** @param shorten - called if the file has no short name yet. */
   const store = async (
     bytes: Uint8Array,
     about: About,
@@ -127,7 +127,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     return { value, isNew: known === undefined, isWritten }
   }
 
-  /** A repeated import writes nothing. */
+  /** Adds redirects from a file's former paths. Idempotent. */
   const lead = async (hash: string, paths: readonly string[]): Promise<void> => {
     const value = (await objects.read(mediaBucket, hash, 'edit'))?.value
     const fresh = paths.filter((path) => value?.formerly?.includes(path) !== true)
@@ -148,7 +148,7 @@ export function openMedia(options: StoreCore): StoredMedia {
       hasher?.update(bytes)
       if (hasher !== undefined && chunk === value.chunkCount - 1) {
         if (hasher.digest() !== value.hash) {
-          const message = `media ${value.hash}: its bytes are damaged`
+          const message = `media ${value.hash}: the content does not match its hash`
           throw new OperationError('BLOG_UNREADABLE_VALUE', message)
         }
         proven.set(value.hash, true)
@@ -239,7 +239,8 @@ export function openMedia(options: StoreCore): StoredMedia {
       if (hash === undefined) return
       const key = smallerKey(hash, width)
       await putBytes(objects, key, bytes)
-      // An erasure deletes first the value, then all keys below it. If the value is still there, it will find this one.
+      // An erasure deletes the manifest and then all keys under it. If the manifest still exists, the erasure will see
+      // this key.
       if ((await objects.read(mediaBucket, hash, 'edit'))?.value !== undefined) return
       await removeObjects(options, mediaBucket.type, [key])
     },
@@ -248,7 +249,7 @@ export function openMedia(options: StoreCore): StoredMedia {
   }
 }
 
-/** Below the hash, as chunks are: whoever lists files passes over it, and whoever erases one finds it. */
+/** Stored under the hash like chunks, so that listing skips it and erasure finds it. */
 const smallerKey = (hash: string, width: number): string => `${hash}/w${width}`
 
 async function putBytes(objects: Objects, key: string, bytes: Uint8Array): Promise<void> {
@@ -272,7 +273,7 @@ async function putChunk(objects: Objects, key: string, bytes: Uint8Array): Promi
   }
 }
 
-/** One chunk for each turn of the event loop: the largest file takes half a second, and pages must not wait for it. */
+/** Hashes one chunk per event loop turn, because the largest file would block requests for half a second. */
 async function hashOf(bytes: Uint8Array, clock: Clock): Promise<string> {
   const hasher = new Sha256()
   for (let at = 0; at < bytes.length; at += limits.mediaChunkBytesMax) {
@@ -301,20 +302,20 @@ function showMedia(value: MediaValue): MediaFile {
 function checkMedia(input: MediaInput): void {
   const issues = new Issues()
   issues.line('name', input.name, { charsMax: limits.aliasCharsMax, isRequired: true })
-  if (!contentTypePattern.test(input.contentType)) issues.add('contentType', 'not a media type')
+  if (!contentTypePattern.test(input.contentType)) issues.add('contentType', 'must be a media type')
   issues.throwIfAny()
   if (input.bytes.length <= limits.mediaBytesMax) return
   throw new OperationError(
     'BLOG_TOO_LARGE',
-    `a file of ${input.bytes.length} bytes; at most ${limits.mediaBytesMax} are taken`,
+    `the file is ${input.bytes.length} bytes; the limit is ${limits.mediaBytesMax}`,
   )
 }
 
-// Finds files by the digits in their short addresses, and gives new files such an address.
+// Short URLs, which identify a file by a prefix of its hash.
 
 /**
- * @param mark - the mark in an address; a hash is returned as it is.
- * @returns undefined where no file has the digits, as far as the store says (`ClusterState.assertAbsent`).
+ * @param fileId - a hash prefix from a URL, or a full hash, which is returned unchanged.
+ * @returns undefined if no file was found. Confirm absence with `ClusterState.assertAbsent`.
  */
 export async function hashOfMark(
   { objects }: Pick<StoreCore, 'objects'>,
@@ -323,11 +324,11 @@ export async function hashOfMark(
 ): Promise<string | undefined> {
   if (isHash(mark)) return mark
   if (!isMark(mark)) return undefined
-  // If two files have the same digits, every server takes the same one.
+  // On a prefix collision, every server picks the same file.
   return (await objects.readSource(shortNames, shortNameKey(mark), use))?.value?.hashes[0]
 }
 
-/** @returns the short name under which the file is found from then on; undefined: its digits belong to another file. */
+/** @returns the file's short name, or undefined if another file owns the prefix. */
 async function takeShortName(
   { objects }: Pick<StoreCore, 'objects'>,
   file: { readonly hash: string; readonly name: string },

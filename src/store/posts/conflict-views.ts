@@ -1,4 +1,4 @@
-/** Conflicts with the texts of both sides, and the saves of others, for people to read. */
+/** Builds the views of conflicts and of other authors' saves. */
 
 import { newestFirst } from '../../../buckets/lattice.ts'
 import { changedFields, nameInData, valueIn } from '../../../buckets/posts/changed-fields.ts'
@@ -19,9 +19,9 @@ import type { CameIn, ConflictSide, ConflictView, RevisionView } from '../blog/b
 import type { History } from './history.ts'
 import type { MergedPost } from './post-source.ts'
 
-/** How many merges are followed back to find who wrote something. */
+/** Maximum number of merges traversed to find a change's author. */
 const mergesMax = 20
-/** Saves of others that are shown to an author after a save. */
+/** Maximum number of other authors' saves reported after a save. */
 const cameInMax = 20
 
 export function showRevision(revision: Revision): RevisionView {
@@ -46,7 +46,7 @@ export function showConflicts(
   )
 }
 
-/** Splits each text into lines, and compares it with the current one, once for all conflicts. */
+/** Memoises line splitting and diffs against the current body across all conflicts. */
 class Lines {
   readonly #now: string
   readonly #cut = new Map<string, readonly string[]>()
@@ -62,7 +62,7 @@ class Lines {
     return lines.slice(...range).join('')
   }
 
-  /** Where lines of a revision are in the current post; undefined where they were changed since. */
+  /** Maps a revision's line range to the current body. @returns undefined if those lines have changed. */
   placeNow(saved: string, range: Range): Range | undefined {
     if (!this.#maps.has(saved)) this.#maps.set(saved, lineMap(saved, this.#now))
     const at = this.#maps.get(saved)?.(range)
@@ -122,7 +122,7 @@ async function showConflict(
   }
 }
 
-/** Merges are made by servers. This finds the person's save that the text came from. */
+/** Follows automatic merges back to the user's save that introduced the text. */
 async function writerOf(
   history: History,
   value: PostValue,

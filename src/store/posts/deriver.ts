@@ -1,14 +1,13 @@
 /**
- * Derives from a stored post its addresses, then its entries in every listing, then an empty thread.
+ * Derives a stored post's slug claims, listing entries and empty thread.
  *
  *     post ──▶ slugs ──taken?──▶ a numbered slug is saved in the post, and derived instead
  *       ├────▶ all, month/…, tag/… ──counts──▶ catalog/months, catalog/tags
  *       └────▶ an empty thread, when it is first published
  *
- * Imports use `deriveBatched`: addresses are claimed at once, listings are written together by `flush`.
+ * Imports use `deriveBatched`, which claims slugs immediately and defers listings to `flush`.
  *
- * Only the stored, merged post is used, and nothing is written that is stored already. So it does not matter
- * which server derives, when, or how often.
+ * Derivation uses only the stored, merged post and skips no-op writes, so any server can repeat it at any time.
  */
 
 import type { LRUCache } from 'lru-cache'
@@ -48,7 +47,7 @@ interface Batched {
   readonly change: StoreChange
 }
 
-/** Numbered slugs tried for one save. One is lost only if another post takes the same number at the same moment. */
+/** Numbered slugs tried per save. An attempt fails only if another post claims the same number concurrently. */
 const lossesMax = 5
 
 export class PostDeriver {
@@ -62,10 +61,10 @@ export class PostDeriver {
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
   /** Called with every post that is derived. */
-  readonly #tellSearch: (news: PostNews) => void
+  readonly #notifySearch: (news: PostNews) => void
   /** Posts for which something could not be written. The next `flush` or the sweeper tries again. */
   readonly #left = new Set<string>()
-  /** Derivations that have not ended. */
+  /** Derivations in progress. */
   readonly #running = new Set<Promise<unknown>>()
   #batched: Batched[] = []
 
@@ -78,7 +77,7 @@ export class PostDeriver {
     emit: (change: StoreChange) => void
     log: Log
     derived: LRUCache<string, number>
-    tellSearch: (news: PostNews) => void
+    notifySearch: (news: PostNews) => void
   }) {
     this.#slugs = options.slugs
     this.#writer = options.writer
@@ -88,14 +87,14 @@ export class PostDeriver {
     this.#emit = options.emit
     this.#log = options.log
     this.#derived = options.derived
-    this.#tellSearch = options.tellSearch
+    this.#tellSearch = options.notifySearch
   }
 
   /**
    * @param isFresh - the post was created by this request.
-   * @param mode - `fresh` where damage is looked for: sweeps and index jobs.
-   * @param onSlugClaimed - called as soon as the post has its address.
-   * @returns the post, with another slug if its own was taken.
+   * @param mode - `fresh` for sweeps and index jobs, which look for damage.
+   * @param onSlugClaimed - called as soon as the slug is claimed.
+   * @returns the post, with a new slug if the requested one was taken.
    */
   derive(
     merged: MergedPost,
@@ -118,7 +117,7 @@ export class PostDeriver {
     return running
   }
 
-  /** Reads and merges the post, puts it if that changed it, and derives everything again. */
+  /** Reads and merges the post, writes it back if needed, and rederives everything. */
   async rederive(
     id: string,
     mode: WriteMode = 'fresh',
@@ -130,7 +129,7 @@ export class PostDeriver {
     return { ...derived, isWritten: derived.isWritten || written.changed }
   }
 
-  /** As `derive`, for one of many posts: listings are written by the next `flush`. */
+  /** Like `derive`, but defers listing writes to the next `flush`. */
   async deriveBatched(merged: MergedPost, isFresh: boolean): Promise<MergedPost> {
     try {
       return (await this.derive(merged, isFresh, 'batched')).merged
@@ -146,9 +145,9 @@ export class PostDeriver {
   }
 
   /**
-   * Writes the listings of all batched posts, and derives those again for which something had failed.
+   * Writes the listings of all batched posts and retries failed derivations.
    *
-   * @throws StoreError: what was not written is tried again by the next `flush`.
+   * @throws StoreError. The next `flush` retries the remaining work.
    */
   async flush(): Promise<void> {
     const batched = this.#batched
@@ -246,7 +245,7 @@ export class PostDeriver {
     }
   }
 
-  /** Saves another slug in a post whose own was taken by another post. */
+  /** Saves a new slug for a post that lost its claim. */
   async #readdress(merged: MergedPost, slug: string): Promise<Written | undefined> {
     const { id } = merged.value
     const lost = merged.view.fields.slug
@@ -271,7 +270,7 @@ export class PostDeriver {
 
   #rederiveLater(id: string): void {
     const running = this.rederive(id).catch((error: unknown) => {
-      this.#log.write('warn', 'a post that lost its address could not be given another yet', {
+      this.#log.write('warn', 'failed to assign a new slug after a collision', {
         id,
         error: String(error),
       })

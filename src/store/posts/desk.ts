@@ -1,4 +1,4 @@
-/** The authors' desk: the list of all posts whatever their status, by the index `desk_bin` (`place-walk.ts`). */
+/** The admin post list: posts of every status, by the `desk_bin` index (`../objects/index-pagination.ts`). */
 
 import {
   deskField,
@@ -51,8 +51,8 @@ export function openDesk(options: DeskOptions): Desk {
   }
   const countOf = async (shelf: Shelf, by: string | undefined): Promise<BoundedCount> => {
     if (shelf === 'conflict') {
-      // Conflicts are few, so they are read: the index may still name one that was just settled,
-      // and the menu would ask for it again.
+      // Conflicts are rare, so read the posts. The index may still list a resolved conflict, which the menu would then
+      // flag.
       const { posts, unread, next } = await page({ shelf, by, limit: limits.deskPagePosts })
       return { count: posts.length + unread.length, isMore: next !== null }
     }
@@ -61,7 +61,7 @@ export function openDesk(options: DeskOptions): Desk {
     if (shelf === 'scheduled') return ahead()
     const all = await countPlaces(riak, index, shelfOf(shelf, by))
     if (shelf !== 'published' || all.isMore) return all
-    // Scheduled posts are on the shelf `published` as well.
+    // Scheduled posts are also indexed under `published`.
     return { count: Math.max(0, all.count - (await ahead()).count), isMore: false }
   }
   const counts = keptCounts(clock)
@@ -103,7 +103,7 @@ function isOn(shelf: Shelf, post: PostView, nowMs: number): boolean {
   return shelf === (isPublic(post, nowMs) ? 'published' : 'scheduled')
 }
 
-/** Whether an earlier page has shown it: it was saved since, or has several index entries because of siblings. */
+/** Whether an earlier page included the post, which can have several index entries after a save or with siblings. */
 function wasMetBefore(
   { found }: ReadPost,
   { shelf, by, cursor }: DeskRequest,

@@ -1,11 +1,11 @@
 /**
- * Autosaved texts: one object for each post and author, merged as posts are.
+ * Autosaves: one object per post and author, merged like posts.
  *
- *     save       adds a text, and removes those that the browser window had sent before
- *     settle     removes texts that were saved, or thrown away
- *     putAside   moves texts to the author's older ones
+ *     save       adds a version and removes the window's earlier ones
+ *     settle     removes versions that were saved or discarded
+ *     putAside   moves versions to the autosave history
  *
- * Invariant: only texts that a window names are removed. One that arrives late, after it was removed, stays removed.
+ * Invariant: only versions that a window names are removed. A version that arrives after its removal stays removed.
  */
 
 import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
@@ -35,9 +35,9 @@ import type { StoreCore } from '../objects/core.ts'
 import { walkPlaces } from '../objects/place-walk.ts'
 import { isAsFound } from '../objects/merged-object.ts'
 
-/** When it saves, the editor names its earlier saves that were not answered: at most so many. */
+/** Maximum number of earlier, unacknowledged autosaves that a request may name. */
 const versionsNamedMax = 100
-/** Authors who write in one post at the same time and are shown to each other. */
+/** Maximum number of concurrent authors listed for a post. */
 const draftAuthorsMax = 100
 
 interface Now {
@@ -49,7 +49,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   const { riak, site, clock, objects, queue, cluster } = options
   const at = { type: draftBucket.type, bucket: site }
 
-  /** If a stored draft is not found just now, the new value becomes its sibling, and is merged later. */
+  /** After a false "not found", the new value becomes a sibling and is merged later. */
   const write = (
     postId: string,
     author: string,
@@ -79,7 +79,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   return {
     async save(postId, author, save) {
       const checked = checkSave(postId, save)
-      // While the post cannot be read, the text is kept all the same.
+      // Store the autosave even if the post cannot be read.
       const post = await options.source.read(postId, 'page').catch(ignoreStoreError)
       if (isErased(post)) throw new ErasedPostError(postId)
       const fields = { ...withoutMetadata(post?.merged?.view.fields ?? defaultFields), ...checked }
@@ -188,5 +188,5 @@ function checkVersions(versions: readonly string[]): void {
 
 function checkHashes(issues: Issues, field: string, ids: readonly string[]): void {
   if (ids.length > versionsNamedMax) issues.add(field, `at most ${versionsNamedMax}`)
-  if (!ids.every(isHash)) issues.add(field, 'ids of 64 hexadecimal digits')
+  if (!ids.every(isHash)) issues.add(field, 'ids must be 64 hexadecimal digits')
 }

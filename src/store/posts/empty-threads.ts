@@ -1,10 +1,9 @@
 /**
- * Stores an empty thread for each published post. Then a thread that is not found never means "no comments",
- * but that it cannot be read just now. Without it, every page of a post without comments would have to say,
- * while nodes are away, that the comments cannot be read.
+ * Stores an empty thread for each published post, so that a missing thread means "unavailable" and never "no comments".
+ * Otherwise every post without comments would show an error while nodes are down.
  *
- * One put, when a post is first published; it merges with an existing thread. In an import it waits, because
- * imported comments write the thread anyway.
+ * This costs one put on first publication, which merges with any existing thread. Imports defer it, because imported
+ * comments write the thread anyway.
  */
 
 import { emptyDirectory } from '../../../buckets/listing.ts'
@@ -28,11 +27,13 @@ export class EmptyThreads {
     this.#objects = objects
   }
 
-  /** @param isFresh - this request created the post: no thread is looked for. @returns whether it was written. */
+  /**
+   * @param isFresh - this request created the post, so the read is skipped. @returns whether the thread was written.
+   */
   async open(postId: string, isFresh: boolean): Promise<boolean> {
     if (this.#known.get(postId) === true) return false
     const key = threadOf(postId)
-    // A damaged thread counts as found: whoever reads it has it derived again.
+    // A corrupt thread counts as existing. Reading it triggers a rebuild.
     const isThere =
       !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
     if (!isThere) await this.#objects.putUnseen(threads, key, emptyDirectory(), undefined)
@@ -48,7 +49,7 @@ export class EmptyThreads {
   /** Called before comments are written to a thread. @returns whether the post is new, without thread or comments. */
   async takeNew(postId: string): Promise<boolean> {
     if (this.#later.delete(postId)) return true
-    // Wait for a write that has begun: two at once would leave siblings.
+    // Wait for a write in progress, because concurrent puts would create siblings.
     await this.#opening.get(postId)
     return false
   }

@@ -1,10 +1,6 @@
 /**
- * Keeps erased posts erased: merges what a node returned with, and deletes revisions and unsaved texts that were
- * stored beside the post since.
- *
- *     sweep, save, import ──▶ the post is erased ──▶ put its mark alone ──▶ delete revisions, drafts
- *
- * Not here: erasing a post, with its addresses, listings and files (`../erasing`).
+ * Keeps erased posts erased. When a sweep, save or import finds a tombstone, this drops any stale siblings and deletes
+ * revisions and autosaves stored since. The erasure itself is in `../erasing`.
  */
 
 import { drafts } from '../../../buckets/drafts/bucket.ts'
@@ -26,7 +22,7 @@ export class ErasedPosts {
   readonly #core: StoreCore
   readonly #history: History
   readonly #tellErased: (postId: string) => void
-  /** Erased posts that this server knows of: its pages were made without them. */
+  /** Erased posts for which this server has already invalidated its pages. */
   readonly #known = latestEntries<true>(limits.acknowledgedRemembered)
 
   constructor(core: StoreCore, history: History, tellErased: (postId: string) => void) {
@@ -35,7 +31,7 @@ export class ErasedPosts {
     this.#tellErased = tellErased
   }
 
-  /** Whether this server has met the post as erased. */
+  /** Whether this server has seen the post's tombstone. */
   has(id: string): boolean {
     return this.#known.get(id) === true
   }
@@ -44,14 +40,14 @@ export class ErasedPosts {
   async settle(id: string, found: MergedObject<PostValue>): Promise<boolean> {
     const { value } = found
     const isWhole = value === undefined || isAsFound(postBucket, value, found)
-    // Without unreadable siblings: they would be copied to quarantine before they are replaced.
+    // Omit unreadable siblings, which would otherwise be copied to quarantine.
     if (!isWhole)
       await this.#core.objects.putUnion(postBucket, id, value, { ...found, unreadable: [] })
     const removed = await this.clean(id)
     return !isWhole || removed > 0
   }
 
-  /** Deletes what is stored beside the post. @returns how many objects. */
+  /** Deletes the post's dependent objects. @returns how many there were. */
   async clean(id: string): Promise<number> {
     this.#history.forget(id)
     let removed = 0
@@ -65,7 +61,7 @@ export class ErasedPosts {
       removed += await this.#countStored(type, keys)
       await removeObjects(this.#core, type, keys)
     }
-    // They name the pages that the post linked to.
+    // Webmention records reveal the pages that the post linked to.
     const mentions = [mentionsPrefix + id]
     if ((await this.#countStored(sentMentions.type, mentions)) > 0) {
       await removeObjects(this.#core, sentMentions.type, mentions)
@@ -75,7 +71,7 @@ export class ErasedPosts {
     return removed
   }
 
-  /** Riak lists the keys of deleted objects until all replicas have the deletion, or for ever. */
+  /** Reads each key, because Riak lists deleted keys until all replicas have the deletion, or indefinitely. */
   async #countStored(type: string, keys: readonly string[]): Promise<number> {
     const { riak, site } = this.#core
     const stored = await eachBounded(keys, limits.storeConcurrency, (key) =>

@@ -1,13 +1,12 @@
 /**
- * Stores and reads the revisions of posts (bucket `revisions`). They are needed to merge texts, and to show
- * the history of a post beyond what the post itself remembers.
+ * Stores and reads post revisions. They provide merge bases, and history beyond what the post object retains.
  *
  *     post ──latest revisions, last 500 ancestors──▶ ids ──▶ revisions/<post>/<id> ──parents──▶ …
  *
  * Invariant: when `acknowledge` resolves, a quorum has stored the revision.
  *
- * A revision can be lost with a disk. If it is certainly gone, the latest text before it is used in its
- * place, or none: the merge then finds more conflicts, but posts never wait for ever.
+ * A disk failure can lose a revision. Once the loss is certain, its nearest readable ancestor or an empty post is
+ * substituted. The merge then finds more conflicts, but no post stays pending forever.
  */
 
 import { byClock } from '../../../buckets/lattice.ts'
@@ -35,14 +34,13 @@ import type { ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
-/** Snapshots that are read to merge a save that is based on a very old text. */
+/** Maximum number of revisions read to find a merge base. */
 const baseReadsMax = 2_000
-/** Earlier texts that are tried if the text for a merge is lost. */
+/** Maximum number of ancestors tried as a substitute for a lost revision. */
 const textsBeforeMax = 16
-/** Cache of snapshots for merges, each up to 64 K characters. */
 const snapshotsRemembered = 256
 
-/** Longer texts are not kept in memory: each would push out many short ones. */
+/** Longer bodies are not cached, because each would evict many short ones. */
 const rememberedCharsMax = 65_536
 
 export class History {
@@ -58,7 +56,7 @@ export class History {
     this.#cluster = cluster
   }
 
-  /** @returns undefined where it is not found, or cannot be parsed. @throws StoreError */
+  /** @returns undefined if the revision is missing or unparsable. @throws StoreError */
   async revision(postId: string, id: string): Promise<Revision | undefined> {
     const key = `${postId}/${id}`
     const known = this.#snapshots.get(key)
@@ -69,26 +67,29 @@ export class History {
     return revision
   }
 
-  /** A revision, from the post itself or from `revisions`. @returns undefined where it cannot be read now. */
+  /** Reads a revision from the post's heads or the `revisions` bucket. @returns undefined if it is unavailable. */
   snapshot(value: PostValue, id: string): Promise<Revision | undefined> {
     return this.find(value, id).catch(ignoreStoreError)
   }
 
-  /** As `snapshot`, but a failed read is an error. @throws StoreError */
+  /** Like `snapshot`, but propagates read errors. @throws StoreError */
   async find(value: PostValue, id: string): Promise<Revision | undefined> {
     const head = value.heads.find((each) => each.id === id)
     if (head !== undefined && !isReference(head)) return head
     return this.revision(value.id, id)
   }
 
-  /** The post as it was with these heads. @returns undefined where they cannot be merged now. */
+  /** The post's view at these heads. @returns undefined if they cannot be merged yet. */
   async viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
     const then = { ...value, heads }
     const shown = view(then, await this.bases(then))
     return shown?.isPending === true && heads.length > 1 ? undefined : shown
   }
 
-  /** Stores a revision, once on this server. @param options.isNew - this save made it: nothing is read first. */
+  /**
+   * Stores a revision unless this server already has. @param options.isNew - skips the read for a just-created
+   * revision.
+   */
   async acknowledge(
     postId: string,
     revision: Revision,
@@ -120,8 +121,8 @@ export class History {
   }
 
   /**
-   * All revisions needed to merge the heads of a post. If one cannot be read now, that is no error: the post
-   * is shown with its latest head alone (`PostView.isPending`).
+   * Reads the revisions needed to merge a post's heads. If one is unavailable, the post shows only its latest head
+   * (`PostView.isPending`).
    */
   async bases(value: PostValue): Promise<ReadonlyMap<string, Revision>> {
     const bases = new Map<string, Revision>()
@@ -156,13 +157,16 @@ export class History {
     }
   }
 
-  /** Whether a revision that is not found now is lost. */
+  /** Whether "not found" currently proves that a revision is lost. */
   async isAbsenceProof(): Promise<boolean> {
     const proof = this.#cluster.assertAbsent('a revision').then(() => true)
     return (await proof.catch(ignoreStoreError)) === true
   }
 
-  /** Replaces a lost revision. @returns undefined for a lost head without earlier text: it is not shown as empty. */
+  /**
+   * Builds a substitute for a lost revision. @returns undefined for a head with no readable ancestor, to avoid showing
+   * an empty post.
+   */
   async #instead(value: PostValue, id: string): Promise<Revision | undefined> {
     const versions = new Map([...value.ancestors, ...value.heads].map((each) => [each.id, each]))
     const lost = versions.get(id)
@@ -176,7 +180,7 @@ export class History {
     }
     const isHead = value.heads.some((head) => head.id === id)
     if (before === undefined && isHead) return undefined
-    this.#log.write('warn', 'a revision is gone; an earlier text takes its place', {
+    this.#log.write('warn', 'a revision is lost; substituting an earlier one', {
       postId: value.id,
       id,
       earlier: before?.id ?? 'none',
@@ -186,14 +190,14 @@ export class History {
     return { schema: 1, id, ...line, fields, author, conflicts, savedAtMs }
   }
 
-  /** Remembers the heads of a post: a save that is based on one works even if nodes are away by then. */
+  /** Caches a post's heads, so that a save based on them works even if nodes go down first. */
   know(value: PostValue): void {
     for (const head of value.heads) {
       if (!isReference(head)) this.#remember(`${value.id}/${head.id}`, head)
     }
   }
 
-  /** Drops the texts of an erased post from memory. */
+  /** Evicts an erased post's revisions from the caches. */
   forget(postId: string): void {
     for (const known of [this.#acknowledged, this.#snapshots]) {
       for (const key of [...known.keys()]) if (key.startsWith(`${postId}/`)) known.delete(key)
@@ -212,16 +216,15 @@ export class History {
   }
 }
 
-// Pages of a post's history, newest first: its latest revisions, then their parents, and so on.
-//
-//     waiting {heads} ──take the newest, add its parents──▶ waiting … ──▶ page; what still waits is the cursor
+// Paginates a post's history, newest first. The frontier starts at the heads, and each step replaces its newest
+// revision with that revision's parents. The remaining frontier is the cursor.
 //
 // Parents have smaller clocks than their children, so a revision is listed after all of its children, and only once.
 
-/** A cursor with more revisions than this is refused. */
+/** Maximum number of revisions in a cursor. */
 const edgeMax = 1_000
 
-/** @throws OperationError `BLOG_UNSETTLED` where a revision cannot be read now, and the history would end too early. */
+/** @throws OperationError `BLOG_UNSETTLED` if an unavailable revision would truncate the history. */
 export async function listRevisions(
   { history, cluster }: { readonly history: History; readonly cluster: ClusterState },
   value: PostValue,
@@ -259,7 +262,7 @@ interface Listed {
   readonly id: string
   readonly parents: readonly string[]
   readonly clock: number
-  /** Undefined where it cannot be read now. */
+  /** Undefined if the revision is unavailable. */
   readonly revision: Revision | undefined
 }
 
@@ -295,7 +298,7 @@ function summaryOf(
   }
 }
 
-/** A revision that cannot be read now is listed without its text, if the post itself remembers it. */
+/** An unavailable revision is listed without content if the post records its lineage. */
 async function readOne(
   history: History,
   cluster: ClusterState,
@@ -309,7 +312,7 @@ async function readOne(
   const revision = await (known === undefined ? reading : reading.catch(ignoreStoreError))
   if (revision !== undefined) return { ...lineage(revision), revision }
   if (known === undefined) {
-    // Its child names it, so it exists, unless it was lost for good.
+    // A child references it, so it exists unless it was permanently lost.
     await cluster.assertAbsent(`revision ${id}`)
     return undefined
   }

@@ -1,4 +1,4 @@
-/** Reads posts by id and by address, their history and their conflicts. */
+/** Reads posts by id, slug or alias, along with their history and conflicts. */
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { knows, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
@@ -62,7 +62,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   const revisionOf = async (id: string, revision: string): Promise<Revision | undefined> => {
     if (!isId(id) || !isHash(revision)) return undefined
     const found = await history.revision(id, revision)
-    // It may have come back with a node, or be remembered by this server only.
+    // An erased post's revision may survive on a recovered node or in this server's cache.
     if (found !== undefined) return (await source.isErased(id)) ? undefined : found
     const merged = await read(id)
     const head = merged?.value.heads.find((each) => each.id === revision)
@@ -117,10 +117,10 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   }
 }
 
-/** Posts with one old address among which one that is not deleted is looked for. */
+/** Maximum number of claims on an alias that are checked for a post that is not deleted. */
 const aliasClaimsRead = 8
 
-/** The post that has an address, or else had it last. */
+/** Finds the current or most recent owner of a slug or alias. */
 async function claimOf(
   { slugs, cluster, source }: PostReadsOptions,
   key: string,
@@ -129,7 +129,7 @@ async function claimOf(
   if (key === '' || key.length > limits.aliasCharsMax) return undefined
   const claims = await slugs.read(key, tuning)
   if (claims !== undefined) {
-    // An import that was taken back and a later one may have brought the same old address.
+    // An undone import and a later one may both claim the same alias.
     const isShared = key.startsWith(aliasKey('')) && claims.claims.length > 1
     for (const claim of isShared ? claims.claims.slice(0, aliasClaimsRead) : []) {
       const post = (await source.read(claim.postId, 'page', tuning))?.merged?.post
@@ -139,12 +139,12 @@ async function claimOf(
   }
   const id = key.toUpperCase()
   if (isId(id) && (await source.read(id, 'page', tuning)) !== undefined) return { postId: id }
-  await cluster.assertAbsent(`the address ${key}`)
+  await cluster.assertAbsent(`the slug ${key}`)
   return undefined
 }
 
 /**
- * Two reads: the address, then its post.
+ * Costs two reads: the slug, then its post.
  *
  * @param slug - undefined for an alias, which always redirects.
  */
@@ -158,7 +158,7 @@ async function answerAddress(
   if (claim === undefined) return { kind: 'none' }
   const { source, clock } = options
   const found = await source.read(claim.postId, 'page', tuning)
-  // The address proves that the post exists, so its replicas are away.
+  // The claim proves that the post exists, so its replicas must be unreachable.
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }
   const post = found.merged.post
@@ -170,26 +170,26 @@ async function answerAddress(
   return { kind: 'moved', slug: post.slug, kindOfPost: post.kind }
 }
 
-// Shows authors what they just saved, even if the replicas that answer do not have it yet.
+// Read-your-writes for authors, even if the responding replicas are stale.
 //
 //     read ──has the author's revisions?──▶ shown
 //      └─no─▶ read again ──no──▶ they are read from `revisions` and merged with the post
 //
 // Nothing is written. The result is what the store will return once the save has reached these replicas.
 
-/** Revisions of a post that the author's browser remembers in a cookie. */
+/** Maximum number of a post's revisions taken from the author's cookie. */
 const ownWritesMax = 4
 
 export interface OwnRead {
   readonly merged: MergedPost
-  /** The replicas do not have it yet. */
+  /** The author's save has not reached these replicas yet. */
   readonly isSpreading: boolean
 }
 
 /**
- * @param first - the post as it was read; undefined: it was not found.
- * @param revisions - that the author has seen of this post.
- * @returns undefined where none of them can be found either.
+ * @param first - the result of the first read, if the post was found.
+ * @param revisions - the revisions that the author has seen.
+ * @returns undefined if neither the post nor any of these revisions is found.
  */
 async function withOwnWrites(
   { source, history }: { readonly source: PostSource; readonly history: History },
@@ -216,7 +216,7 @@ async function withOwnWrites(
   if (value === undefined) return undefined
   if (value === again?.value) return { merged: again, isSpreading: false }
   const merged = await source.merged(value)
-  // A revision that the post has forgotten because of its age is not a new one.
+  // A revision that has aged out of the post's ancestor list is not a new save.
   const isSpreading = merged.value.heads.some((head) => missing.includes(head.id))
   return { merged, isSpreading }
 }

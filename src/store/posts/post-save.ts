@@ -1,6 +1,6 @@
 /**
- * Plans one save of a post: from the stored post and the revisions that the text is based on to what is put.
- * R is the new revision, M a merge, H and K are the latest revisions of the stored post ("heads").
+ * Plans a save: computes the value to write from the stored post and the save's base revisions. R is the new revision,
+ * M a merge, and H and K the stored heads.
  *
  *     heads {H}      If-Match H      R replaces H                            none
  *     heads {H}      If-Match older  {R, H} ──view──▶ M replaces both        clean | conflict
@@ -54,7 +54,7 @@ export interface SaveContext {
   readonly nowMs: number
 }
 
-/** The plan, with the revisions that the author knows: others are reported as news (`Saved.cameIn`). */
+/** A plan plus the revisions known to the author. Any others are reported in `SaveResult.cameIn`. */
 export type AuthorsPlan = SavePlan & {
   readonly known: readonly string[]
   /** The revision of the text as it was sent, before any merge. */
@@ -73,7 +73,7 @@ export async function planSave(
   const parents = options.ifMatch === '*' ? latest : textSet(options.ifMatch)
   const edit = toEdit(parents, input, options, context)
   const view = await readBase(context, current, parents)
-  // Later than everything that this server has seen, so that of two saves the later one is shown.
+  // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
   const put = async (saved: Revision): Promise<AuthorsPlan> => {
     const planned = await planMerge(context, current, saved)
@@ -165,8 +165,8 @@ async function planMerge(
 /**
  * The content that a save is based on. Fields that were not sent are taken from it.
  *
- * @param ids - empty: a text that was begun without the post.
- * @returns undefined where it cannot be read now.
+ * @param ids - empty if the edit has no base revision.
+ * @returns undefined if the base is unavailable.
  */
 async function readBase(
   context: SaveContext,
@@ -180,7 +180,7 @@ async function readBase(
   return heads.length < ids.length ? undefined : context.history.viewAt(value, heads)
 }
 
-/** @returns undefined for a revision of this post that cannot be read now, and for one that may be. */
+/** @returns undefined if the revision is unavailable but belongs, or may belong, to this post. */
 async function readParent(
   { history, cluster }: SaveContext,
   value: PostValue,
@@ -217,10 +217,10 @@ function toEdit(
 }
 
 /**
- * Finds the revision of an earlier try of the same save: equal parents and content.
+ * Detects a retry by finding a revision with the same parents and content.
  *
- * @param makeDated - given where the server sets the publication date: each candidate is compared with its
- *   own date.
+ * @param buildDated - set if the server chooses the publication date. Each candidate is then compared using its own
+ *   date.
  */
 async function firstTry(
   { history }: SaveContext,

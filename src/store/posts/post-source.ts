@@ -1,12 +1,12 @@
 /**
- * Reads and puts the object of a post, so that no revision is lost.
+ * Reads and writes post objects, ordering the puts so that no revision is lost.
  *
  *     revisions ◀──1── heads that the new value no longer has
  *     posts     ◀──2── the new value, in the place of what was read
  *     revisions ◀──2── the new head, at the same time
  *
- * Invariant: a post records its slugs and listings ("places") before they are derived from it, so that a
- * later save knows every listing to remove it from.
+ * Invariant: a post records its slugs and listing memberships (`places`) before they are derived, so a later save knows
+ * every listing to remove it from.
  */
 
 import { nextClock, type Lineage } from '../../../buckets/lattice.ts'
@@ -42,7 +42,7 @@ import { replayDeferred } from './replay.ts'
 
 export interface ReadPost {
   readonly found: MergedObject<PostValue>
-  /** Undefined: the post was erased (`isErased`), or somebody deleted it in Riak. */
+  /** Undefined if the post was erased (`isErased`) or deleted directly in Riak. */
   readonly merged: MergedPost | undefined
 }
 
@@ -72,8 +72,8 @@ export class PostSource {
   }
 
   /**
-   * @returns undefined where nothing was found; the post may exist all the same (`PostAbsence`).
-   * @throws OperationError `BLOG_UNREADABLE_VALUE` where none of its siblings can be parsed.
+   * @returns undefined if nothing was found, although the post may still exist (see `PostAbsence`).
+   * @throws OperationError `BLOG_UNREADABLE_VALUE` if no sibling can be parsed.
    */
   async read(id: string, use: ReadUse, tuning?: ReadTuning): Promise<ReadPost | undefined> {
     const found = await this.#objects.readSource(postBucket, id, use, tuning)
@@ -89,7 +89,7 @@ export class PostSource {
     return found !== undefined && isErased({ found })
   }
 
-  /** Whether a post that is not found now does not exist. */
+  /** Whether "not found" currently proves that a post does not exist. */
   isAbsenceProof(): Promise<boolean> {
     return this.#history.isAbsenceProof()
   }
@@ -99,12 +99,12 @@ export class PostSource {
     return (await this.#objects.read(postBucket, id, 'edit'))?.value !== undefined
   }
 
-  /** Merges the heads of a post, with the revisions they have in common as far as these can be read. */
+  /** Merges a post's heads, using whichever common ancestors are readable. */
   async merged(value: PostValue): Promise<MergedPost> {
     const known = this.#merged.get(value)
     if (known !== undefined) return known
     const merged = await this.#merge(value)
-    // Keep it only if no other revision was needed: that may be unreadable now and readable later.
+    // Cache only results that depend on no other revision, since availability can change.
     if (merged.bases.size === 0 && !merged.view.isPending) this.#merged.set(value, merged)
     return merged
   }
@@ -119,7 +119,7 @@ export class PostSource {
     return new MergedPost(current, shown, bases)
   }
 
-  /** A post of one revision, before it is put. Nothing is read or replayed. */
+  /** Builds a new, unstored post from its first revision, without reading or replaying anything. */
   begin(id: string, revision: Revision): MergedPost {
     const value = newPost(id, revision)
     const shown = view(value, new Map())
@@ -127,11 +127,11 @@ export class PostSource {
     return this.complete(new MergedPost(value, shown, new Map()))
   }
 
-  /** Records slugs and places in the value, which must be put before anything is derived from it. */
+  /** Records slugs and listing memberships in the value. Store the result before deriving from it. */
   complete(merged: MergedPost): MergedPost {
     if (merged.view.isPending) return merged
     const { value } = merged
-    // Another post may take the address of a deleted one. Until then it answers 410.
+    // A deleted post releases its slug. The URL returns 410 until another post claims it.
     const slug = merged.view.fields.status === 'deleted' ? '' : merged.view.fields.slug
     const { fields } = merged.view
     const said = relationsByListing(fields, value.places, this.#ownHost)
@@ -142,29 +142,29 @@ export class PostSource {
   isComplete(merged: MergedPost): boolean {
     const { slugs, places } = this.complete(merged).value
     const { value } = merged
-    // Places only grow, so their number is enough. A slug can also get an end time.
+    // Memberships only grow, so comparing counts suffices. A slug can also gain an end time.
     return (
       places.length === value.places.length && JSON.stringify(slugs) === JSON.stringify(value.slugs)
     )
   }
 
   /**
-   * Puts a completed value in the place of what was read. If siblings come back, they are merged, completed
-   * and put once more.
+   * Replaces the value that was read with a completed one. Any siblings returned are merged, completed and written once
+   * more.
    *
-   * @param options.fresh - revisions made by this save: stored in `revisions` as well.
-   * @returns the post as it is stored now. `hasMetRival`: somebody else wrote at the same time.
+   * @param options.fresh - this save's new revisions, which are also stored in `revisions`.
+   * @returns the stored post, and whether a concurrent write was merged in.
    */
   async put(
     id: string,
     next: PostValue,
     before: MergedObject<PostValue> | undefined,
     options: { readonly fresh: readonly Revision[]; readonly tuning?: WriteTuning | undefined },
-  ): Promise<{ readonly merged: MergedPost; readonly hasMetRival: boolean }> {
+  ): Promise<{ readonly merged: MergedPost; readonly hadConcurrentWrite: boolean }> {
     const stored = await this.#putOnce(id, next, before, options)
     const merged = await this.merged(stored.value ?? next)
     if (stored.isUniform && isSame(postBucket, merged.value, stored.value ?? next)) {
-      return { merged, hasMetRival: revisionOf(merged.value) !== revisionOf(next) }
+      return { merged, hadConcurrentWrite: revisionOf(merged.value) !== revisionOf(next) }
     }
     const union = this.complete(merged)
     const again = await this.#putOnce(id, union.value, stored, {
@@ -172,7 +172,7 @@ export class PostSource {
       tuning: options.tuning,
     })
     const last = again.value === undefined ? union : await this.merged(again.value)
-    return { merged: last, hasMetRival: true }
+    return { merged: last, hadConcurrentWrite: true }
   }
 
   async #putOnce(
@@ -197,7 +197,7 @@ export class PostSource {
       this.#objects.put(postBucket, id, fitted.value, before, options.tuning),
       ...options.fresh
         .filter((revision) => !isDropped(revision))
-        // Its text is in the post as well: if this fails, the next save stores the revision.
+        // The post also holds this revision, so after a failure the next save can store it.
         .map((revision) => this.#keep(id, revision, undefined).catch(this.#keepLater(id))),
     ])
     return stored
@@ -209,15 +209,19 @@ export class PostSource {
 
   #keepLater(postId: string): (error: unknown) => undefined {
     return (error) => {
-      this.#log.write('warn', 'a revision could not be kept beside its post yet', {
-        postId,
-        error: String(error),
-      })
+      this.#log.write(
+        'warn',
+        'failed to copy a revision to the history; the next save will retry',
+        {
+          postId,
+          error: String(error),
+        },
+      )
     }
   }
 }
 
-/** Whether the post certainly fits an object, however many bytes its characters take in JSON. */
+/** Whether the post fits in one object even with worst-case JSON escaping. */
 function isSmall(value: PostValue): boolean {
   const chars = value.heads.reduce(
     (sum, head) =>
@@ -234,10 +238,10 @@ function revisionOf(value: PostValue): string {
     .join('.')
 }
 
-/** Earlier addresses of a post under which its mentions are looked for. */
+/** Number of former slugs under which incoming relations are looked up. */
 const formerSlugsRead = 2
 
-/** A post as stored, with its latest revisions merged into what it shows. */
+/** A stored post together with the merged view of its heads. */
 export class MergedPost {
   readonly value: PostValue
   readonly view: View
@@ -251,12 +255,12 @@ export class MergedPost {
     this.bases = bases
   }
 
-  /** The same text in a value with further slugs and places. */
+  /** Returns the same view over a value with updated slugs and memberships. */
   with(value: PostValue): MergedPost {
     return new MergedPost(value, this.view, this.bases)
   }
 
-  /** As pages and the API have it. Made once: a search reads the same posts again and again. */
+  /** The public view. Memoised, because searches read the same posts repeatedly. */
   get post(): PostView {
     return (this.#post ??= this.#forReaders())
   }
@@ -308,8 +312,8 @@ function formerSlugsOf({ slugs }: PostValue): Pick<PostView, 'formerSlugs'> {
 }
 
 /**
- * Whether the date is that of a save, to the millisecond: then its server set it when it published the post. People
- * schedule posts for whole seconds.
+ * Whether the date matches a save to the millisecond, which means that the server set it on publication. Scheduled
+ * dates are whole seconds.
  */
 function isDatedBySave({ heads, ancestors }: PostValue, publishedAt: string | null): boolean {
   const atMs = Date.parse(publishedAt ?? '')
@@ -319,9 +323,9 @@ function isDatedBySave({ heads, ancestors }: PostValue, publishedAt: string | nu
   return heads.some(isThen) || ancestors.some(isThen)
 }
 
-/* Makes sure that a post does not exist. If any of its revisions can be found, the post exists. */
+/* Confirms that a post does not exist, by checking that it has no revisions either. */
 
-/** Index queries for unknown ids at the same time; each asks a third of the ring. */
+/** Limit on concurrent index queries for unknown ids. Each covers a third of the ring. */
 const absenceQueriesMax = 4
 
 export class PostAbsence {
@@ -333,14 +337,13 @@ export class PostAbsence {
   }
 
   /**
-   * @throws OperationError `BLOG_UNSETTLED` where the post may exist; `BLOG_OVERLOADED` where too many
-   *   unknown ids are asked for at once: each is an index query, which a third of all partitions must answer.
+   * @throws OperationError `BLOG_UNSETTLED` if the post may exist; `BLOG_OVERLOADED` if too many checks are running.
    */
   async assertAbsent(postId: string): Promise<void> {
     await this.#core.cluster.assertAbsent(`post ${postId}`)
     if (!isId(postId)) return
     if (this.#asking >= absenceQueriesMax) {
-      throw new OperationError('BLOG_OVERLOADED', 'too many unknown ids are asked for at once')
+      throw new OperationError('BLOG_OVERLOADED', 'too many concurrent lookups of unknown ids')
     }
     this.#asking++
     try {

@@ -1,8 +1,8 @@
 /**
- * Reads every post for the search index: which ones changed, and how they are now. Posts that this server
- * reads anyway are passed on to listeners.
+ * Feeds the search index: lists changed posts, reads their current state, and forwards posts that this server reads
+ * anyway.
  *
- * A post that is not found may still exist: nothing here checks that (`post-source.ts`).
+ * A post that is not found may still exist. Absence is not confirmed here (see `post-source.ts`).
  */
 
 import { eachBounded, type Listeners } from '../../kernel/async.ts'
@@ -29,7 +29,7 @@ export function openPostWalk(options: PostWalkOptions): PostWalk {
       return value?.erased === undefined ? undefined : erasedNews(await source.merged(value))
     } catch (error) {
       if (!isOfOneObject(error)) throw error
-      log.write('debug', 'a post cannot be read just now', { id, error: String(error) })
+      log.write('debug', 'a post is temporarily unavailable', { id, error: String(error) })
       return undefined
     }
   }
@@ -52,7 +52,7 @@ export function openPostWalk(options: PostWalkOptions): PostWalk {
   }
 }
 
-/** An erased post has no text any more; the search must also forget its words. */
+/** Tells the search index to drop an erased post's terms. */
 export function erasedNews(merged: MergedPost): PostNews {
   return { ...postNews(merged), isErased: true }
 }

@@ -1,7 +1,6 @@
 /**
- * Reads, changes and puts posts; writes to one post run one after another on this server.
- *
- * Not here: how a save is merged (`post-save.ts`), what is derived from a post (`deriver.ts`).
+ * The read-modify-write cycle for posts, serialised per post on this server. See `post-save.ts` for merging and
+ * `deriver.ts` for derived objects.
  */
 
 import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
@@ -40,16 +39,16 @@ export interface Written {
   readonly isFresh: boolean
 }
 
-/** An erased post that was met again. */
+/** The result of cleaning up an already erased post. */
 export interface ErasedAgain {
   readonly isErased: true
-  /** Something of it had to be removed again. */
+  /** Whether any data had reappeared and was removed. */
   readonly isWritten: boolean
 }
 
 export interface UpdateOptions {
   readonly tuning?: WriteTuning | undefined
-  /** Revisions that the author has seen: where the post is not found, it is made again of them. */
+  /** Revisions that the author has seen. If the post is not found, it is reconstructed from them. */
   readonly knownRevisions?: readonly string[]
 }
 
@@ -59,7 +58,7 @@ export class PostWriter {
   readonly #queue: KeyedQueue
   readonly #clock: Clock
   readonly #erased: ErasedPosts
-  readonly #tellOwnWrite: OwnWriteListener
+  readonly #notifyLocalWrite: OwnWriteListener
 
   constructor(options: {
     source: PostSource
@@ -67,9 +66,9 @@ export class PostWriter {
     queue: KeyedQueue
     clock: Clock
     erased: ErasedPosts
-    tellOwnWrite: OwnWriteListener
+    notifyLocalWrite: OwnWriteListener
   }) {
-    this.#tellOwnWrite = options.tellOwnWrite
+    this.#notifyLocalWrite = options.notifyLocalWrite
     this.#erased = options.erased
     this.#source = options.source
     this.#history = options.history
@@ -78,8 +77,8 @@ export class PostWriter {
   }
 
   /**
-   * @param plan - called with the stored post; nobody else on this server writes it meanwhile.
-   * @returns undefined where neither the post nor any of `knownRevisions` was found.
+   * @param plan - receives the stored post while this server's other writes to it wait.
+   * @returns undefined if neither the post nor any of `knownRevisions` was found.
    */
   update(
     id: string,
@@ -99,28 +98,28 @@ export class PostWriter {
   }
 
   /**
-   * @param options.isNewId - the id was just drawn: nothing is read first.
-   * @param options.judge - called where the post exists already; throws unless this is a repeated create.
+   * @param options.isNewId - the id was just generated, so the initial read is skipped.
+   * @param options.assertRetry - called if the post exists. Throws unless this is a retry of its creation.
    */
   create(
     id: string,
     first: (nowMs: number) => Revision,
     options: {
       readonly isNewId: boolean
-      readonly judge: (current: MergedPost, first: Revision) => Promise<void>
+      readonly assertRetry: (current: MergedPost, first: Revision) => Promise<void>
       readonly beforeNew?: (() => Promise<void>) | undefined
-      /** Its text is stored in the post alone, until another save replaces it: few posts of an import ever change. */
+      /** Skips the copy in `revisions` until a later save needs it, because few imported posts ever change. */
       readonly isOneOfMany?: boolean | undefined
       readonly tuning?: WriteTuning | undefined
     },
   ): Promise<Written> {
     return this.#queue.run(`posts/${id}`, async () => {
       const revision = first(this.#clock.nowMs())
-      // This read only looks for an earlier try. If it misses the post, the put is merged with it.
+      // This read only detects retries. If it misses the post, the put is merged with it.
       const read = options.isNewId ? undefined : await this.#source.read(id, 'expectAbsent')
       if (isErased(read)) throw new ErasedPostError(id)
       if (read?.merged !== undefined) {
-        await options.judge(read.merged, revision)
+        await options.assertRetry(read.merged, revision)
         return unchanged(read.merged)
       }
       await options.beforeNew?.()
@@ -161,7 +160,7 @@ export class PostWriter {
     })
   }
 
-  /** What the export would have made of the post, had no import been taken back: the merge alone cannot undo that. */
+  /** Builds the revision that reapplies an undone import, which merging alone cannot do. */
   async #revisionAgain(
     united: PostValue,
     earlier: readonly string[],
@@ -176,7 +175,10 @@ export class PostWriter {
     return makeRevision({ parents, fields, conflicts, author: ownNames.importer, ...times })
   }
 
-  /** The post as it is with these heads. @param atHand - need not be stored. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * The post's view at these heads. @param loadedHeads - heads that need not be stored yet. @throws OperationError
+   * `BLOG_UNSETTLED`
+   */
   async viewAt(
     value: PostValue,
     ids: readonly string[],
@@ -193,7 +195,10 @@ export class PostWriter {
     return view
   }
 
-  /** Merges siblings, adds missing slugs and places, puts what changed. @returns undefined where there is no post. */
+  /**
+   * Merges siblings, records missing slugs and memberships, and writes any change. @returns undefined if the post is
+   * not found.
+   */
   settle(id: string): Promise<Written | ErasedAgain | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {
       const read = await this.#source.read(id, 'edit')
@@ -219,18 +224,21 @@ export class PostWriter {
     tuning: WriteTuning | undefined,
   ): Promise<Written> {
     const { next, fresh } = planned
-    const { merged, hasMetRival } = await this.#source.put(id, next.value, found, { fresh, tuning })
-    // It was erased at this very moment: what this save stored beside the post must go, too.
+    const { merged, hadConcurrentWrite } = await this.#source.put(id, next.value, found, {
+      fresh,
+      tuning,
+    })
+    // The post was erased concurrently, so delete the revisions that this save stored.
     if (merged.value.erased !== undefined) {
       await this.#erased.clean(id)
       throw new ErasedPostError(id)
     }
-    if (found?.value === undefined) this.#tellOwnWrite(`posts/${id}`, postClock(merged.value))
-    const merge = hasMetRival ? afterRival(planned, merged) : planned.merge
+    if (found?.value === undefined) this.#notifyLocalWrite(`posts/${id}`, postClock(merged.value))
+    const merge = hadConcurrentWrite ? afterRival(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }
 
-  /** Makes a post that is not found again, from revisions that are. */
+  /** Reconstructs a post that was not found from its reachable revisions. */
   async #rebuild(id: string, revisions: readonly string[]): Promise<MergedPost | undefined> {
     const read = await Promise.all(
       revisions
@@ -247,7 +255,7 @@ export class PostWriter {
 const headIds = (value: PostValue | undefined): readonly string[] =>
   value?.heads.map(({ id }) => id) ?? []
 
-/** @returns the heads from before an import, if taking it back was the last save, and `brought` has more than they. */
+/** @returns the pre-import heads, if the last save undid an import and `imported` contains revisions beyond them. */
 export function headsBeforeUndone(
   known: PostValue | undefined,
   brought: PostValue,
@@ -264,7 +272,7 @@ function unchanged(merged: MergedPost): Written {
   return { merged, merge: 'none', changed: false, isFresh: false }
 }
 
-/** The outcome where somebody else saved at the same moment, and both saves were merged. */
+/** The outcome after merging with a concurrent save. */
 function afterRival(planned: Extract<SavePlan, { kind: 'put' }>, merged: MergedPost): MergeOutcome {
   if (merged.view.isPending) return 'pending'
   if (planned.merge === 'conflict') return 'conflict'

@@ -1,4 +1,7 @@
-/** Creates and saves posts (reading: `post-reads.ts`): first the post, then its addresses and listings, for 300 ms. */
+/**
+ * Creates and saves posts. A save writes the post, then waits up to 300 ms for its derived objects. Reads are in
+ * `post-reads.ts`.
+ */
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import { normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
@@ -23,7 +26,7 @@ import { planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './post-source.ts'
 import type { PostWriter, Written } from './post-writer.ts'
 
-/** A save waits longer for the address of the post, because its answer contains it. */
+/** A save waits longer for the slug claim, because the response contains the slug. */
 const addressInlineMsMax = 5_000
 
 export interface PostsOptions extends PostReadsOptions {
@@ -51,7 +54,7 @@ export function openPosts(options: PostsOptions): Posts {
       const written = await writer
         .create(id, first, {
           isNewId,
-          judge: async (current, revision) => {
+          assertRetry: async (current, revision) => {
             own = await findFirstTry(options, current.value, revision)
           },
           beforeNew: create.beforeNew,
@@ -59,7 +62,7 @@ export function openPosts(options: PostsOptions): Posts {
           tuning: create,
         })
         .catch((error: unknown) => {
-          // It may be stored all the same; a repeated create would then find it and derive nothing.
+          // The post may have been stored anyway, in which case a retry would find it and derive nothing.
           if (create.isOneOfMany === true) deriver.rederiveAtFlush(id)
           throw error
         })
@@ -74,7 +77,7 @@ export function openPosts(options: PostsOptions): Posts {
         input,
         save.mode === 'replace' ? 'whole' : 'change',
       )
-      // The address made of the id always works, and is no wish for another one.
+      // The id-based slug is a fallback that clients echo back, not a request to change the slug.
       const checked = slug === undefined || slug === slugOfId(id) ? others : { ...others, slug }
       if (!isId(id)) return undefined
       let slugBefore: string | undefined
@@ -116,10 +119,9 @@ export function openPosts(options: PostsOptions): Posts {
 type Followed = Omit<Saved, 'own' | 'cameIn'>
 
 /**
- * After a write: announces the change, derives addresses and listings, and returns the post as it is then.
+ * Emits the change, derives slugs and listings, and returns the resulting post.
  *
- * @param slugBefore - the post's address before this save. If it changed, the answer waits until the new
- *   one is claimed.
+ * @param slugBefore - the slug before this save. If it changed, the response waits for the new claim.
  */
 async function follow(
   { clock, log, deriver, emit }: PostsOptions,
@@ -136,7 +138,7 @@ async function follow(
   })
   const deriving = deriver.derive(merged, written.isFresh, 'cached', onSlugClaimed)
   const derived = await waitAtMost(clock, limits.derivedInlineMsMax, deriving, (error) => {
-    log.write('warn', 'what follows from a post is left to the sweeper', {
+    log.write('warn', 'slug and listing updates deferred to the sweeper', {
       id: merged.value.id,
       error: String(error),
     })
@@ -152,13 +154,12 @@ async function follow(
     () => undefined,
   )
   const post = (now.kind === 'done' ? now.value : merged).forAuthors
-  // Another post may get this slug: answer with the address made of the id, which always leads to this
-  // post.
+  // Another post may win this slug, so respond with the id-based slug, which always resolves.
   const slug = isKnown || now.kind === 'done' ? post.slug : slugOfId(post.id)
   return { ...saved, post: { ...post, slug }, isTrailing: true }
 }
 
-/** As `follow`, for posts created with `isOneOfMany`. */
+/** Like `afterWrite`, for posts created with `isOneOfMany`. */
 async function followBatched(
   { deriver }: PostsOptions,
   { merged, merge, changed, isFresh }: Written,
@@ -186,7 +187,7 @@ async function saveUnseen(
     const revision = planUnseenSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {
       isNewId: true,
-      judge: () => Promise.resolve(),
+      assertRetry: () => Promise.resolve(),
       tuning: save,
     })
     const followed = await follow(options, { ...written, isFresh: false })
@@ -225,7 +226,7 @@ function firstRevision(
   const fields = normaliseFields({ author: by, ...checked })
   return makeRevision({
     parents: [],
-    // A title without a letter or digit makes no slug.
+    // A title without letters or digits yields an empty slug.
     fields: withPublication(
       { ...fields, slug: fields.slug === '' ? slugOfId(id) : fields.slug },
       nowMs,
@@ -238,9 +239,10 @@ function firstRevision(
 }
 
 /**
- * An existing post is no error if this very create made it.
+ * Checks that an existing post came from an earlier attempt at this request.
  *
- * @returns id of the revision that it made. @throws OperationError `BLOG_KEY_REUSED`
+ * @returns the id of that attempt's revision.
+ * @throws OperationError `BLOG_KEY_REUSED`
  */
 async function findFirstTry(
   { history, cluster }: PostsOptions,
@@ -262,7 +264,7 @@ async function findFirstTry(
     // A deferred save has no parents either.
     if (stored.fields.deferred !== undefined) continue
     hasOtherCreate = true
-    // If the server set the publication date, the date of the first try is used for the comparison.
+    // If the server set the publication date, compare using the first attempt's date.
     const dated = makeRevision({
       ...revision,
       fields: { ...revision.fields, publishedAt: stored.fields.publishedAt },
@@ -274,7 +276,7 @@ async function findFirstTry(
   if (!hasOtherCreate) return revision.id
   throw new OperationError(
     'BLOG_KEY_REUSED',
-    `post ${value.id} exists already, made by a different request of the same key`,
+    `post ${value.id} was already created by a different request with the same idempotency key`,
   )
 }
 
@@ -282,7 +284,7 @@ function isNow(time: string | null, nowMs: number): boolean {
   return time !== null && Date.parse(time) === nowMs
 }
 
-/** An address that always leads to the post, whatever its slug is. */
+/** A slug that always resolves to the post. */
 function slugOfId(id: string): string {
   return id.toLowerCase()
 }

@@ -1,10 +1,9 @@
 /**
- * Which post has which address. Posts claim slugs; where two claim one, the second gets a numbered slug.
+ * Slug ownership. Claims are derived from the slugs recorded in each post, and the second post to claim one gets a
+ * numbered slug.
  *
- * Claims are derived from the slugs that a post has recorded.
- *
- * A save never takes a slug that is in use. Only servers that cannot reach each other may both give one away; then the
- * post that was public there first keeps it, and of two drafts the earlier claim (`chooseOwner`).
+ * A save never takes a slug that is in use, but both sides of a partition may assign the same one. The post that was
+ * published under it first then keeps it; between drafts, the earlier claim wins (`chooseOwner`).
  */
 
 import {
@@ -24,7 +23,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { MergedPost, PostSource } from './post-source.ts'
 
-/** Numbers that are tried for a slug that is taken (`slug-2` …), before the post's id is appended. */
+/** The highest numeric suffix (`slug-2`, …) tried before falling back to the post id. */
 const slugNumbersMax = 50
 
 /** A key of the bucket `slugs`, and the claim of one post to it. */
@@ -37,7 +36,7 @@ export interface Claimed {
   readonly isWritten: boolean
   /** The post's current slug belongs to another post. */
   readonly isLost: boolean
-  /** Other posts that claim an address of this post, and must get another one. */
+  /** Other posts that claim this post's slug and need a new one. */
   readonly losers: readonly string[]
 }
 
@@ -64,7 +63,7 @@ export class Slugs {
     return (await this.#objects.read(slugBucket, key, 'page', tuning))?.value
   }
 
-  /** As `read`, from a quorum. */
+  /** Like `read`, but from a quorum. */
   async readFresh(key: string): Promise<SlugValue | undefined> {
     return (await this.#objects.read(slugBucket, key, 'edit'))?.value
   }
@@ -100,12 +99,12 @@ export class Slugs {
     return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
   }
 
-  /** The first free `<slug>-<n>`. Where two servers pick the same one, the second post gets the next number. */
+  /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
   async numbered(slug: string, postId: string): Promise<string> {
     for (let n = 2; n <= slugNumbersMax; n++) {
       const candidate = slugEndingIn(slug, n)
       const value = await this.readFresh(candidate)
-      // Another post that claims it, too, may have been shown to its author already, even if its claim is later.
+      // Skip even a later competing claim, because its author may already have seen the URL.
       if (value === undefined || !isTaken(value, postId)) return candidate
     }
     return ownSlug(slug, postId)
@@ -138,7 +137,7 @@ export class Slugs {
         delta,
         (there) => isNew(there) && isTakenIn(there),
       )
-      // Taken also if another server claimed it at the same moment: its author may have seen it.
+      // A concurrent claim also counts as taken, because its author may have seen the URL.
       return { key, value, isWritten, isTaken: isNew(before?.value) && isTakenIn(value) }
     })
   }
@@ -149,15 +148,15 @@ export function ownSlug(slug: string, postId: string): string {
   return slugEndingIn(slug, postId.toLowerCase())
 }
 
-/** Whether another post has this address now. */
+/** Whether another post currently claims the slug. */
 function isTaken({ claims }: SlugValue, postId: string): boolean {
   return claims.some((other) => other.postId !== postId && other.untilMs === undefined)
 }
 
 /**
- * The claim that owns a slug. Only if several posts claim it are they read.
+ * Picks the claim that owns a slug. Posts are read only if several claim it.
  *
- * @throws OperationError `BLOG_UNSETTLED` where one of them is unreachable.
+ * @throws OperationError `BLOG_UNSETTLED` if a claimant is unreachable.
  */
 export async function chooseOwner(
   source: PostSource,

@@ -1,14 +1,13 @@
 /**
- * Which data centres replicate with this one, and whether what they write arrives here.
+ * Monitors replication between data centres with heartbeats.
  *
- *     north   every minute: `north` = 12:07 ──Riak──▶ south   `north` has moved: all is well
- *                                                             `north` stays at 12:07: the link is cut
+ *     north   every minute: `north` = 12:07 ──Riak──▶ south   heartbeat advanced: healthy
+ *                                                             heartbeat stuck at 12:07: link down
  *
- * After a silence the others' writes arrive late and in any order, so what changed since then is looked at again
- * for an hour (`../upkeep/sweeper.ts`).
+ * After an outage, remote writes arrive late and out of order, so the sweeper rechecks everything since its start for
+ * `replicationCatchUpMs`.
  *
- * Ages are times in which a mark did not move, so that wrong clocks of others do not matter. Only the first look
- * has nothing but their clock.
+ * Age is the local time since a heartbeat last advanced, so remote clock skew affects only the first poll.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -17,30 +16,29 @@ import { compareText } from '../../kernel/text.ts'
 import type { OtherCentre } from '../blog/blog.ts'
 import type { HighMarks } from '../objects/high-mark.ts'
 
-/** How often each stores the time, and reads those of the others. */
 const centreMarkMs = 60_000
-/** Without a new time for so long, nothing arrives from there. */
+/** Replication counts as stalled after this long without a heartbeat. */
 const centreSilentMs = 300_000
-/** After a silence, the writes of a data centre may still arrive for so long: Riak compares the clusters once an hour. */
+/** How long writes may keep arriving after an outage. Riak runs a full sync once an hour. */
 export const centreLateMs = 7_200_000
-/** A data centre that was silent for a month when a server starts was given up. */
+/** A data centre whose heartbeat is a month old at startup is considered decommissioned. */
 export const centreForgottenMs = 2_592_000_000
 
 export interface CentresOptions {
-  /** The name of this data centre (RINGPOST_CENTRE); undefined: the only one, as far as is known. */
+  /** This data centre's name (RINGPOST_CENTRE), if configured. */
   readonly own: string | undefined
   readonly clock: Clock
   readonly log: Log
-  /** The time of each centre, by its name. */
+  /** Heartbeat times by data centre name. */
   readonly marks: Pick<HighMarks, 'read' | 'raise'>
 }
 
 interface CentreMark {
   readonly markMs: number
-  /** Monotonic. */
+  /** Monotonic time when the heartbeat last advanced. */
   readonly movedMs: number
   readonly isSilent: boolean
-  /** After a silence: the mark before it, and when it ended (monotonic). */
+  /** The last outage: the heartbeat before it, and the monotonic time when it ended. */
   readonly silence?: { readonly sinceMs: number; readonly endedMs: number }
 }
 
@@ -57,7 +55,7 @@ export class Centres {
     return this.#options.own
   }
 
-  /** Where a data centre keeps what it knows of itself alone; the others get it as well. */
+  /** Namespaces a key by data centre, because local state is replicated too. */
   ownKey(key: string): string {
     return this.own === undefined ? key : `${key}/${this.own}`
   }
@@ -71,8 +69,8 @@ export class Centres {
   }
 
   /**
-   * What is not found here may be on its way from another centre. Also where this program was not told its own name, as
-   * a command that somebody types.
+   * Whether missing data may still be replicating from elsewhere. Also works without a configured name, as in CLI
+   * commands.
    *
    * @throws StoreError
    */
@@ -81,7 +79,7 @@ export class Centres {
     return (await this.#options.marks.read()).size > 0
   }
 
-  /** What others wrote since then may still arrive, epoch ms; undefined: nothing is late. */
+  /** Remote writes since this time (epoch ms) may still arrive. Undefined if replication is not lagging. */
   lateSinceMs(): number | undefined {
     const now = this.#options.clock.monotonicMs()
     const since = [...this.#heard.values()].flatMap(({ silence }) =>
@@ -90,7 +88,7 @@ export class Centres {
     return since.length === 0 ? undefined : Math.min(...since) - limits.sweepOverlapMs
   }
 
-  /** At most once a minute. @throws StoreError */
+  /** Reads and writes heartbeats, at most once a minute. @throws StoreError */
   async exchange(): Promise<void> {
     const { own, clock, marks } = this.#options
     if (clock.monotonicMs() - this.#readMs < centreMarkMs) return
@@ -100,7 +98,7 @@ export class Centres {
     if (own === undefined) return
     const now = clock.monotonicMs()
     const heard = this.#heard.get(own)
-    // Another server of this centre may have done it.
+    // Another server in this data centre may have written the heartbeat.
     if (heard !== undefined && now - heard.movedMs < centreMarkMs) return
     const markMs = Math.max(clock.nowMs(), (heard?.markMs ?? 0) + 1)
     await marks.raise(new Map([[own, markMs]]))
@@ -112,7 +110,6 @@ export class Centres {
     const now = clock.monotonicMs()
     const before = this.#heard.get(name)
     const firstAgeMs = Math.max(0, clock.nowMs() - markMs)
-    // It was given up.
     if (before === undefined && firstAgeMs >= centreForgottenMs) return
     const hasMoved = before !== undefined && markMs > before.markMs
     const movedMs = hasMoved ? now : (before?.movedMs ?? now - firstAgeMs)
@@ -122,10 +119,10 @@ export class Centres {
     this.#heard.set(name, { markMs, movedMs, isSilent, ...(silence && { silence }) })
     const wasSilent = before?.isSilent ?? false
     if (isSilent && !wasSilent) {
-      log.write('warn', 'nothing arrives from another data centre', { centre: name })
+      log.write('warn', 'replication from another data centre has stalled', { centre: name })
     }
     if (!isSilent && wasSilent) {
-      log.write('info', 'another data centre is heard again', { centre: name })
+      log.write('info', 'replication from another data centre has resumed', { centre: name })
     }
   }
 }

@@ -1,18 +1,18 @@
 /**
- * Finds nodes whose disks lack what they had stored: put back from an old backup, or replaced. Such a node has the
- * same ring as the others and answers like them, but with old values, or with none.
+ * Detects nodes that have lost data because their disk was replaced or restored from an old backup. Such a node looks
+ * healthy, but returns stale values or none. Canary counters reveal it:
  *
- *     while the blog changes, every 10 minutes   mark 7 ──put──▶ all owners of its key         one higher each time
- *     every minute                               mark 7 ◀──get── the first owner's own disk    lower than it was?
+ *     every 10 minutes, if the blog changed   increment each canary on all its primaries
+ *     every minute                            read each from its first primary: has it regressed?
  *
- * The highest number that was seen on each disk is remembered in the store, which other nodes have as well. While a
- * node is named, its marks are not raised: anti-entropy or a repair brings them back from the other owners, together
- * with everything else of their partitions, and then the node is whole again.
+ * The highest value seen for each canary is stored with normal replication. Regressed canaries are not incremented, so
+ * they recover only when anti-entropy or a repair restores their partitions.
  *
- * What gives no false alarm:
- * - A node that was merely away has its old number: a mark is only raised while its first owner answers.
- * - A few raises may be missing, as after a power cut, or on a cluster that was copied and put back node by node.
- * - Marks move with their partitions, and are not times: neither joins and leaves nor wrong clocks lower them.
+ * These cause no false alarms:
+ *
+ *     downtime              a canary is incremented only while its first primary responds
+ *     a few lost writes     tolerated, as after a power cut or a node-by-node restore
+ *     joins, leaves, skew   canaries move with their partitions and are not timestamps
  *
  * Source: OpenRiak/riak_kv src/riak_kv_get_fsm.erl, riak_kv_put_fsm.erl (`n_val`, `sloppy_quorum`).
  */
@@ -25,28 +25,28 @@ import type { CausalContext } from '../../riak/riak-kv.ts'
 import type { HighMarks } from '../objects/high-mark.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** So many keys meet each of ten nodes with 99 %, as their first owner. */
+/** In a ten-node cluster, each node is the first primary of some canary with 99% probability. */
 const diskMarks = 48
 const diskLookMs = 60_000
-/** While the blog changes, a mark is raised this often … */
+/** Applies only while the blog is changing. */
 const diskMarkMs = 600_000
-/** … and a disk that lacks more raises than these was put back or replaced. */
+/** A disk that lacks more increments than this was restored or replaced. */
 const diskMarksLost = 3
-/** A node whose marks stay low for a week is no longer named. */
+/** A node stops being reported after its canaries have stayed low for a week. */
 const diskLowMsMax = 604_800_000
 
 export interface DiskMarksOptions extends Omit<StoreCore, 'random' | 'objects' | 'queue'> {
-  /** The highest number of each mark that its first owner was seen to have. */
+  /** The highest value observed for each canary on its first primary. */
   readonly seen: HighMarks
-  /** Each data centre has marks of its own: those of another say nothing about the disks here. */
+  /** Each data centre has separate canaries, since remote ones reveal nothing about local disks. */
   readonly centre: string | undefined
 }
 
 interface Mark {
   readonly name: string
-  /** 0: its first owner has none. */
+  /** 0 if the first primary lacks the canary. */
   readonly number: number
-  /** Negative: it was written before the clocks were put back. */
+  /** Negative if the clocks were set back after the write. */
   readonly ageMs: number
   readonly context?: CausalContext
 }
@@ -71,28 +71,28 @@ export class DiskMarks {
     this.#options = options
   }
 
-  /** Names of the nodes that lack what they had stored. */
+  /** Names of the nodes that have lost data. */
   incompleteNodes(): readonly string[] {
     return [...new Set([...this.#low.values()].map(({ owner }) => owner))].sort()
   }
 
-  /** This server has stored something. */
+  /** Records that this server has written something. */
   noteChange(): void {
     this.#hasChanged = true
   }
 
-  /** At most once a minute. What cannot be asked is no evidence. @throws StoreError */
+  /** Checks the canaries at most once a minute, ignoring unreachable ones. @throws StoreError */
   async look(): Promise<void> {
     const { clock, seen } = this.#options
     const now = clock.monotonicMs()
     if (now - this.#lookedMs < diskLookMs) return
     this.#lookedMs = now
-    // Before the marks: another server may note higher ones while they are read.
+    // Read the watermarks first, because another server may raise them while the canaries are being read.
     const highest = await seen.read()
     const highestOf = ({ name }: Mark): number => highest.get(name) ?? 0
     const read = await eachBounded(names, limits.storeConcurrency, (name) => this.#read(name))
     const marks = read.filter((mark) => mark !== undefined)
-    // Riak keeps the later-dated of two concurrent marks: after clocks were put back, that is the older one.
+    // Riak keeps the concurrent value with the later timestamp, which is the older one after clocks are set back.
     const isLow = (mark: Mark): boolean =>
       mark.ageMs >= 0 && mark.number < highestOf(mark) - diskMarksLost
     await this.#tell(marks.filter(isLow), marks)
@@ -101,7 +101,7 @@ export class DiskMarks {
     if (higher.length > 0)
       await seen.raise(new Map(higher.map(({ name, number }) => [name, number])))
     const due = marks.filter((mark) => {
-      // A date to come must not keep the mark as it is for years.
+      // A future timestamp must not freeze the canary.
       const isOld = Math.abs(mark.ageMs) >= diskMarkMs
       return isLow(mark) ? this.#isLowForLong(mark) : this.#hasChanged && isOld
     })
@@ -109,7 +109,7 @@ export class DiskMarks {
     await eachBounded(due, limits.storeConcurrency, (mark) => this.#raise(mark, highestOf(mark)))
   }
 
-  /** @returns undefined where its first owner does not answer. */
+  /** @returns undefined if the first primary does not respond. */
   async #read(name: string): Promise<Mark | undefined> {
     const { riak, clock } = this.#options
     const options = { r: 1, firstOwnerOnly: true, timeoutMs: limits.ringProbeMs }
@@ -130,13 +130,16 @@ export class DiskMarks {
     const value = Buffer.from(String(Math.max(number, highest) + 1))
     const options = { ownersOnly: true, timeoutMs: limits.ringProbeMs }
     const content = { value, contentType: 'text/plain' }
-    // Where it fails, the mark stays due.
+    // After a failure, the canary stays due.
     await this.#options.riak
       .put(this.#at(name), content, { ...options, ...(context && { context }) })
       .catch(ignoreStoreError)
   }
 
-  /** Anti-entropy has compared every partition by then: no owner has a higher one, as after a restore of all nodes. */
+  /**
+   * After this long, anti-entropy has compared every partition, so no replica has a higher value, as after a full
+   * restore.
+   */
   #isLowForLong({ name }: Mark): boolean {
     const low = this.#low.get(name)
     return low !== undefined && this.#options.clock.monotonicMs() - low.sinceMs >= diskLowMsMax
@@ -155,8 +158,8 @@ export class DiskMarks {
     const nodes = this.incompleteNodes()
     cluster.noteIncompleteNodes(nodes.length > 0)
     if (nodes.join() === before.join()) return
-    if (nodes.length > 0) log.write('warn', 'Riak nodes lack what they had stored', { nodes })
-    else log.write('info', 'every Riak node has again what it had stored', {})
+    if (nodes.length > 0) log.write('warn', 'Riak nodes have lost data', { nodes })
+    else log.write('info', 'all Riak nodes have recovered their data', {})
   }
 
   async #ownerOf(name: string): Promise<string> {
@@ -164,13 +167,13 @@ export class DiskMarks {
       const [first] = await this.#options.riak.preflist(this.#at(name))
       return first?.node ?? 'a node'
     } catch (error) {
-      // Riak 2.0 shows no preflists.
+      // Riak 2.0 does not support preflist requests.
       if (!(error instanceof StoreError)) throw error
       return this.#low.get(name)?.owner ?? 'a node'
     }
   }
 
-  /** The default type is always there. */
+  /** Uses the default bucket type, which always exists. */
   #at(name: string): Location {
     const { site, centre } = this.#options
     const place = centre === undefined ? site : `${site}/${centre}`

@@ -1,17 +1,16 @@
 /**
- * What is known of the cluster: its nodes, who owns each partition, and whether a node is away.
+ * A model of the ring built from probes: its nodes, partition owners and unreachable primaries.
  *
- *     key ──preflist──────▶ partitions 41 c1, 42 c2, 43 c3     the owners, up or not
- *         ──get pr=all────▶ 2 of 3 primaries                   one of these three is away
+ *     key ──preflist──────▶ partitions 41 c1, 42 c2, 43 c3     the owners, up or down
+ *         ──get pr=all────▶ 2 of 3 primaries                   one of the three is down
  *
- * A preflist over Protocol Buffers names the owners even if they are away. Whether they are there is asked by a read with
- * `pr=all` of a key that does not exist: it is cheap, and fails at once if an owner is away.
+ * A Protocol Buffers preflist lists owners even when they are down. Liveness is tested by reading a nonexistent key
+ * with `pr=all`, which is cheap and fails immediately if a primary is down.
  *
- * A key shows only n_val partitions. Each look uses keys that together meet every known node, and some new ones for
- * partitions that are not known yet. A ring of 64 is known after some 60 keys.
+ * A key reveals only n_val partitions. Each probe uses keys that cover every known node, plus a few to discover
+ * partitions. About 60 keys map a ring of 64.
  *
- * Invariant: every look meets each known node, unless `limits.ringKeysMax` keys are too few for that; then one of the
- * next looks does.
+ * Invariant: every probe covers each known node. If `limits.ringKeysMax` is too small for that, successive probes do.
  *
  * Source: basho/riak_core src/riak_core_apl.erl (`get_apl_ann_with_pnum` takes all members for up);
  * basho/riak_kv src/riak_kv_get_fsm.erl (`pr_val_unsatisfied` before any vnode is asked).
@@ -23,16 +22,16 @@ import type { PreflistEntry } from '../../riak/riak-kv.ts'
 export class RingView {
   /** Partition → its owner. */
   readonly #owners = new Map<number, string>()
-  /** Key that was asked → its partitions; none if the cluster shows no preflists. */
+  /** Probed key → its partitions. Empty if the cluster does not support preflists. */
   readonly #told = new Map<string, readonly number[]>()
-  /** Key → how many of its primaries were away when it was last asked, if any. */
+  /** Key → number of primaries that were down at its last probe, if any. */
   readonly #missing = new Map<string, number>()
-  /** Owners of keys whose primaries all answered, in the current look. */
+  /** Owners of the keys whose primaries all responded in the current probe. */
   #present = new Set<string>()
   #fresh = 0
   #turn = 0
 
-  /** Keys for the next look. @param explored - how many of them are for unknown partitions. */
+  /** Keys for the next probe. @param explored - how many to use for discovering partitions. */
   nextKeys(explored: number): readonly string[] {
     this.#present = new Set()
     const keys = new Set(this.#cover())
@@ -46,7 +45,7 @@ export class RingView {
     this.#told.set(key, partitions)
     let hasMoved = false
     for (const { partition, node, isPrimary } of preflist) {
-      // A fallback is no owner.
+      // Fallbacks are not owners.
       if (!isPrimary) continue
       const owner = this.#owners.get(partition)
       this.#owners.set(partition, node)
@@ -55,7 +54,7 @@ export class RingView {
     return hasMoved
   }
 
-  /** @param missing - how many primaries of the key are away. */
+  /** @param missing - how many of the key's primaries are down. */
   notePresence(key: string, missing: number): void {
     if (!this.#told.has(key)) this.#told.set(key, [])
     if (missing > 0) {
@@ -78,8 +77,8 @@ export class RingView {
   }
 
   /**
-   * Nodes that may be away: in the last look a primary was missing for each of their keys. Empty if that is true for all
-   * nodes: in a cluster of three each node owns a part of every key.
+   * Nodes that may be down, because each of their keys lacked a primary in the last probe. Empty if that applies to all
+   * nodes, as in a three-node cluster where each holds every key.
    */
   suspects(): readonly string[] {
     const owners = [...this.#missing.keys()].flatMap((key) => this.#ownersOf(key))
@@ -87,19 +86,19 @@ export class RingView {
     return suspects.length < this.nodes().length ? suspects : []
   }
 
-  /** How many primaries of the known keys are away; fallbacks stand in for them. */
+  /** Number of primaries of the known keys that are replaced by fallbacks. */
   get fallbacks(): number {
     return [...this.#missing.values()].reduce((sum, missing) => sum + missing, 0)
   }
 
-  /** Whether one node owns all partitions, as far as enough keys show. */
+  /** Whether enough keys were probed to conclude that one node owns all partitions. */
   isSingleNode(): boolean {
     return this.#told.size >= limits.ringFirstKeys && this.nodes().length === 1
   }
 
-  /** Few keys that together meet every known node, and those that lacked a primary, which may be back. */
+  /** A greedy set cover of the known nodes, plus the keys that lacked a primary, to detect recovery. */
   #cover(): readonly string[] {
-    // It starts with another key each time, to meet other partitions of a node.
+    // Rotate the keys to reach different partitions of each node.
     const turn = this.#turn++
     const keys = rotated([...this.#told.keys()], turn)
     const cover = new Set(this.#missing.keys())
@@ -125,14 +124,14 @@ export class RingView {
     return [...new Set(owners)]
   }
 
-  /** A key that was never asked, until all partitions are known; then the known keys in turn. */
+  /** Returns a new key until all partitions are known, then cycles through the known keys. */
   #exploringKey(): string {
     const isWhole = this.#isWhole()
     const at = this.#fresh++ % (isWhole ? this.#told.size : limits.ringCandidates)
     return isWhole ? ([...this.#told.keys()][at] ?? candidate(at)) : candidate(at)
   }
 
-  /** A ring has a power of two of partitions, numbered from 0. */
+  /** The ring size is a power of two, with partitions numbered from 0. */
   #isWhole(): boolean {
     const last = Math.max(0, ...this.#owners.keys())
     return this.#owners.size > 1 && this.#owners.size === 2 ** Math.ceil(Math.log2(last + 1))

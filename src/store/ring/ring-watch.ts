@@ -1,15 +1,14 @@
 /**
- * Checks every few seconds whether a Riak node is away, or was.
+ * Probes the ring every few seconds for Riak nodes that are down or have recently recovered.
  *
- *     keys ──preflist, get pr=all──▶ RingView ──primary away, new owner──▶ ClusterState: trouble, now
- *                                                                           │ once a minute  ▲ at the start,
- *                                                                           ▼                │ then each minute
- *                                                                     mark in the store ──▶ other servers
+ *     keys ──preflist, get pr=all──▶ RingView ──primary down, new owner──▶ ClusterState
+ *                                                                           ↕ once a minute
+ *                                                          other servers ◀─▶ stored failure time
  *
- * The server's own connections do not show it if RIAK_NODES names only some of the nodes, or a load balancer. And a server
- * that has just started does not know that a node was away a minute ago: the servers tell each other.
+ * Connection state is not enough, because RIAK_NODES may list only some nodes or a load balancer. Servers also share
+ * failure times, since a newly started one cannot know that a node was down a minute ago.
  *
- * Invariant: a server only tells others what it saw itself, or servers would keep each other unsettled for ever.
+ * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
 import { QuorumUnmetError, StoreError, logStoreError } from '../../kernel/errors.ts'
@@ -26,19 +25,19 @@ import { RingView } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** A read that finds nothing waits this long for a new look; without one, "not found" is not reliable. */
+/** How long a read that finds nothing waits for a new probe. Without one, "not found" is unreliable. */
 export const ringWaitMs = 500
-/** A server waits this long for the first look when it starts. */
+/** How long startup waits for the first probe. */
 export const ringFirstWaitMs = 1_500
 
 export interface RingWatchOptions extends Omit<StoreCore, 'objects' | 'queue'> {
-  /** When any server last saw that a node was away. */
+  /** When any server last saw a node down. */
   readonly mark: HighMark
   readonly disks: DiskMarks
   readonly centres: Centres
 }
 
-/** For a store with only one node: it cannot be away while others answer. */
+/** For a single-node store, which cannot fail partially. */
 export function unwatchedRing(cluster: ClusterState): Ring {
   return {
     start: () => Promise.resolve(),
@@ -47,7 +46,7 @@ export function unwatchedRing(cluster: ClusterState): Ring {
   }
 }
 
-/** For a further blog of a process: the first one looks for all of them, and goes on when this one is closed. */
+/** For additional blogs in a process. The first blog probes for all of them and outlives them. */
 export function sharedRing(ring: Ring): Ring {
   return { start: () => Promise.resolve(), stop: () => undefined, state: () => ring.state() }
 }
@@ -58,7 +57,7 @@ export class RingWatch implements Ring {
   readonly #news: TroubleNews
   #timer: Timer | undefined
   #isStarted = false
-  /** False if Riak refuses preflists (2.0); it is asked again after `jobRefusalMs`. */
+  /** False if Riak rejects preflist requests (2.0). They are retried later. */
   #hasPreflists = true
   #askAgainMs = -Infinity
   #lookedMs = -Infinity
@@ -71,7 +70,7 @@ export class RingWatch implements Ring {
     this.#news = new TroubleNews(options)
   }
 
-  /** Resolves after the first look, or after `ringFirstWaitMs`. Idempotent. */
+  /** Resolves after the first probe or after `ringFirstWaitMs`. Idempotent. */
   async start(): Promise<void> {
     if (this.#isStarted) return
     this.#isStarted = true
@@ -80,7 +79,7 @@ export class RingWatch implements Ring {
     await waitAtMost(clock, ringFirstWaitMs, this.#turn(), throwLater)
   }
 
-  /** Does not wait for a look that is under way. */
+  /** Does not wait for a probe in progress. */
   stop(): void {
     this.#isStarted = false
     this.#timer?.cancel()
@@ -114,9 +113,9 @@ export class RingWatch implements Ring {
       disks: () => disks.look(),
     }
     for (const [of, ask] of Object.entries(asked)) {
-      // The next turn tries again.
+      // The next tick retries.
       await ask().catch((error: unknown) => {
-        logStoreError(log, 'debug', 'marks in the store cannot be reached', error, { of })
+        logStoreError(log, 'debug', 'cluster watermarks are unavailable', error, { of })
       })
     }
     if (!this.#isStarted) return
@@ -126,13 +125,15 @@ export class RingWatch implements Ring {
     })
   }
 
-  /** Looks again, for a read that found nothing: it may know the reason now. @returns whether it ended in time. */
+  /**
+   * Probes again after a read found nothing, in case a node just failed. @returns whether the probe finished in time.
+   */
   async #refresh(): Promise<boolean> {
     if (!this.#isStarted) return true
     const askedMs = this.#options.clock.monotonicMs()
     const isSeen = (): boolean => this.#lookedMs >= askedMs
     const look = async (): Promise<void> => {
-      // The current look may have begun before the read: all that wait for it share the next one.
+      // The current probe may predate the read, so all waiters share the next one.
       await this.#looking
       if (!isSeen()) await this.#look()
     }
@@ -140,7 +141,7 @@ export class RingWatch implements Ring {
     return isSeen()
   }
 
-  /** One look at a time; calls during a look share its result. */
+  /** Single-flight: concurrent calls share one probe. */
   #look(): Promise<void> {
     this.#looking ??= this.#lookOnce().finally(() => {
       this.#looking = undefined
@@ -152,7 +153,7 @@ export class RingWatch implements Ring {
     const { clock, cluster } = this.#options
     const startedMs = clock.monotonicMs()
     if (startedMs >= this.#askAgainMs) this.#hasPreflists = true
-    // Without preflists it is not known which keys meet which node: more keys are asked.
+    // Without preflists, the mapping from keys to nodes is unknown, so probe more keys.
     const isBroad = this.#isFirst || !this.#hasPreflists
     const keys = this.#view.nextKeys(isBroad ? limits.ringFirstKeys : limits.ringExploredKeys)
     try {
@@ -162,8 +163,8 @@ export class RingWatch implements Ring {
       this.#lookedMs = startedMs
       cluster.noteRing(this.#view.isSingleNode())
     } catch (error) {
-      // No node answers: `health()` of the connections shows that.
-      logStoreError(this.#options.log, 'debug', 'the ring could not be looked at', error)
+      // No node responded, which the client's `health()` already reports.
+      logStoreError(this.#options.log, 'debug', 'ring probe failed', error)
     }
   }
 
@@ -172,7 +173,7 @@ export class RingWatch implements Ring {
     return { key, preflist, presence }
   }
 
-  /** @returns undefined if the cluster refuses preflists. */
+  /** @returns undefined if the cluster does not support preflists. */
   async #preflist(key: string): Promise<readonly PreflistEntry[] | undefined> {
     const { riak, site, clock, log } = this.#options
     if (!this.#hasPreflists) return undefined
@@ -182,7 +183,7 @@ export class RingWatch implements Ring {
     } catch (error) {
       if (!(error instanceof StoreError) || isWorthAnotherTry(error)) throw error
       if (this.#askAgainMs === -Infinity) {
-        const event = 'the cluster does not show its preflists: names of nodes are not known'
+        const event = 'the cluster does not support preflists; node names are unknown'
         log.write('info', event, { error: String(error) })
       }
       this.#hasPreflists = false
@@ -191,7 +192,7 @@ export class RingWatch implements Ring {
     }
   }
 
-  /** A read that all primaries must answer; the key does not exist. */
+  /** Reads a nonexistent key, requiring all primaries to respond. */
   async #presence(key: string): Promise<Presence> {
     const { riak, site } = this.#options
     const options = { pr: 'all', notFoundOk: true, timeoutMs: limits.ringProbeMs } as const
@@ -200,7 +201,7 @@ export class RingWatch implements Ring {
       return 0
     } catch (error) {
       if (error instanceof QuorumUnmetError) return Math.max(1, error.required - error.answered)
-      if (error instanceof StoreError && error.code === 'BLOG_TIMEOUT') return 'silent'
+      if (error instanceof StoreError && error.code === 'BLOG_TIMEOUT') return 'timeout'
       throw error
     }
   }
@@ -210,26 +211,32 @@ export class RingWatch implements Ring {
     let hasMoved = false
     for (const { key, preflist, presence } of answers) {
       if (preflist !== undefined) hasMoved = this.#view.noteOwners(key, preflist) || hasMoved
-      if (presence === 'silent') cluster.noteDoubt()
+      if (presence === 'timeout') cluster.noteDoubt()
       else this.#view.notePresence(key, presence)
     }
-    if (hasMoved) log.write('info', 'partitions have changed hands', {})
+    if (hasMoved) log.write('info', 'partition ownership has changed', {})
     const isAway = this.#view.fallbacks > 0
     if (isAway || hasMoved) cluster.noteTrouble()
     if (isAway !== this.#isAway) {
       if (isAway) {
         const suspects = this.#view.suspects()
-        log.write('warn', 'a Riak node is away: "not found" proves nothing', { suspects })
+        log.write('warn', 'a Riak node is unreachable; "not found" results are unreliable', {
+          suspects,
+        })
       } else {
-        log.write('info', 'every Riak node is back: "not found" will mean it in 5 minutes', {})
+        log.write(
+          'info',
+          'all Riak nodes are reachable; "not found" results will be trusted in 5 minutes',
+          {},
+        )
       }
     }
     this.#isAway = isAway
   }
 }
 
-/** How many primaries are away; `silent`: one did not answer in time. */
-type Presence = number | 'silent'
+/** The number of unreachable primaries, or `timeout` if one did not respond in time. */
+type Presence = number | 'timeout'
 
 interface KeyProbe {
   readonly key: string
@@ -237,24 +244,23 @@ interface KeyProbe {
   readonly presence: Presence
 }
 
-// Tells the servers of one store when a node was last seen to be away, by a time in the store that only grows.
+// Shares the time of the last node failure between servers through a stored watermark.
 //
-// A server that starts reads how long ago that was. Later it notices that the time has changed, which does not depend on
-// the servers' clocks. What a server read there, it does not write again.
+// At startup, a server computes the failure's age from it. Afterwards it watches for changes, which is independent of
+// clock skew. It never republishes a time that it read.
 
-/** How often servers tell each other that a node was away. */
 const troubleMarkMs = 60_000
 
 type TroubleOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: HighMark }
 
 class TroubleNews {
   readonly #options: TroubleOptions
-  /** As it was last read or written; undefined: not read yet. */
+  /** The last watermark read or written, if any. */
   #knownMs: number | undefined
   /** Monotonic. */
   #readMs = -Infinity
   #writtenMs = -Infinity
-  /** Monotonic ms of the trouble that was last told. */
+  /** Monotonic time of the last failure published. */
   #toldMs = -Infinity
 
   constructor(options: TroubleOptions) {
@@ -278,7 +284,7 @@ class TroubleNews {
     this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)
     if (!hasMoved) return
     const age = Math.max(0, this.#options.clock.nowMs() - markMs)
-    // It moved since it was last read: whatever the other's clock says, it is no older than that.
+    // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
     this.#options.cluster.noteToldTrouble(isFirst ? age : Math.min(age, sinceMs + troubleMarkMs))
   }
 
@@ -288,7 +294,7 @@ class TroubleNews {
     const now = this.#options.clock.monotonicMs()
     const atMs = now - age
     if (atMs <= this.#toldMs || now - this.#writtenMs < troubleMarkMs) return
-    // This counts even if the write fails: a store in trouble is asked once a minute.
+    // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
     const markMs = this.#options.clock.nowMs() - Math.round(age)
     await this.#options.mark.raise(markMs)

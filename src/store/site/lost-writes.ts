@@ -16,7 +16,7 @@ export interface SeenWrites {
     readonly revision: string
     readonly atMs: number
   }[]
-  /** The last cache reset, epoch ms; 0: none. Absent: not read yet. */
+  /** Time of the last cache reset in epoch ms, or 0 if there was none. Absent until it is read. */
   readonly resetAtMs?: number | undefined
 }
 

@@ -1,4 +1,4 @@
-/** Keeps the list of other sites in the bucket of the first one (`buckets/sites/bucket.ts`). */
+/** The registry of additional sites, stored in the primary site's bucket (`buckets/sites/bucket.ts`). */
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
@@ -18,7 +18,7 @@ import type { OtherSite, OtherSites } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** Sites that one server shows: their list is one object. */
+/** Bounded because the registry is a single object. */
 const sitesMax = 2_000
 
 export function openOtherSites(
@@ -30,7 +30,7 @@ export function openOtherSites(
   const nonce = (): string => options.random.uint32().toString(36)
   let last: OtherSitesValue = { schema: 1, sites: [] }
   let shown: readonly OtherSite[] = []
-  /** An object that has not changed is the same value when it is read again. */
+  /** The last value read. An unchanged object keeps its identity across reads. */
   let seen: OtherSitesValue | undefined
 
   const learn = (value: OtherSitesValue | undefined): readonly OtherSite[] => {
@@ -41,22 +41,22 @@ export function openOtherSites(
     return shown
   }
 
-  /** Reads the list, and writes what `change` makes of it. */
+  /** Reads the registry and writes the delta that `change` returns. */
   const write = <T>(
     change: (listed: readonly OtherSite[]) => {
       readonly delta?: OtherSitesValue
-      readonly said: T
+      readonly result: T
     },
   ): Promise<T> =>
     queue.run(`${otherSites.type}/${key}`, async () => {
       const found = await objects.readSource(otherSites, key, 'edit')
-      const { delta, said } = change(learn(found?.value))
+      const { delta, result } = change(learn(found?.value))
       if (delta !== undefined) {
         // Not merged with `last`: the store may have been restored from a backup.
         const next = mergeOtherSites(found?.value ?? delta, delta)
         learn((await objects.putUnion(otherSites, key, next, found)).value)
       }
-      return said
+      return result
     })
 
   return {
@@ -68,7 +68,7 @@ export function openOtherSites(
 
     async list() {
       const found = await objects.read(otherSites, key, 'expectAbsent')
-      // Otherwise every site would be taken for the first one while nodes are away.
+      // An empty list would route every host to the primary site while nodes are down.
       if (found === undefined && seen === undefined && !cluster.isSettled()) {
         throw unsettled('the list of sites')
       }
@@ -79,19 +79,19 @@ export function openOtherSites(
       write((listed) => {
         const site = checkSite(asked, first, firstUrl, listed)
         const { name, url } = site
-        if (listed.some((each) => each.name === name && each.url === url)) return { said: site }
+        if (listed.some((each) => each.name === name && each.url === url)) return { result: site }
         const before = last.sites.find((each) => each.name === name)
         const seen = [before?.url.clock ?? 0, before?.removed ?? 0]
         const added = { value: url, clock: nextClock(clock.nowMs(), seen), by }
         const register = writeRetractable(before?.url, added, nonce())
-        return { delta: { schema: 1, sites: [{ name, url: register }] }, said: site }
+        return { delta: { schema: 1, sites: [{ name, url: register }] }, result: site }
       }),
 
     remove: async (name, by) =>
       write((listed) => {
         const before = last.sites.find((each) => each.name === name)
         if (before === undefined || !listed.some((each) => each.name === name)) {
-          return { said: false }
+          return { result: false }
         }
         const removal = {
           value: before.url.value,
@@ -101,7 +101,7 @@ export function openOtherSites(
         } as const
         const url = writeRetractable<OtherSiteValue['url']>(before.url, removal, nonce())
         const removed = { ...before, url, removed: url.clock }
-        return { delta: { schema: 1, sites: [removed] }, said: true }
+        return { delta: { schema: 1, sites: [removed] }, result: true }
       }),
   }
 }

@@ -1,4 +1,4 @@
-/** Stores how far other sites were told of each post. */
+/** Stores the progress of outgoing webmentions for each post. */
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import { sites } from '../../../buckets/sites/bucket.ts'

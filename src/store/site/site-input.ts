@@ -1,4 +1,4 @@
-/** Checks settings, for the form and the command. */
+/** Validates settings from the admin form and the CLI. */
 
 import {
   deviceFonts,
@@ -22,12 +22,11 @@ import {
   type KindSchema,
 } from '../../../buckets/sites/content-types.ts'
 
-/** The site's title, its tagline, the name of a link in the sidebar. */
+/** Applies to the title, tagline and link names. */
 const siteLineCharsMax = 200
-/** A text in the sidebar, which is on every page. */
+/** Applies to sidebar text, which appears on every page. */
 const siteTextBytesMax = 16_384
 const siteLinksMax = 200
-/** Links in the navigation. */
 const menuLinksMax = 12
 /** A hundred years. */
 const commentDaysMax = 36_500
@@ -66,7 +65,7 @@ const checksOf = (thisYear: number): Checks => ({
   kinds: checkKinds,
 })
 
-/** What is absent stays absent. @throws InvalidInputError */
+/** Validates the fields that are present. @throws InvalidInputError */
 export function checkSettings(change: SettingsChange, nowMs: number): SettingsChange {
   const issues = new Issues()
   const checked = Object.entries(checksOf(new Date(nowMs).getUTCFullYear())).flatMap(
@@ -82,19 +81,22 @@ export function checkSettings(change: SettingsChange, nowMs: number): SettingsCh
 function checkPicture(issues: Issues, value: unknown): string {
   const line = issues.line('aboutPicture', value, { charsMax: limits.urlCharsMax })
   const address = line === '' ? '' : webOrOwnAddress(line)
-  // Pages load pictures over https or from this site alone (`Content-Security-Policy`).
+  // The Content-Security-Policy allows only HTTPS and same-origin images.
   if (address === undefined || /^http:/i.test(address)) {
     issues.add('aboutPicture', reason('pictureAddress'))
   }
   return address ?? line
 }
 
-/** Only fields with something in them are kept. Every fault is one of `look`, and begins with the field's name. */
+/** Validates a theme and drops empty fields. Errors are reported on `look`, prefixed with the field name. */
 function checkLook(issues: Issues, value: unknown): Look {
   const parsed = lookSchema.safeParse(value)
   if (!parsed.success) {
     for (const { path, message } of parsed.error.issues) {
-      issues.add('look', path.length === 0 ? 'a theme as JSON' : `${path.join('.')}: ${message}`)
+      issues.add(
+        'look',
+        path.length === 0 ? 'must be a theme in JSON' : `${path.join('.')}: ${message}`,
+      )
     }
     return {}
   }
@@ -105,7 +107,7 @@ function checkLook(issues: Issues, value: unknown): Look {
   ): void => {
     const given = look[name] ?? ''
     if (given !== '' && !known.includes(given)) {
-      issues.add('look', `${name}: one of ${known.join(', ')}`)
+      issues.add('look', `${name}: must be one of ${known.join(', ')}`)
     }
   }
   oneOf('preset', presetNames)
@@ -113,12 +115,12 @@ function checkLook(issues: Issues, value: unknown): Look {
   oneOf('home', homeNames)
   oneOf('punctuation', ['typed'])
   if (look.accent !== undefined && !/^(?:#[0-9a-f]{6})?$/i.test(look.accent)) {
-    issues.add('look', 'accent: a colour such as #8a3b12')
+    issues.add('look', 'accent: must be a colour such as #8a3b12')
   }
   const title = (text = ''): string => issues.line('look', text, { charsMax: siteLineCharsMax })
   const listed = [...(look.blocks ?? []), ...(look.menu ?? [])]
   if (listed.length > siteLinksMax) {
-    issues.add('look', `at most ${siteLinksMax} blocks and entries of the menu`)
+    issues.add('look', `at most ${siteLinksMax} blocks and menu entries are allowed`)
   }
   const checked = {
     ...look,
@@ -132,11 +134,11 @@ function checkLook(issues: Issues, value: unknown): Look {
   return withoutEmpty(checked) as Look
 }
 
-/** From this site alone: it is on every page, and no page asks another site for anything by itself. */
+/** Requires a local path, because the image is on every page and themes must not cause third-party requests. */
 function checkOwnPicture(issues: Issues, name: string, address: string = ''): string {
   const line = issues.line('look', address, { charsMax: limits.urlCharsMax })
   if (line !== '' && ownAddress(line) === undefined) {
-    issues.add('look', `${name}: a path of this site such as /media/${name}-….png`)
+    issues.add('look', `${name}: must be a local path such as /media/${name}-….png`)
   }
   return line
 }
@@ -171,7 +173,7 @@ function checkLanguage(issues: Issues, value: unknown): string {
   return known ?? tag
 }
 
-/** @returns the name as time zones are written, e.g. `Asia/Tokyo`. */
+/** @returns the canonical name, e.g. `Asia/Tokyo`. */
 function checkTimeZone(issues: Issues, value: unknown): string {
   const zone = issues.line('timeZone', value, { charsMax: 64, isRequired: true })
   const known = zoneName(zone)
@@ -202,32 +204,29 @@ function checkCount(
   return first
 }
 
-/* Checks kinds of content: JSON Schemas of which a form can be made. */
+/* Content types: the subset of JSON Schema that can be rendered as a form. */
 
-/** Kinds of posts with fields of their own. */
 const kindsMax = 50
-/** The template of one kind. */
 const kindTemplateBytesMax = 4_096
 
 const namePattern = /^[a-z][a-z0-9-]{0,39}$/
 const fieldPattern = /^[a-z][A-Za-z0-9]{0,59}$/
 
-/** Without fields of their own. */
 const plainKinds: readonly string[] = ['post', 'page']
 
-/** What a form can be made of, and an answer be checked by. Others are refused: nobody would check them. */
+/** The supported keywords. Others are rejected, because they would not be enforced. */
 const schemaWords = ['$schema', 'type', 'title', 'properties', 'x-schema-org', 'x-template']
 const fieldWords = [
   ...['type', 'title', 'description', 'enum', 'x-schema-org', 'format', 'items', 'minimum'],
   'maximum',
 ]
 
-/** Every fault is one of `kinds`, and begins with the place where it is. */
+/** Errors are reported on `kinds`, prefixed with their path. */
 function checkKinds(issues: Issues, value: unknown): readonly KindChange[] {
   const kinds = issues.list('kinds', value, kindsMax).map((each) => checkKind(issues, each))
   const names = kinds.map(({ name }) => name)
   const doubled = names.find((name, index) => names.indexOf(name) !== index)
-  if (doubled !== undefined) issues.add('kinds', `${doubled}: there are two of this name`)
+  if (doubled !== undefined) issues.add('kinds', `${doubled}: duplicate content type name`)
   return kinds
 }
 
@@ -235,9 +234,10 @@ function checkKind(issues: Issues, value: unknown): KindChange {
   const { name: sent, schema } = (value ?? {}) as { readonly name?: unknown; schema?: unknown }
   const name = typeof sent === 'string' ? sent : ''
   if (!namePattern.test(name)) {
-    issues.add('kinds', 'name: small letters, digits and hyphens, such as recipe')
+    issues.add('kinds', 'name: must be lower-case letters, digits and hyphens, such as recipe')
   }
-  if (plainKinds.includes(name)) issues.add('kinds', `${name}: every blog has this kind already`)
+  if (plainKinds.includes(name))
+    issues.add('kinds', `${name}: this name is reserved for a built-in type`)
   if (schema === null) return { name, schema }
   const parsed = kindSchema.safeParse(schema)
   if (parsed.success) return { name, schema: checkSchema(issues, name, parsed.data) }
@@ -256,11 +256,11 @@ function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSche
   }
   const checked = fields.map(([name, field]) => {
     if (!fieldPattern.test(name)) {
-      issues.add('kinds', `${kind}: ${name}: letters and digits, such as cookTime`)
+      issues.add('kinds', `${kind}: ${name}: must be letters and digits, such as cookTime`)
     }
     refuseOthers(issues, `${kind}: ${name}`, field, fieldWords)
     const title = issues.line('kinds', field.title ?? name, line)
-    // Lists hold texts.
+    // Arrays always hold strings.
     const items = field.type === 'array' ? { items: { type: 'string' as const } } : {}
     return [name, { ...field, title, ...items }] as const
   })
@@ -273,7 +273,7 @@ function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSche
   }
 }
 
-/** An empty one is none. */
+/** A blank template is omitted. */
 function checkTemplate(
   issues: Issues,
   kind: string,
@@ -293,6 +293,6 @@ function checkTemplate(
 function refuseOthers(issues: Issues, place: string, of: object, known: readonly string[]): void {
   const other = Object.keys(of).find((word) => !known.includes(word))
   if (other !== undefined) {
-    issues.add('kinds', `${place}: "${other}" is not known here; ${known.join(', ')} are`)
+    issues.add('kinds', `${place}: "${other}" is not supported; use ${known.join(', ')}`)
   }
 }

@@ -1,4 +1,4 @@
-/** Reads and changes the settings of the blog, with defaults for those that nobody has set. */
+/** Reads and updates the site settings, applying defaults for unset fields. */
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { countingClock, importedAgain, nextClock, type Register } from '../../../buckets/lattice.ts'
@@ -40,7 +40,7 @@ import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
 export const settingsKey = 'settings'
 
-/** A site that was given a name is called by it until it has a title. */
+/** A named site uses its name as the default title. */
 const defaultsOf = (site: string): SiteSettings => ({
   ...emptySettings,
   ...(site === unnamedSite ? { title: unnamedTitle, tagline: unnamedTagline } : { title: site }),
@@ -64,7 +64,7 @@ export interface StoredSite extends Pick<
   initialize(): Promise<void>
   /** Merges settings from an export. @returns whether anything changed. */
   bring(value: SiteValue, note?: NoteSteps): Promise<boolean>
-  /** @returns how many settings are as before the step again. */
+  /** Undoes an import step. @returns the number of settings reverted. */
   takeBack(step: SettingsStep, isDryRun: boolean): Promise<number>
 }
 
@@ -90,7 +90,7 @@ export function openSite(
   let last = unknownSettings
   const isKnown = (): boolean => last.isPartial !== true
 
-  /** Merges what was read with what is remembered. What another server has changed is told. */
+  /** Merges a value into the cached settings, and emits an event if they changed. */
   const learn = (value: SiteValue | undefined): SiteSettings => {
     const before = last
     if (value !== undefined) last = mergeSites(last, value)
@@ -238,7 +238,10 @@ function supersede(
   return name === null || isRetractable(name) ? writeRetractable(seen, write, nonce) : write
 }
 
-/** Each setting and kind of `value`, as `map` makes it of itself and the same one in `other`. `name`: null for a kind. */
+/**
+ * Maps each setting and content type in `value`, paired with its counterpart in `other`. `name` is null for a content
+ * type.
+ */
 function mapRegisters(
   value: SiteValue,
   other: SiteValue,
@@ -258,7 +261,7 @@ function mapRegisters(
 const registerCount = (value: SiteValue): number =>
   storedSettings.filter((name) => name in value).length + (value.kinds?.length ?? 0)
 
-/** Without the settings that nobody has set. */
+/** Omits unset fields. */
 function show(value: SiteValue): Partial<SiteSettings> {
   const stored = storedSettings.flatMap((name) => {
     const register = value[name]
@@ -267,7 +270,7 @@ function show(value: SiteValue): Partial<SiteSettings> {
   return { ...Object.fromEntries(stored), kinds: kindsOf(value.kinds ?? []) }
 }
 
-/** Only the settings that nobody has set yet: what was guessed when the blog was set up does not count. */
+/** Filters a change to unset fields. Values guessed during setup count as unset. */
 function unsaid(wanted: SettingsChange, value: SiteValue): SettingsChange {
   const names = namesIn(wanted).filter(
     (name) => value[name] === undefined || value[name].by === ownNames.setUp,
@@ -286,7 +289,7 @@ interface Write {
   readonly nonce: string
 }
 
-/** The changed settings as they are stored; undefined where none has changed. */
+/** Builds the registers for the changed settings. @returns undefined if nothing changed. */
 function registersOf(
   wanted: SettingsChange,
   mustWrite: (name: StoredSetting) => boolean,

@@ -1,9 +1,9 @@
 /**
- * Finds the posts that subscribers are told of.
+ * Finds the posts to announce to subscribers.
  *
  *     the newest of the listing `all` ─▶ not announced yet? ─▶ its history: public for the first time? ─▶ announced
  *
- * Invariant: a post is judged by the first revision that readers could see, so no later save makes an old post new.
+ * Invariant: a post is classified by its first public revision, so no later save makes an old post new.
  */
 
 import { byClock, nextClock } from '../../../buckets/lattice.ts'
@@ -23,13 +23,13 @@ import { Lease } from '../objects/lease.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
 
-/** A post may be dated this long before the save that publishes it: its author set the date, and wrote on. */
+/** A post backdated by up to this much still counts as new, since authors may set the date and keep writing. */
 const backDatedMs = 3_600_000
 /** An imported post is new only if it was scheduled further ahead than a wrong time zone explains. */
 const importedAheadMs = 86_400_000
-/** An announcement is kept until the last weekly letter with it is given up. */
+/** Announcements are retained until the last weekly digest containing them has expired. */
 const announcedMs = 14 * 86_400_000
-/** The newest posts that are looked at. */
+/** Number of recent posts checked. */
 const newsMax = 100
 
 const neverOn: NewsletterValue = { schema: 1, isOn: { value: false, clock: 0, by: '' }, posts: [] }
@@ -42,8 +42,8 @@ export interface NewsletterOptions extends StoreCore {
 }
 
 export interface OwnNewsletter extends Newsletter {
-  /** Call it before a post of an export is listed: its history does not show that it was imported. */
-  passOver(post: PostView): Promise<void>
+  /** Call before listing a restored post, because its history does not show that it was imported. */
+  skipAnnouncement(post: PostView): Promise<void>
 }
 
 const dateMs = ({ publishedAt }: Pick<PostFields, 'publishedAt'>): number =>
@@ -76,11 +76,11 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
       return newsletters.merge(known, { ...neverOn, posts })
     })
 
-  /** Posts with an earlier date are the archive. */
+  /** Posts dated before this are never announced. */
   const sinceMs = ({ isOn }: NewsletterValue): number =>
     isOn.value ? Math.max(isOn.clock - 1, clock.nowMs() - limits.letterMsMax) : Infinity
 
-  /** Ids, the earliest post first. */
+  /** Returns post ids, oldest first. */
   const unannounced = async (known: NewsletterValue): Promise<readonly string[]> => {
     if (!known.isOn.value) return []
     const { entries } = await listings.page({ kind: 'all' }, { limit: newsMax, isHomeOnly: true })
@@ -102,7 +102,7 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     return undefined
   }
 
-  /** @returns undefined where readers do not see it in the listings. */
+  /** @returns undefined unless the post is publicly listed. */
   const readListed = async (id: string) => {
     const found = await source.read(id, 'edit')
     if (found === undefined) await cluster.assertAbsent(`post ${id}`)
@@ -111,7 +111,7 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
   }
 
   return {
-    // One for all data centres: they have the same subscribers.
+    // The leases span all data centres, which share the same subscribers.
     postWork: new Lease({ objects, clock, holder, key: 'mail/posts' }),
     questionWork: new Lease({ objects, clock, holder, key: 'mail/questions' }),
     isUnsettled: () => !cluster.isSettled(),
@@ -175,7 +175,7 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
       if (news.length > 0) await add(news)
     },
 
-    async passOver(post) {
+    async skipAnnouncement(post) {
       const ageMs = clock.nowMs() - dateMs(post)
       const isRecent = ageMs >= 0 && ageMs <= limits.letterMsMax
       if (isRecent && (await read()).isOn.value) await add([{ id: post.id, isMailed: false }])

@@ -1,8 +1,4 @@
-/**
- * Keeps subscribers, and finds those who are owed a letter.
- *
- * Not here: who is sent what, and when (`src/mail/subscribers`).
- */
+/** Stores subscribers and finds those with an email due. Sending and scheduling are in `src/mail/subscribers`. */
 
 import { rangeOf, timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
@@ -42,7 +38,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { removeObjects } from '../objects/remove.ts'
 
-/** Questions are counted for this long, and an address that nobody confirms is kept no longer. */
+/** The rate limit window for confirmation emails, and the retention of unconfirmed addresses. */
 const monthMs = 30 * 86_400_000
 /** Marks a subscription that an administrator restored, which is not the owner's own choice. */
 const byRestore = '(restore)'
@@ -50,7 +46,7 @@ const undeliveredCountMax = 1_000
 
 const nobody: SubscriberValue = { schema: 1, email: '', toldMs: 0, askedMs: [] }
 
-/** @param register - makes one that is later than all that are known. @returns undefined: nothing is written. */
+/** @param register - creates a register newer than all stored ones. @returns undefined to skip the write. */
 type Change = (
   known: SubscriberValue,
   register: <T>(value: T, by?: string) => Register<T>,
@@ -72,7 +68,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const readValue = async (reader: string): Promise<SubscriberValue | undefined> =>
     (await objects.readSource(subscribers, subscriberObject(reader), 'edit'))?.value
 
-  /** While nodes are away, a subscriber who is not found may be on them: what is written is merged later. */
+  /** While nodes are down, a missing subscriber may exist on them, so writes proceed and are merged later. */
   const isAbsent = async (): Promise<boolean> =>
     (await cluster.assertAbsent('a subscriber').then(() => true, ignoreUnsettled)) === true
 
@@ -80,7 +76,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const showIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
     value?.email === '' && (await isAbsent()) ? undefined : showSubscriber(reader, value)
 
-  /** @returns the value as it is now; undefined where nothing was written. */
+  /** @returns the updated value, or undefined if nothing was written. */
   const change = (
     reader: string,
     ifAbsent: 'create' | 'skip',
@@ -175,7 +171,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
           return undefined
         }
         const question = register({ frequency, dueMs: nowMs })
-        // A stranger's spelling does not replace the one that is known.
+        // Anyone can submit the form, so keep the stored spelling of the address.
         return { email: known.email || email, createdMs: nowMs, askedMs: [nowMs], question }
       })
       if (written !== undefined) listeners.tell()

@@ -1,13 +1,13 @@
 /**
- * A shared text as one server holds it while windows ask for it.
+ * A server's in-memory instance of a working copy, the Yjs document that editors share.
  *
- *     reports ──▶ one round for all that wait: read ─▶ add keystrokes and saves ─▶ put ─▶ answer each
+ *     requests ──▶ one round for all waiters: read ─▶ apply updates and saves ─▶ put ─▶ respond
  *
- * Invariant: an answer is made only while the store has everything that the document has. A window sends again whatever
- * an answer lacks, so it does not matter which server it reaches, or what a read has missed.
+ * Invariant: a response is built only when the whole document is stored. A window resends whatever a response lacks, so
+ * switching servers or a stale read loses nothing.
  *
- * A round reads and puts only the latest keystrokes; the others are moved to a second value now and then. With one value,
- * ten writers behind 20,000 keystrokes kept a processor busy.
+ * A round reads and writes only recent updates. Earlier ones are periodically moved to a second object, `<key>-older`.
+ * With a single object, ten writers on a 20,000-keystroke document saturated a CPU core.
  */
 
 import * as Y from 'yjs'
@@ -39,19 +39,21 @@ import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/post-source.ts'
 import { hasAll, SavedStates, stateOf, type State } from './saved-states.ts'
 
-/** What was typed, as Yjs encodes it: in base64 it fits into an object. */
+/** Limit on the Yjs-encoded updates, so that their base64 form fits in one object. */
 export const sharedTextBytesMax = 720_000
-/** A shared text that is not saved and that nobody has open is dropped after this time. */
+/** How long an unsaved working copy is retained after its last use. */
 const sharedUnsavedMs = 2_592_000_000
-/** What other servers have stored is read so often. */
+/** Polling interval for other servers' updates. */
 const readEveryMs = 250
-/** Keystrokes that come within this time of a put share the next one. */
+/** Minimum interval between puts. Updates in between are batched. */
 const putEveryMs = 100
-/** Keystrokes are moved to the older value when they take more than this. */
+/** Recent updates are moved to the older object once they exceed this size. */
 const latestBytesMax = 8_000
-/** And so often: a server on the other side of a cut may have dropped that value. */
+/** They are also moved at this interval, because a server across a partition may have dropped that object. */
 const moveEveryMs = 60_000
-/** What has changed is remembered for so many stamps. To work it out, Yjs walks the whole text and repeats all deletions. */
+/**
+ * Number of stamps with cached deltas. Computing a delta makes Yjs walk the whole document and repeat all deletions.
+ */
 const stampsMax = 16
 
 type Core = Pick<StoreCore, 'objects' | 'clock'> & {
@@ -69,7 +71,7 @@ interface Waiter {
 interface Summary {
   readonly stamp: string
   readonly state: State
-  /** Without what the older value has. */
+  /** Excludes the updates in the older object. */
   readonly update: Uint8Array
 }
 
@@ -88,9 +90,9 @@ export class OpenText {
   #older: Older | undefined
   #summary: Summary | undefined
   #isSaved = true
-  /** The heads and the stamp of which that is said. */
+  /** The heads and stamp for which `#isSaved` was computed. */
   #followed = ''
-  /** Monotonic ms: when the last round began that ended well, the last put, and the last one of the older value. */
+  /** Monotonic times of the last successful round's start, the last put, and the last put of the older object. */
   #readAtMs = -Infinity
   #putAtMs = -Infinity
   #movedAtMs = -Infinity
@@ -114,13 +116,13 @@ export class OpenText {
     })
   }
 
-  /** @throws InvalidInputError where the report holds something that Yjs did not make of a text. */
+  /** @throws InvalidInputError if the request is not a valid Yjs text update. */
   exchange(post: MergedPost, report: Report): Promise<SharedNews> {
     checkReport(report.shared)
     return this.#ask(post, report, () => this.#newsFor(report))
   }
 
-  /** `isCurrent`: it includes the latest saves. `isLarge`: it should give way to a new one as soon as it is saved. */
+  /** `isCurrent`: includes the latest saves. `isLarge`: should be replaced by a new working copy once saved. */
   standing(post: MergedPost): Promise<Record<'isCurrent' | 'isSaved' | 'isLarge', boolean>> {
     return this.#ask(post, undefined, () => ({
       isCurrent: this.#saves.includes(this.#post.view.heads) && !this.#isFull(),
@@ -137,7 +139,7 @@ export class OpenText {
     })
   }
 
-  /** Empties the stored value if all of it is saved, or was left long ago. What is written at the same time stays. */
+  /** Empties the stored value if it is fully saved or long abandoned. Concurrent writes survive. */
   async drop(post: MergedPost): Promise<void> {
     const { objects, clock } = this.#core
     const found = await objects.readSource(sharedTexts, this.#key, 'edit')
@@ -193,7 +195,7 @@ export class OpenText {
       try {
         await this.#round(waiters.flatMap(({ report }) => report ?? []))
         this.#readAtMs = beganMs
-        // Those who came meanwhile and bring nothing need no round of their own.
+        // Read-only requests that arrived during the round can share its result.
         const later = this.#waiters.splice(0)
         for (const each of later) (each.report?.shared.typed ? this.#waiters : waiters).push(each)
         for (const { answer } of waiters) answer()
@@ -220,7 +222,7 @@ export class OpenText {
     if (!this.#hasOlder()) this.#movedAtMs = -Infinity
     if (stored !== undefined && stored.stamp !== this.#summarise().stamp) {
       Y.applyUpdate(this.#doc, bytesIn(stored.update))
-      // Keystrokes that wait for older ones change nothing yet, and must be put again all the same.
+      // Updates with missing dependencies fire no event, but must still be written back.
       this.#summary = undefined
     }
     this.#writers = { ...this.#writers, ...stored?.writers }
@@ -237,7 +239,7 @@ export class OpenText {
     if (this.#isFull() || stamp === (isEmpty ? this.#seedStamp : stored.stamp)) return
     this.#putAtMs = clock.monotonicMs()
     const isDue = this.#older !== undefined && this.#putAtMs - this.#movedAtMs > moveEveryMs
-    // Each update has all deletions, as the state has.
+    // Subtract the delete set, which both the update and the snapshot contain.
     if (isDue || update.length - state.length > latestBytesMax) await this.#moveToOlder()
     if (this.#isFull()) return
     const value = { ...stored, ...this.#valueWith(this.#summarise().update) }
@@ -274,7 +276,7 @@ export class OpenText {
     if (all.length <= sharedTextBytesMax) {
       await objects.putUnseen(sharedTexts, this.#olderKey, this.#valueWith(all), found)
     }
-    // What the read has missed is still there.
+    // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
     this.#noteOlder(mergeOlder(this.#older, { clocks, bytes: all.length }))
     this.#movedAtMs = clock.monotonicMs()
@@ -362,7 +364,7 @@ function checkReport({ has, typed }: SharedReport): void {
     for (const vector of [has, typed?.since ?? '']) vectorIn(vector)
     if (typed === undefined || isTyping(typed.update)) return
   } catch {
-    // Told below.
+    // Falls through to the error below.
   }
-  throw new InvalidInputError([{ field: 'update', message: 'not an update of a shared text' }])
+  throw new InvalidInputError([{ field: 'update', message: 'must be a valid Yjs text update' }])
 }

@@ -1,11 +1,11 @@
 /**
- * Brings the saves of a post into a shared text, each exactly once, whichever servers notice it.
+ * Applies each save of a post to a working copy exactly once, however many servers see it.
  *
- *     state of a revision = states of its parents ∪ the state in its mark, if it was saved from this text
- *                           + what differs between that text and its own, typed under an id made of all this
+ *     revision state = parent states ∪ its snapshot, if it was saved from this working copy
+ *                      + the diff to its body, under a client id hashed from all of these
  *
- * Every server computes the same update for a revision, and Yjs applies an update once. A revision whose mark names
- * keystrokes that have not arrived waits for them, and so does all that follows it.
+ * Every server computes the same update for a revision, and Yjs updates are idempotent. A revision whose snapshot
+ * (`mark`) refers to missing updates waits for them, as do its descendants.
  */
 
 import * as Y from 'yjs'
@@ -23,13 +23,13 @@ import {
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
-/** Saves that one shared text takes in. */
+/** Maximum number of saves applied to one working copy. */
 const sharedSavesMax = 1_000
 
-/** Encoded: Yjs changes snapshots while it merges them. */
+/** A snapshot, held encoded because Yjs mutates snapshots when merging them. */
 export type State = Uint8Array
-/** `apart`: not based on the revision that the shared text began with. */
-type Standing = State | 'apart' | 'waiting'
+/** `unrelated` means that the revision does not descend from the working copy's initial revision. */
+type Standing = State | 'unrelated' | 'waiting'
 
 export const stateOf = (doc: Y.Doc): State => Y.encodeSnapshot(Y.snapshot(doc))
 
@@ -52,7 +52,7 @@ function isWithin(part: State, whole: State): boolean {
   return Buffer.from(union([whole, part])).equals(union([whole]))
 }
 
-/** @returns undefined where the mark has no snapshot that can be read. */
+/** @returns undefined if the reference has no valid snapshot. */
 export function snapshotIn(mark: string): Y.Snapshot | undefined {
   try {
     return Y.decodeSnapshot(bytesIn(mark.slice(mark.indexOf('.') + 1)))
@@ -61,25 +61,25 @@ export function snapshotIn(mark: string): Y.Snapshot | undefined {
   }
 }
 
-/** Both give undefined for what cannot be read now. */
+/** Both methods return undefined if a revision is unavailable. */
 export interface Saves {
   revision(id: string): Promise<Revision | undefined>
-  /** What these revisions show together. */
+  /** The merged view of these revisions. */
   view(ids: readonly string[]): Promise<View | undefined>
 }
 
 export class SavedStates {
   readonly #doc: Y.Doc
   readonly #first: Pick<Revision, 'id' | 'clock'>
-  readonly #known = new Map<string, State | 'apart'>()
-  /** Revisions that were saved from this text, and merges of such. */
+  readonly #known = new Map<string, State | 'unrelated'>()
+  /** Revisions saved from this working copy, and merges of them. */
   readonly #savedHere = new Set<string>()
-  /** Marks of saves that wait. */
+  /** Snapshot references of the saves that are waiting for updates. */
   #awaited: string[] = []
-  /** That of the save that was included last. */
+  /** Snapshot reference of the last save applied. */
   #lastMark = ''
 
-  /** @param doc - holds nothing but the text of `first` yet. */
+  /** @param doc - must contain only the initial revision's body. */
   constructor(doc: Y.Doc, { id, clock }: Revision) {
     this.#doc = doc
     this.#first = { id, clock }
@@ -90,7 +90,7 @@ export class SavedStates {
     return revisions.every((id) => this.#known.get(id) instanceof Uint8Array)
   }
 
-  /** Whether two saves of this very text made the conflict: then the text has the words of both. */
+  /** Whether both sides of the conflict were saved from this working copy, which then contains both. */
   hasBothSides({ field, hidden, shown }: OpenConflict): boolean {
     return field === 'body' && this.#savedHere.has(hidden) && this.#savedHere.has(shown)
   }
@@ -107,7 +107,7 @@ export class SavedStates {
       tried.add(id)
       const revision = await saves.revision(id)
       if (revision === undefined) return 'waiting'
-      // A revision is later than those it is based on.
+      // A descendant always has a later clock than its ancestors.
       const isOlder = revision.clock <= this.#first.clock
       const parents: Standing[] = []
       for (const parent of isOlder ? [] : revision.parents) parents.push(await visit(parent))
@@ -130,7 +130,7 @@ export class SavedStates {
       return 'waiting'
     }
     const states = [...parents, marked].filter((state) => state instanceof Uint8Array)
-    if (states.length === 0) return 'apart'
+    if (states.length === 0) return 'unrelated'
     const start = union(states)
     this.#lastMark = mark ?? this.#lastMark
     const { body } = revision.fields
@@ -141,16 +141,16 @@ export class SavedStates {
     ) {
       this.#savedHere.add(revision.id)
     }
-    if (mark !== undefined || parents.includes('apart'))
+    if (mark !== undefined || parents.includes('unrelated'))
       return this.#typeOn(start, revision.id, () => body)
-    // A merged text shows one side of a conflict. Here both stay, also through later saves of that text.
+    // A merge revision shows only one side of a conflict. The working copy keeps both, even across later saves.
     if (isMerge) return start
     const before = await saves.view(revision.parents)
     if (before === undefined) return 'waiting'
     if (revision.conflicts.length >= before.conflicts.length) {
       return this.#typeOn(start, revision.id, (text) => withBoth(before.fields.body, text, body))
     }
-    // Somebody has settled a conflict, and so chosen which of its words stay.
+    // This save resolved a conflict, so its body decides which text remains.
     for (const { hidden } of revision.conflicts) this.#savedHere.delete(hidden)
     return this.#typeOn(start, revision.id, () => body)
   }
@@ -160,7 +160,7 @@ export class SavedStates {
     const text = bodyIn(fork).toJSON()
     const patches = wordPatches(text, change(text))
     if (patches.length === 0) return start
-    // Above the ids that browsers draw.
+    // Use a client id above the 32-bit range that browsers use.
     const digits = hashId([revision, asBase64(start), patches]).slice(0, 12)
     fork.clientID = 2 ** 32 + Number.parseInt(digits, 16)
     const before = Y.encodeStateVector(fork)
@@ -177,7 +177,7 @@ export class SavedStates {
     const snapshot = snapshotIn(mark)
     const isHere = snapshot !== undefined && hasAll(this.#doc, snapshot.sv)
     if (!isHere) return 'waiting'
-    // What was deleted by then may not have arrived, either.
+    // Deletions may be missing too.
     const state = Y.encodeSnapshot(snapshot)
     return isWithin(state, stateOf(this.#doc)) ? state : 'waiting'
   }
@@ -186,12 +186,12 @@ export class SavedStates {
     return Y.createDocFromSnapshot(this.#doc, Y.decodeSnapshot(state), newDoc())
   }
 
-  /** The state on which a form's body was typed, and what was typed. @returns undefined where it is not here. */
+  /** Returns the base snapshot of a form's body and the edits since. @returns undefined if the base is unknown. */
   startOf(
     was: readonly string[],
     { body, mark }: { readonly body: string; readonly mark: string },
   ): { readonly snapshot: string; readonly patches: readonly Patch[] } | undefined {
-    // Words of another shared text may come in by a save, and would be there twice.
+    // Text from another working copy may also arrive through a save, and would be duplicated.
     if (mark !== '' && this.#own(mark) === undefined) return undefined
     const standings = [
       ...was.map((id) => this.#known.get(id)),
@@ -206,7 +206,7 @@ export class SavedStates {
     }
   }
 
-  /** Whether a save has all of `state`. It may be one that waits: a window is back with a state that was dropped. */
+  /** Whether a save contains all of `state`. Waiting saves count, because a window may return with a dropped state. */
   hasSaved(state: State): boolean {
     return [...this.#awaited, this.#lastMark].some((mark) => {
       const snapshot = snapshotIn(mark)
@@ -214,7 +214,7 @@ export class SavedStates {
     })
   }
 
-  /** The current text, without what these clients have typed since the revisions `was`. */
+  /** The current text without these clients' input since `baseRevisions`. */
   textWithout(was: readonly string[], clients: ReadonlySet<number>): string {
     const saved = this.#vectorAt(was)
     const { ds, sv } = Y.snapshot(this.#doc)
@@ -235,7 +235,7 @@ export class SavedStates {
     return Y.decodeSnapshot(union(states)).sv
   }
 
-  /** Client ids under which something was typed between these revisions and a mark. */
+  /** Ids of the clients that inserted text between these revisions and a snapshot. */
   clientsSince(was: readonly string[], mark: string): readonly number[] {
     const before = this.#vectorAt(was)
     return [...(snapshotIn(mark)?.sv ?? [])].flatMap(([client, clock]) =>
@@ -252,7 +252,7 @@ function deltaOf(patches: readonly Patch[]): Record<string, number | string>[] {
   ])
 }
 
-/** `base` with the changes of both. */
+/** Applies both sides' changes to `base`. */
 function withBoth(base: string, ...sides: readonly [string, string]): string {
   if (sides[0] === base) return sides[1]
   const both = seedOf(base)

@@ -1,10 +1,10 @@
 /**
- * Posts that are open in editors: who is there, and in which shared text they should write.
+ * Tracks who is editing each post, and which working copy they should join.
  *
- *     a window's report ──▶ the post, the windows of all servers ──▶ its shared text (`open-text.ts`)
- *     no report for ten minutes ──▶ shared texts that are saved are dropped
+ *     sync request ──▶ the post and presence from all servers ──▶ its working copy (`working-copy.ts`)
+ *     idle for ten minutes ──▶ saved working copies are dropped
  *
- * Nothing is read or written while no editor is open, and Yjs is loaded when two people meet.
+ * Nothing is read or written while no editor is open, and Yjs is loaded only when two people edit the same post.
  */
 
 import {
@@ -29,23 +29,23 @@ import type { History } from '../posts/history.ts'
 import type { PostAbsence, MergedPost, PostSource } from '../posts/post-source.ts'
 import type { OpenText } from './open-text.ts'
 
-/** Posts that are open in editors, and windows on each, of which a server knows. */
+/** Limits on the open posts that a server tracks, and on the windows per post. */
 const openPostsMax = 200
 const openWindowsMax = 50
-/** Shared texts in a server's memory. */
+/** Maximum number of working copies held in memory. */
 const sharedTextsMax = 32
-/** A shared text that is saved and that nobody has open is dropped after this time. */
+/** A saved working copy is dropped after being idle for this long. */
 export const sharedQuietMs = 600_000
-/** The post and its windows are read so often; a report waits for that only if the last look is older than a second. */
+/** Polling interval for the post and its presence. A request waits for a poll only if the data is over a second old. */
 const lookEveryMs = 300
 const lookTrustedMs = 1_000
-/** A window that changes nothing is stored again after this time, and counts as closed after three times as long. */
+/** An idle window's presence is rewritten at this interval, and expires after three intervals. */
 const heartbeatMs = 15_000
 const silentMs = 3 * heartbeatMs
 
 interface Room {
   readonly postId: string
-  /** Stays while the store does not find it; undefined: it was never found, or is erased. */
+  /** Retained across "not found" results. Undefined if the post was never found or is erased. */
   post: MergedPost | undefined
   windows: PresenceValue
   /** Monotonic ms. */
@@ -84,7 +84,7 @@ export function openTogether(options: TogetherOptions): StoredTogether {
     if (room !== undefined) room.lookedAtMs = -Infinity
   })
 
-  /** Newest first, also those that have said that they are closed. */
+  /** Recently active windows, newest first, including closed ones. */
   function recent({ windows }: PresenceValue): readonly (readonly [string, OpenWindow])[] {
     return Object.entries(windows)
       .filter(([, { atMs }]) => clock.nowMs() - atMs < silentMs)
@@ -106,7 +106,7 @@ export function openTogether(options: TogetherOptions): StoredTogether {
     room.windows = { ...all, windows: Object.fromEntries(recent(all)) }
     if (found === undefined ? recent(all).length === 0 : isAsFound(presence, room.windows, found))
       return
-    // Nobody waits for a caret to be stored, and the next look tries again.
+    // Presence is best effort, and the next poll retries.
     await objects.putUnseen(presence, key, room.windows, found).catch(ignoreStoreError)
   }
 
@@ -161,7 +161,10 @@ export function openTogether(options: TogetherOptions): StoredTogether {
     return texts.get(key) ?? loaded
   }
 
-  /** Every server chooses alike: of the texts that windows are in, one with unsaved words; else a new one. */
+  /**
+   * Chooses deterministically, so that all servers agree: an open working copy, preferably with unsaved changes, or
+   * else a new one.
+   */
   async function offerFor(room: Room, post: MergedPost): Promise<string | undefined> {
     const windows = openIn(room).map(([, window]) => window)
     if (new Set(windows.map(({ account }) => account)).size < 2) return undefined
@@ -178,7 +181,7 @@ export function openTogether(options: TogetherOptions): StoredTogether {
     return saved ?? (second === undefined ? head : undefined)
   }
 
-  /** @returns false where it is still open at another server. */
+  /** @returns false if the post is still open on another server. */
   async function tidy(room: Room): Promise<boolean> {
     await look(room)
     const { post, postId } = room
@@ -196,7 +199,7 @@ export function openTogether(options: TogetherOptions): StoredTogether {
       const isQuiet = (room: Room): boolean => clock.monotonicMs() - room.usedAtMs >= sharedQuietMs
       for (const room of [...rooms.values()].filter(isQuiet)) {
         const isDone = await tidy(room).catch((error: unknown) =>
-          log.write('warn', 'a shared text was not dropped', { error: String(error) }),
+          log.write('warn', 'failed to drop an idle working copy', { error: String(error) }),
         )
         if (isDone !== false && isQuiet(room)) forget(room.postId)
       }

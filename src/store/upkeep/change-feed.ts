@@ -1,11 +1,11 @@
 /**
- * Tells what other servers write, as if it had been written here.
+ * Emits other servers' writes as local change events.
  *
- *     a page or a search is asked for ─▶ for a minute, every 0.8 s: what changed since the last look?
- *       └─▶ not created here ─▶ `onChange`, `walk.onSeen`; once more after 5 s, when its listings are surely written
+ * After a page or search request, the feed polls every 0.8 s for a minute. Each change goes to `onChange` and
+ * `walk.onSeen`, and again after 5 s, when its listings have been written.
  *
- * Without readers, only `poll` queries the store. After a failed look, or while nodes are away and an index query may miss changes,
- * the feed is not current, and pages are kept for seconds only.
+ * Without readers, only `poll` queries the store. After a failed poll, or while nodes are down and index queries may
+ * miss changes, the feed is not current and pages are cached for only seconds.
  */
 
 import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
@@ -19,14 +19,14 @@ import { postChange } from '../posts/deriver.ts'
 import { postNews, type PostSource } from '../posts/post-source.ts'
 import { ChangeWindow } from './change-window.ts'
 
-/** At this pace, nine of ten changes are told within a second of their writing. */
+/** At this interval, nine in ten changes are reported within a second. */
 const lookEveryMs = 800
-/** The feed is current for this long after the beginning of a look. */
+/** The feed is current for this long after a poll starts. */
 const currentMs = 3_000
 const followedMs = 60_000
-/** What was read is read again after this time, for whatever the feed has missed. */
+/** Cached reads expire after this long, in case the feed missed a change. */
 const trustedMs = 30_000
-/** Where more posts have changed at once, reading all pages again is cheaper than reading each of these posts. */
+/** Above this many changed posts, invalidating all pages is cheaper than reading each post. */
 const toldOneByOneMax = 50
 
 export interface ChangeFeedOptions extends StoreCore {
@@ -35,15 +35,15 @@ export interface ChangeFeedOptions extends StoreCore {
   readonly emit: (change: StoreChange) => void
   readonly onChange: Blog['onChange']
   readonly onErased: (listener: () => void) => unknown
-  readonly tellSearch: (news: PostNews) => void
-  /** Tells changed settings by itself. */
+  readonly notifySearch: (news: PostNews) => void
+  /** Emits its own event if the settings changed. */
   readonly readSettings: () => Promise<unknown>
 }
 
 export function openChangeFeed(
   options: ChangeFeedOptions,
 ): ChangeFeed & Pick<Recurring, 'stop'> & { readonly invalidateAll: () => void } {
-  const { clock, cluster, log, source, emit, tellSearch, readSettings } = options
+  const { clock, cluster, log, source, emit, notifySearch, readSettings } = options
   const many = new Listeners()
   const looked = new Listeners()
   const windows = {
@@ -53,7 +53,7 @@ export function openChangeFeed(
   const restored = new HighMark(options.objects, restoredMark)
   const startedMs = clock.nowMs()
   let restoredMs: number | undefined
-  /** Monotonic ms: when the last look began that read everything. */
+  /** Monotonic start time of the last successful poll. */
   let lookedAtMs = -Infinity
   let currentUntilMs = -Infinity
   let followedUntilMs = -Infinity
@@ -70,11 +70,11 @@ export function openChangeFeed(
 
   async function tellPost(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
-    // An erased post names no page any more that showed it.
+    // A tombstone does not record which pages showed the post, so invalidate all of them.
     if (merged === undefined) many.tell()
     else {
       emit(postChange(merged))
-      tellSearch(postNews(merged))
+      notifySearch(postNews(merged))
     }
   }
 
@@ -118,7 +118,7 @@ export function openChangeFeed(
     },
   )
 
-  /** Goes on for a minute. */
+  /** Keeps polling for another minute. */
   function follow(nowMs: number): void {
     if (nowMs > followedUntilMs && !isStopped) {
       looks.start(0)
@@ -159,7 +159,7 @@ export function openChangeFeed(
     unchangedSinceMs(kind) {
       const nowMs = clock.monotonicMs()
       const oldestMs = nowMs - (nowMs < currentUntilMs ? trustedMs : limits.pageFreshMs)
-      // Listings follow a write by a moment: what is read until then may be old.
+      // Listings lag slightly behind a write, so reads just after it may be stale.
       return Math.max(oldestMs + 1, changedAtMs[kind] + limits.pageUnrestMs)
     },
 

@@ -1,6 +1,6 @@
 /**
- * Collects what must be in the listings, threads and addresses: the rows of every post and comment. They are
- * made by the same functions that derive on a write, in MapReduce jobs where the cluster runs them.
+ * Computes the expected contents of listings, threads and slugs from every post and comment. Uses the same functions as
+ * the write path, in MapReduce jobs if the cluster supports them.
  *
  * All rows are held in memory: some 800 bytes for a post in four listings.
  */
@@ -38,9 +38,9 @@ export interface Expectations {
   readonly threads: Map<string, Map<string, ExpectedEntry>>
   /** Slug → claims, one for each post. */
   readonly claims: Map<string, readonly Claim[]>
-  /** The entry of the last row: the other listings of the same post share it. */
+  /** The last row's entry, shared by the same post's other listings to save memory. */
   last: { readonly key: string; readonly entry: ExpectedEntry } | undefined
-  /** Ids of posts and comments that cannot be judged now: their entries are not reported as missing or extra. */
+  /** Ids of posts and comments whose state is unknown. Their entries are not reported as missing or extra. */
   readonly unresolved: Set<string>
   /** Posts and comments that cannot be read. */
   readonly unreadable: IndexDifference[]
@@ -66,9 +66,9 @@ export function noExpectations(): Expectations {
 }
 
 /**
- * Works through pages of keys, by MapReduce jobs where possible, else by reading.
+ * Processes pages of keys with MapReduce, falling back to individual reads.
  *
- * @param visit - called with keys that no job could judge, before they are read.
+ * @param visit - receives the keys that no job resolved, before they are read.
  */
 export async function collectExpectations(
   reader: SourceReader,
@@ -94,7 +94,7 @@ export async function collectExpectations(
   return expected
 }
 
-/** @returns the keys that no job could judge. Jobs do not read texts, so they do not know what a post is related to. */
+/** @returns the unresolved keys. These include posts with relations, because jobs do not parse bodies. */
 async function expectPage(
   { rowJobs }: SourceReader,
   expected: Expectations,

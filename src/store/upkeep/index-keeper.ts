@@ -1,18 +1,16 @@
 /**
- * The keeper verifies and repairs the listings while a server runs.
+ * Schedules background verification and repair of the listings.
  *
- *     every night   between 02:00 and 04:00 UTC, at a random moment
- *     after trouble when nodes that were away have returned, and the cluster is settled
- *     overdue       if no server has done it for two nights, for machines that are off at night
+ *     nightly          at a random time between 02:00 and 04:00 UTC
+ *     after recovery   once failed nodes are back and the cluster is settled
+ *     overdue          after two missed nights, for machines that are off at night
  *
  *     due ──take the lease──▶ verify ──differences?──▶ rebuild ──▶ store the time, release the lease
  *
- * After each piece of work it rests as long as that took, so that pages stay fast. A lease keeps other
- * servers from doing the same at the same time; it would do no harm.
+ * It runs at a 50% duty cycle to keep pages fast. A lease prevents concurrent runs, although they would be harmless.
  *
- * Invariant: it works only while the cluster is settled (`../objects/cluster-state.ts`). After an error it
- * tries again later.
- * Not here: what is compared and repaired (`index-verify.ts`, `index-rebuild.ts`); recent changes (`sweeper.ts`).
+ * Invariant: it runs only while the cluster is settled (`../objects/cluster-state.ts`), and retries after errors. The
+ * work itself is in `index-verify.ts` and `index-rebuild.ts`; `sweeper.ts` handles recent changes.
  */
 
 import { logStoreError } from '../../kernel/errors.ts'
@@ -28,15 +26,14 @@ import { jittered, recurring, type Recurring } from '../../kernel/async.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** How often it checks whether it is time. */
 const keeperLookMs = 60_000
-/** Begin of the night, after midnight UTC. */
+/** Start of the nightly window, as an offset from midnight UTC. */
 const keeperNightMs = 7_200_000
 /** Random delay, so that not all servers and blogs begin at the same time. */
 const keeperSpreadMs = 7_200_000
-/** Listings are verified no earlier after the start of a server, unless it is night. */
+/** Minimum uptime before a daytime verification. */
 export const keeperFirstMs = 600_000
-/** A verification that failed is repeated after this. */
+/** Delay before retrying a failed verification. */
 export const keeperRetryMs = 600_000
 
 export interface KeeperOptions extends StoreCore {
@@ -54,9 +51,9 @@ export class IndexKeeper implements Keeper {
   readonly #looks: Recurring
   #pace: StoppablePace | undefined
   #startedMs = 0
-  /** Nodes were away when this was last checked. */
+  /** Whether the cluster was unsettled at the last check. */
   #wasUnsettled = false
-  /** When nodes returned, if the listings were not verified since; epoch ms. */
+  /** When nodes recovered (epoch ms), if the listings have not been verified since. */
   #returnedMs: number | undefined
   #nightMs = Infinity
   #retryMs = -Infinity
@@ -113,7 +110,7 @@ export class IndexKeeper implements Keeper {
       await pace(() => this.#keepIfDue(pace))
     } catch (error) {
       if (error instanceof PaceStopped) return
-      const event = 'the listings could not be verified and are tried again'
+      const event = 'index verification failed and will be retried'
       logStoreError(log, 'warn', event, error)
       this.#retryMs = clock.monotonicMs() + keeperRetryMs
     }
@@ -154,10 +151,10 @@ export class IndexKeeper implements Keeper {
     const { clock, log, lease, cluster, verify, heal } = this.#options
     const startedMs = clock.monotonicMs()
     const differences = await verify(pace)
-    // Nodes left meanwhile: what seems to be missing may be on them.
+    // Nodes went down during the run, and may hold whatever seems to be missing.
     if (!cluster.isSettled()) return lease.release()
     if (differences.length > 0) {
-      log.write('warn', 'listings differ from what they are made from, and are healed', {
+      log.write('warn', 'listings differ from their sources; repairing', {
         count: differences.length,
         first: differences.slice(0, shownMax).map(({ kind, object, id }) => [kind, object, id]),
       })

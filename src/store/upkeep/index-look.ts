@@ -1,4 +1,4 @@
-/** Compares stored listings, threads, addresses and catalogs with what their sources say. */
+/** Compares stored listings, threads, slugs and catalogs with the state expected from their sources. */
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
 import { newestOfEach } from '../../../buckets/listing-pages.ts'
@@ -29,14 +29,11 @@ export interface ListingLook extends ListingHealth {
   readonly differences: readonly IndexDifference[]
   /** How many entries are present. */
   readonly count: number
-  /** Keys of entries that no source explains. */
+  /** Keys of orphaned entries, which have no matching source. */
   readonly extras: ReadonlySet<string>
 }
 
-/**
- * @param how.mayBeUnsettled - a listing that may exist, but is not found, counts as damaged instead of being
- *   an error.
- */
+/** @param mode.mayBeUnsettled - treats a listing that is not found but may exist as damaged, instead of throwing. */
 export async function lookAtListings(
   options: IndexJobsOptions,
   expected: Expectations,
@@ -96,7 +93,7 @@ function extrasOf(
   return extras
 }
 
-/** @param how - `rows`: by MapReduce jobs where possible; `reading`: each address is read from a quorum. */
+/** @param mode - `rows` uses MapReduce if possible, and `reading` reads each slug from a quorum. */
 export async function claimDifferences(
   options: IndexJobsOptions,
   expected: Expectations,
@@ -137,7 +134,10 @@ async function claimPage(
   return found
 }
 
-/** @param counts - entries of each listing that was read. @param doubts - tags and months to compare; absent: all. */
+/**
+ * @param counts - the entry count of each listing read. @param onlyIds - the tags and months to compare; all by
+ *   default.
+ */
 export async function catalogDifferences(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
@@ -179,10 +179,10 @@ function unreadable(object: string, error: unknown): IndexDifference {
 // Compares stored with expected entries. Pure.
 
 /**
- * @param object - `indexes/<site>/tag/release`.
- * @param stored - the entries of the listing by their keys, as the newest copy has them.
+ * @param object - the location, such as `indexes/<site>/tag/release`.
+ * @param stored - the newest version of each entry, by key.
  * @param visible - the ids that readers see.
- * @param isUnresolved - whether a source cannot be judged now.
+ * @param isUnresolved - whether a source's state is unknown.
  */
 function compareListing(
   object: string,
@@ -199,13 +199,23 @@ function compareListing(
     const { id } = wanted
     if (entry?.present !== true) {
       if (wanted.present) {
-        differences.push({ kind: 'missing', object, id, detail: 'the source says it is listed' })
+        differences.push({
+          kind: 'missing',
+          object,
+          id,
+          detail: 'the source should be listed here',
+        })
       }
     } else if (!wanted.present) {
-      differences.push({ kind: 'extra', object, id, detail: 'the source says it is not listed' })
-      // A later clock with the same version is no difference (`overtake`).
+      differences.push({
+        kind: 'extra',
+        object,
+        id,
+        detail: 'the source should not be listed here',
+      })
+      // A later clock with the same version still matches (see `overtake`).
     } else if (entry.version !== wanted.version || entry.clock < wanted.clock) {
-      const detail = `stored of ${entry.version}, the source is ${wanted.version}`
+      const detail = `stored version ${entry.version}, source version ${wanted.version}`
       differences.push({ kind: 'stale', object, id, detail })
     } else if (!visible.has(id)) {
       differences.push({ kind: 'missing', object, id, detail: 'a tombstone hides it from readers' })
@@ -213,7 +223,7 @@ function compareListing(
   }
   for (const [key, { id, present }] of stored) {
     if (!present || expected.has(key) || isUnresolved(id)) continue
-    differences.push({ kind: 'extra', object, id, detail: 'no source says it is listed here' })
+    differences.push({ kind: 'extra', object, id, detail: 'the entry has no matching source' })
   }
   return differences
 }
@@ -228,15 +238,17 @@ function compareClaims(
     const claim = byPost.get(wanted.postId)
     const id = wanted.postId
     if (claim === undefined) {
-      return [{ kind: 'missing', object, id, detail: 'the post holds this address' }]
+      return [{ kind: 'missing', object, id, detail: 'the post claims this slug' }]
     }
     const isSame = claim.sinceMs === wanted.sinceMs && claim.untilMs === wanted.untilMs
     if (isSame) return []
-    return [{ kind: 'stale', object, id, detail: 'the post held this address at another time' }]
+    return [
+      { kind: 'stale', object, id, detail: 'the times of the slug claim differ from the post' },
+    ]
   })
 }
 
-/** @param ids - tags or months to compare. @param counts - how many entries their listings have; none: there is no listing. */
+/** @param ids - the tags or months to compare. @param counts - entry counts of the listings that exist. */
 function compareCatalog(
   object: string,
   ids: Iterable<string>,
@@ -258,7 +270,7 @@ export interface IndexJobsOptions extends SourceReader, Omit<Lists, 'lost'> {
   readonly settle: () => Promise<void>
   readonly slugs: Slugs
   readonly rederiver: Rederiver
-  /** What is not found may be on its way from another data centre. */
+  /** Whether missing data may still be replicating from another data centre. */
   readonly mayBeElsewhere: () => Promise<boolean>
 }
 

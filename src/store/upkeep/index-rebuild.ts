@@ -1,11 +1,8 @@
 /**
- * `index rebuild`: derives the sources of all differences again, then removes entries that no source explains.
+ * `index rebuild`: rederives the source of every difference and every key that MapReduce could not resolve, then
+ * removes orphaned entries.
  *
- *     sources ──job──▶ rows ──compare──▶ listings, addresses ──▶ sources of the differences ──▶ derive again
- *        └─ keys that no job can judge ─────────────────────────────────────────────────────────┘
- *
- * Invariant: everything that is written comes from a source that was read from a quorum. If a listing is
- * damaged, all of its posts are derived again.
+ * Invariant: every write comes from a source read from a quorum. If a listing is damaged, all its posts are rederived.
  */
 
 import { commentClock } from '../../../buckets/comments/bucket.ts'
@@ -50,7 +47,7 @@ export async function rebuildIndexes(
   }
   const expected = await collectExpectations(options, progress, pace, rederive)
   const names = await pace(() => derivedNames(options, expected))
-  // A listing that is not found while nodes are away is filled all the same.
+  // Rebuild a missing listing even while nodes are down.
   const how = { pace, mayBeUnsettled: true }
   const lookAt = (kind: keyof Names) =>
     lookAtListings(options, expected, { kind, names: names[kind] }, how)
@@ -99,14 +96,14 @@ function doubtfulSources(
   }
   for (const { id } of claims) posts.add(id)
   for (const ofKey of expected.claims.values()) {
-    // Two posts have the same address: deriving them gives the second another one.
+    // If two posts claim the same slug, rederiving them gives the loser a new one.
     const rivals = losers({ schema: 1, claims: ofKey })
     if (rivals.length > 0) for (const { postId } of ofKey) posts.add(postId)
   }
   return { posts, comments }
 }
 
-/** Removes entries that no source explains: of erased posts, and of posts that were damaged. */
+/** Removes entries without a matching source, such as those of erased or corrupt posts. */
 async function takeOut(
   options: IndexJobsOptions,
   { kind, name, extras }: ListingLook,
@@ -126,7 +123,7 @@ async function takeOut(
         name,
         entry,
         <D>(now: Entry<D> | undefined) => {
-          // It was written meanwhile: leave it.
+          // Skip an entry that was rewritten in the meantime.
           if (now?.present !== true || now.clock !== entry.clock) return undefined
           return { ...now, clock: now.clock + 1, present: false, data: null }
         },
@@ -178,7 +175,7 @@ async function readSourceState(
   if (kind === 'listings') await expectSource(options, again, 'posts', id)
   else await expectSource(options, again, 'comments', `${postOfKey(name)}/${id}`)
   const isSilent = again[kind].size === 0 && again.unresolved.size === 0
-  // While nodes are away, the source may exist although it is not found.
+  // While nodes are down, a source that is not found may still exist.
   if ((isSilent && !options.cluster.isSettled()) || again.unresolved.has(id)) return 'unavailable'
   const expected = again[kind].get(name)?.get(key)
   if (expected === undefined) return 'unknown key'
@@ -186,8 +183,8 @@ async function readSourceState(
 }
 
 /**
- * Whether an entry is newer than its source. Another data centre has made it then, and the source has not arrived yet:
- * if the entry were removed, it would be removed there as well.
+ * Whether an entry is newer than its source, which means that it replicated from another data centre first. Removing it
+ * would remove it there too.
  */
 async function isAhead(
   { source, commentSource }: IndexJobsOptions,
@@ -207,7 +204,7 @@ async function isAhead(
 async function recount(options: IndexJobsOptions, looks: readonly ListingLook[]): Promise<number> {
   const { listings, counts } = options
   const known = new Map(looks.map(({ name, count }) => [name, count]))
-  // These were counted before they were repaired, so their count may be another now.
+  // These were counted before the repair, so their counts may have changed.
   const doubtful = looks.filter(({ isWhole, differences }) => !isWhole || differences.length > 0)
   const unsure = await catalogDoubts(options, known)
   let written = 0
@@ -222,7 +219,7 @@ async function recount(options: IndexJobsOptions, looks: readonly ListingLook[])
   return written
 }
 
-/** Names of listings that the catalog counts wrongly; all, where the catalog cannot be read. */
+/** Names of the listings with a wrong catalog count, or all of them if the catalog is unreadable. */
 async function catalogDoubts(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,

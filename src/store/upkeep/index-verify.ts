@@ -1,6 +1,6 @@
 /**
- * `index verify`: compares what is stored with what the sources say. Each difference is read again before it
- * is reported, because a MapReduce job sees one replica only, and a server may be deriving just now.
+ * `index verify`: compares derived objects with their sources. Each difference is rechecked before it is reported,
+ * because MapReduce sees only one replica and a derived write may be in progress.
  */
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
@@ -25,7 +25,6 @@ import { unindexedDifferences } from './unindexed.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { countedAt } from '../listings/catalog-counts.ts'
 
-/** `index verify` checks differences so often again, after this pause: writes may still be under way. */
 const verifyLooks = 3
 const verifyRestMs = 500
 
@@ -38,7 +37,7 @@ export async function verifyIndexes(
   const expected = await collectExpectations(options, progress, pace)
   const names = await pace(() => derivedNames(options, expected))
   let differences = await differencesOf(options, expected, names, { how: 'rows', pace })
-  // A difference that a server is just about to write is gone at the next look.
+  // A difference caused by an in-flight write disappears on a recheck.
   for (let look = 0; look < verifyLooks && differences.length > 0; look++) {
     await pace(() => sleep(options.clock, verifyRestMs))
     differences = await confirm(options, expected, differences, pace)
@@ -49,15 +48,15 @@ export async function verifyIndexes(
 interface Look {
   readonly how: 'rows' | 'reading'
   readonly pace: Pace
-  /** Only these tags and months are compared with the catalogs; absent: all. */
-  readonly doubts?: ReadonlySet<string>
+  /** The tags and months to compare with the catalogs; all by default. */
+  readonly onlyIds?: ReadonlySet<string>
 }
 
 async function differencesOf(
   options: IndexJobsOptions,
   expected: Expectations,
   names: Names,
-  { how, pace, doubts }: Look,
+  { how, pace, onlyIds }: Look,
 ): Promise<readonly IndexDifference[]> {
   const found: IndexDifference[] = [...expected.unreadable]
   const counts = new Map<string, number>()
@@ -70,7 +69,7 @@ async function differencesOf(
     }
   }
   found.push(...(await claimDifferences(options, expected, how, pace)))
-  found.push(...(await pace(() => catalogDifferences(options, counts, doubts))))
+  found.push(...(await pace(() => catalogDifferences(options, counts, onlyIds))))
   found.push(...(await unindexedDifferences(options, pace)))
   found.push(...(await libraryDifferences(options, pace)))
   return found
@@ -87,7 +86,7 @@ async function confirm(
   const ids = new Set(differences.map(({ id }) => id))
   const again = noExpectations()
   await readSources(options, again, ids, pace)
-  // The query for all keys misses a source where the vnode that answers has not heard of it.
+  // The key listing misses a source if the responding vnode lacks it.
   const unexplained = differences.filter(({ kind }) => kind === 'extra')
   await eachPaced(pace, unexplained, async ({ object, id }) => {
     const [type, , postId = ''] = object.split('/')
@@ -95,7 +94,7 @@ async function confirm(
       await expectSource(options, again, 'comments', `${postId}/${id}`)
     else await expectSource(options, again, 'posts', id)
   })
-  // While nodes are away, and after their return, a source may exist although it is not found.
+  // While nodes are down or recovering, a source that is not found may still exist.
   if (!options.cluster.isSettled()) {
     const said = [...again.listings.values(), ...again.threads.values()]
     const explained = new Set(
@@ -103,7 +102,7 @@ async function confirm(
     )
     for (const { id } of unexplained) if (!explained.has(id)) again.unresolved.add(id)
   }
-  // Everything else is taken as it was read first.
+  // Reuse the first pass for everything else.
   for (const kind of ['listings', 'threads'] as const) {
     for (const [name, entries] of first[kind]) {
       const merged = again[kind].get(name) ?? new Map<string, ExpectedEntry>()
@@ -129,7 +128,7 @@ async function confirm(
   const still = await differencesOf(options, again, doubtful, {
     how: 'reading',
     pace,
-    doubts: ids,
+    onlyIds: ids,
   })
   const before = new Set(differences.map(({ object, id }) => `${object}\n${id}`))
   return still.filter(({ object, id }) => before.has(`${object}\n${id}`))

@@ -1,4 +1,4 @@
-/** Derives posts and comments again in batches: a listing is written once for a batch, not for each post. */
+/** Rederives posts and comments in batches, so that each listing is written once per batch. */
 
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
@@ -11,14 +11,14 @@ export type SourceType = 'posts' | 'comments'
 
 export interface Rederived {
   readonly key: string
-  /** Whether anything had to be written. Undefined: it could not be read, or an error occurred. */
+  /** Whether anything was written. Undefined if the source was not found or an error occurred. */
   readonly isWritten: boolean | undefined
 }
 
 export interface Rederiver {
   /**
-   * @param shouldStop - asked before each batch.
-   * @returns in the order of the keys; those that were left out are missing at the end.
+   * @param shouldStop - checked before each batch.
+   * @returns results in key order, truncated if the run was stopped.
    */
   run(
     type: SourceType,
@@ -40,7 +40,7 @@ export function openRederiver(options: {
       const done = await (type === 'posts' ? posts.rederive(key) : comments.rederive(key))
       return { key, isWritten: done?.isWritten }
     } catch (error) {
-      logStoreError(log, 'warn', 'a source could not be looked at again', error, { type, key })
+      logStoreError(log, 'warn', 'failed to rederive a post or comment', error, { type, key })
       return { key, isWritten: undefined }
     }
   }
@@ -52,7 +52,7 @@ export function openRederiver(options: {
         const startedMs = clock.monotonicMs()
         const batch = keys.slice(at, at + limits.sweepBatch)
         results.push(...(await eachBounded(batch, limits.sweepBatch, (key) => one(type, key))))
-        // Works half of the time at most, so that pages stay fast.
+        // Limit the duty cycle to 50% to keep pages fast.
         const restMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
         const isLast = at + limits.sweepBatch >= keys.length
         if (!isLast && restMs >= 1) await sleep(clock, restMs)

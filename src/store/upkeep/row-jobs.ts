@@ -1,17 +1,13 @@
 /**
- * Runs MapReduce jobs over pages of keys. Keys that a job cannot judge are returned, for the store to read.
+ * Runs MapReduce jobs over pages of keys. Keys that a job cannot resolve are returned as `unread`, for the store to
+ * read directly.
  *
- *     keys ──job──▶ rows ─────────────────────────▶ what a source says
- *       │            └─ unresolved ─────────┐
- *       ├─ failed: again with half the keys ┴─▶ unread ──▶ the store reads these itself
- *       └─ refused: again in the next language
+ * Erlang is tried first (Riak 3.x with our module loaded, and the embedded node), then JavaScript (Riak 2.x). If both
+ * are rejected, every key is unread. A rejected language is retried later. A failed page is retried in halves, and the
+ * page size recovers gradually.
  *
- * Erlang is tried first (Riak 3.x with our module loaded, and the embedded node), then JavaScript (Riak 2.x).
- * If both are refused, every key is unread. A refused language is tried again after `jobRefusalMs`. After a
- * page that took too long, the next ones are smaller for a while.
- *
- * Invariant: every key is either judged by the job, perhaps with no rows, or returned as unread. A job sees one replica
- * only, which may be old: its rows show where to look, and nothing is written because of them alone.
+ * Invariant: every key is either resolved, possibly with no rows, or returned as unread. A job sees one possibly stale
+ * replica, so its rows are only hints and never cause a write by themselves.
  */
 
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
@@ -35,7 +31,7 @@ import type { RiakKv } from '../../riak/riak-kv.ts'
 import { batchesOf } from '../../kernel/async.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** A page is not split further than this: then the objects are read without a job. */
+/** The smallest page size. If such a page fails, its objects are read directly. */
 export const jobKeysMin = 100
 
 /** A job over objects of one bucket type. */
@@ -57,7 +53,7 @@ export interface PageOfRows<R> {
 /** In the order in which they are tried. */
 const languages: readonly JobLanguage[] = ['erlang', 'javascript']
 
-/** After so many failed pages of the smallest size a language is given up. */
+/** A language is disabled after this many consecutive failures at the smallest page size. */
 const failuresMax = 3
 
 export class RowJobs {
@@ -150,19 +146,19 @@ export class RowJobs {
     this.#refusedMs.set(language, this.#clock.monotonicMs() + limits.jobRefusalMs)
     const isRefused = error instanceof JobRefusedError && error.reason !== 'failed'
     const event = isRefused
-      ? 'the cluster does not run the index jobs in this language'
+      ? 'the cluster does not support index jobs in this language'
       : 'the index jobs keep failing in this language'
     const next = this.#language() ?? 'objects are read one by one'
     this.#log.write('warn', event, { language, next, error: String(error) })
   }
 }
 
-/** For a row in an unknown form: the cluster has another module of this name, or a newer version. */
+/** An unknown row format means that the cluster has a different or newer module with this name. */
 function strange(row: string): JobRefusedError {
-  return new JobRefusedError('unknown-function', `a row that no job of ours gives: ${row}`)
+  return new JobRefusedError('unknown-function', `unexpected row from an index job: ${row}`)
 }
 
-/** All listing entries of a post, and all addresses that it claims. */
+/** Yields a post's listing entries and slug claims. */
 export const postJob: RowJob<PostRow | ClaimRow> = {
   type: postBucket.type,
   map: 'map_posts',
@@ -178,7 +174,7 @@ export const commentJob: RowJob<CommentRow> = {
   parse: parseThreadRows,
 }
 
-/** All stored claims to an address. */
+/** Yields the stored claims on a slug. */
 export const slugJob: RowJob<ClaimRow> = {
   type: slugBucket.type,
   map: 'map_slugs',

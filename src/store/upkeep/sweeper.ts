@@ -1,20 +1,17 @@
 /**
- * The sweeper derives changed posts and comments again. So it completes writes that were interrupted, and
- * merges siblings.
+ * Rederives recently changed posts and comments, which completes interrupted writes and merges siblings.
  *
- *     every minute   what changed in the last hour, except what this server has derived already
- *     every hour     everything that changed in the last day
- *     after a heal   for five minutes also what this server has derived already
- *     after a cut    everything that changed since another data centre fell silent, for some hours
- *     at the start   everything that changed since the stored mark, and what older versions stored without index entries
+ *     every minute            the last hour's changes, except those this server has derived
+ *     every hour              all of the last day's changes
+ *     after a partition       for five minutes, also changes this server has derived
+ *     after replication lag   for some hours, all changes since replication stalled
+ *     at startup              all changes since the watermark, and unindexed legacy objects
  *
- * It works in batches with pauses, at random moments, so that servers do not sweep at the same time. If
- * nothing has to be changed, it writes nothing.
+ * It works in throttled batches, with jitter so that servers do not sweep simultaneously, and writes only what differs.
+ * Posts that an import fully derived are skipped (`../backups/import-runs.ts`).
  *
- * Posts that an import has derived completely are skipped (`../copies/import-runs.ts`).
- *
- * Invariant: the mark advances only after a complete sweep, and not while nodes are away, because these may
- * return with changes that are older than an hour.
+ * Invariant: the watermark advances only after a complete sweep of a settled cluster, because a node may recover with
+ * changes more than an hour old.
  */
 
 import type { LRUCache } from 'lru-cache'
@@ -66,7 +63,7 @@ interface Swept {
 
 interface SweepRun {
   readonly shouldStop: () => boolean
-  /** Called for each post or comment for which something was missing. */
+  /** Called for each post or comment that needed repair. */
   readonly onHealed: () => void
 }
 
@@ -107,7 +104,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     const swept = await sweep(options, run, Math.max(sinceMs, wholeMs + 1), isDeep)
     if (isDeep) deepAtMs = clock.monotonicMs() + deepSweepEveryMs
     if (swept.healed > 0) {
-      log.write('info', 'the sweep derived what was missing', {
+      log.write('info', 'the sweep repaired derived objects', {
         seen: swept.seen,
         healed: swept.healed,
       })
@@ -119,7 +116,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     }
     const damaged = lost.flatMap((listings) => [...listings])
     if (damaged.length > 0 && !isStopping) {
-      log.write('warn', 'listings were met damaged and are rebuilt', { listings: damaged })
+      log.write('warn', 'rebuilding damaged listings', { listings: damaged })
       for (const listings of lost) listings.clear()
       await jobs.rebuild()
     }
@@ -129,7 +126,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
   const passes = recurring(clock, every, () =>
     pass().catch((error: unknown) => {
       if (error instanceof PaceStopped) return
-      logStoreError(log, 'warn', 'a sweep ended early and is tried again', error)
+      logStoreError(log, 'warn', 'a sweep failed and will be retried', error)
     }),
   )
 
@@ -154,7 +151,9 @@ export function openSweeper(options: SweeperOptions): Sweeper {
   }
 }
 
-/** Derives again what changed since a time. @param isDeep - also what this server has derived already. */
+/**
+ * Rederives everything changed since `sinceMs`. @param isDeep - includes changes that this server has already derived.
+ */
 async function sweep(
   { riak, site, cluster, derived, rederiver }: SweeperOptions,
   { shouldStop, onHealed }: SweepRun,
@@ -190,7 +189,7 @@ async function sweep(
   return { seen, healed, failed, newestMs }
 }
 
-/** Adds missing index entries at the start, because authors would miss these posts in their list. */
+/** Backfills index entries at startup. Without them, older posts are missing from the admin post list. */
 async function indexOlder(
   options: SweeperOptions,
   { shouldStop }: SweepRun,
@@ -205,7 +204,7 @@ async function indexOlder(
       await rederiver.run(type, page, shouldStop)
     }
   }
-  // A blog without tags has no catalog of them, which cannot be proved while nodes are away.
+  // A blog without tags has no tag catalog, but that cannot be confirmed while nodes are down.
   const counted = await counts.countedByOldPrograms().catch(ignoreUnsettled)
   for (const batch of batchesOf(counted ?? [], limits.sweepBatch)) {
     if (shouldStop()) return
@@ -213,13 +212,13 @@ async function indexOlder(
   }
 }
 
-/** A mark in the future comes from a wrong clock: then the last day is swept. */
+/** A watermark in the future comes from a wrong clock, so sweep the last day instead. */
 function trusted(markMs: number, nowMs: number): number {
   return markMs > nowMs + limits.sweepOverlapMs ? nowMs - deepSweepWindowMs : markMs
 }
 
-// Posts of older versions are not in the listings of their authors, or of the posts that they link to. They are found once,
-// by the first server of this version: each post is read, and only those that lack a listing are derived again.
+// A one-time migration. Posts written by older versions are missing from author and relation listings. Every post is
+// read, and those that lack a listing are rederived.
 
 export interface RelateOptions extends StoreCore {
   readonly source: PostSource
@@ -251,11 +250,11 @@ async function relateOlder(options: RelateOptions, shouldStop: () => boolean): P
         keys.filter((_, at) => due[at]),
       )
       isWhole &&= done.every(({ isWritten }) => isWritten !== undefined)
-      // Works half of the time, as sweeps do.
+      // Limit the duty cycle to 50%, as sweeps do.
       const restMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
       if (restMs >= 1) await sleep(clock, restMs)
     }
   }
-  // What could not be read now is looked for at the next start.
+  // After any failure, the migration runs again at the next startup.
   if (isWhole) await mark.raise(clock.nowMs())
 }

@@ -1,4 +1,7 @@
-/** Finds posts and comments without an index entry for the desk or the queue: older versions wrote none. */
+/**
+ * Finds posts and comments that older versions stored without an index entry for the admin post list or moderation
+ * queue.
+ */
 
 import { comments as commentBucket, queueField } from '../../../buckets/comments/bucket.ts'
 import { posts as postBucket, deskField } from '../../../buckets/posts/bucket.ts'
@@ -13,32 +16,32 @@ import type { SourceType } from './rederiver.ts'
 type Access = Pick<SourceReader, 'riak' | 'site'>
 
 const indexes = {
-  // Without the shelves of single writers (`by/…`): every post is also on the shelf of its status.
+  // The range skips the per-author terms (`by/…`), because every post is also indexed by status.
   posts: {
     type: postBucket.type,
     field: deskField,
-    shelves: { from: 'c', to: 'z' },
-    detail: "the authors' desk does not find it",
+    range: { from: 'c', to: 'z' },
+    detail: 'missing from the admin post list index',
   },
   comments: {
     type: commentBucket.type,
     field: queueField,
-    shelves: { from: 'a', to: 'z' },
-    detail: 'the moderation queue does not find it',
+    range: { from: 'a', to: 'z' },
+    detail: 'missing from the moderation queue index',
   },
 } as const
 
-/** @returns their keys; some may be tombstones. */
+/** @returns the keys of unindexed objects, possibly including tombstones. */
 export function unindexedSources(
   { riak, site }: Access,
   source: SourceType,
   pace: Pace,
 ): Promise<readonly string[]> {
-  const { type, field, shelves } = indexes[source]
-  return unindexedKeys(riak, { type, bucket: site }, [{ field, ...shelves }], { pace })
+  const { type, field, range } = indexes[source]
+  return unindexedKeys(riak, { type, bucket: site }, [{ field, ...range }], { pace })
 }
 
-/** The same as differences for `index verify`, without tombstones. */
+/** Reports unindexed objects for `index verify`, excluding tombstones. */
 export async function unindexedDifferences(
   reader: Access & Pick<SourceReader, 'source' | 'commentSource'>,
   pace: Pace,

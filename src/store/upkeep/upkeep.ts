@@ -1,11 +1,11 @@
 /**
- * What compares listings, threads and addresses with the posts and comments that they are derived from ("sources"), and
- * repairs them: on request (`index verify`, `index rebuild`), every minute, every night.
+ * Assembles the jobs that check and repair listings, threads and slugs against their source posts and comments: on
+ * demand (`index verify`, `index rebuild`), every minute and every night.
  *
- *     sources ──MapReduce jobs, a page of keys each──▶ rows: what is expected ┐
- *     listings, threads, addresses ──────────────────▶ what is stored ────────┴─▶ differences
- *     verify    reads each difference again from a quorum, and reports those that remain
- *     rebuild   derives the sources of all differences again, and removes entries that no source explains
+ *     sources ──MapReduce, a page of keys per job──▶ expected ┐
+ *     listings, threads, slugs ────────────────────▶ stored ──┴─▶ differences
+ *     verify    rechecks each difference with a quorum and reports those that remain
+ *     rebuild   rederives the sources of all differences and removes orphaned entries
  *
  * Invariant: a rebuild only merges. Before an entry is removed, its source is read once more; a write made
  * meanwhile has a later clock and wins.
@@ -43,7 +43,7 @@ export interface UpkeepOptions extends StoreCore, Lists {
   readonly derived: LRUCache<string, number>
   readonly centres: Centres
   readonly settle: () => Promise<void>
-  /** Erases again what an old disk has brought back. @returns how many objects were written. */
+  /** Erases data that an old disk has reintroduced. @returns the number of objects written. */
   readonly eraseAgain: (pace: Pace) => Promise<number>
   readonly reconcileSubscribers: (pace: Pace) => Promise<void>
 }
@@ -84,14 +84,13 @@ export function openUpkeep(options: UpkeepOptions): Upkeep {
     lease: new Lease({ objects, clock, holder, key: centres.ownKey('keeper/lease-2') }),
     async verify(pace) {
       const written = await options.eraseAgain(pace)
-      if (written > 0)
-        log.write('warn', 'erased data had come back and is erased again', { written })
+      if (written > 0) log.write('warn', 'erased data reappeared and was erased again', { written })
       await options.reconcileSubscribers(pace)
       return verifyIndexes(indexes, quiet, pace)
     },
     heal: async (pace) => (await rebuildIndexes(indexes, quiet, pace)).written,
   })
-  // One for all data centres: they have the same moderators and readers.
+  // The leases span all data centres, which share the same moderators and readers.
   const mailing = new Lease({ objects, clock, holder, key: 'mail/lease' })
   const answering = new Lease({ objects, clock, holder, key: 'mail/answers' })
   return { jobs, sweeper, keeper, mailing, answering }

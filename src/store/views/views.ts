@@ -1,11 +1,11 @@
 /**
- * Counts views in memory, and stores this process's tally of the day a few seconds later (`buckets/views/bucket.ts`).
- * A server that nobody reads writes nothing. Until a view is stored it is also in a journal:
+ * Counts page views in memory and flushes this process's daily tally every few seconds (`buckets/views/bucket.ts`). An
+ * idle server writes nothing. Unflushed views are also journalled:
  *
  *     <day>   <the tally so far>   <post> <referrer>   <post> <referrer>   …       a line each
  *
- * The next server counts that tally again under the same id, so it does not matter how often, or how much of it was stored.
- * Not here: which request is a view (`src/http/views`).
+ * After a restart the tally is replayed under the same id, so recovery is idempotent. `src/http/views` decides which
+ * requests count.
  */
 
 import {
@@ -25,20 +25,20 @@ import { freshId } from '../../kernel/ids.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** A view waits this long at most for its put. */
+/** Maximum delay before a view is flushed. */
 const storeAfterMs = 10_000
-/** So many views a second are in the journal before their page is sent. A write for each would cost a busy server over 3 % … */
+/** Views per second that are journalled before the response. Doing so for all would cost a busy server over 3%. */
 const singleWritesMax = 100
-/** … so further ones wait this long, and are written together. */
+/** Further views are batched for this long. */
 const writeAfterMs = 10
-/** A server that stops waits this long for its last put. */
+/** How long shutdown waits for the final flush. */
 const lastPutMs = 3_000
-/** Posts and referrers in one tally: some 20 kB. */
+/** These limits keep a tally at about 20 kB. */
 const postsMax = 500
 const referrersMax = 100
-/** A day that restarts have made larger than this takes only totals. */
+/** Once restarts have grown a day's object beyond this, only totals are added. */
 const rankedDayBytesMax = 262_144
-/** Days that wait while the store is away. */
+/** Days of views buffered while the store is unavailable. */
 const waitingDaysMax = 31
 
 /** A tally that is being counted. */
@@ -50,9 +50,9 @@ interface OpenTally {
   storedTotal: number
   readonly posts: Map<string, number>
   readonly referrers: Map<string, number>
-  /** Has all its views but `unwritten`. Absent: they are stored. */
+  /** Holds all views except `unwritten`. Undefined once they are stored. */
   journal: Journal | undefined
-  /** Lines. */
+  /** Buffered journal lines. */
   unwritten: string
 }
 
@@ -60,7 +60,7 @@ function ranked(counts: ReadonlyMap<string, number>, max: number): Ranking {
   return [...counts].sort((a, b) => b[1] - a[1] || compareText(a[0], b[0])).slice(0, max)
 }
 
-/** Rare names make room for new ones, so made-up referrers neither fill the memory nor keep out real ones. */
+/** Evicts rare names, so that fake referrers can neither exhaust memory nor crowd out real ones. */
 function addOne(counts: Map<string, number>, name: string, max: number): void {
   counts.set(name, (counts.get(name) ?? 0) + 1)
   if (counts.size > 4 * max) {
@@ -91,7 +91,7 @@ function opened(day: string, { id, total, posts, referrers }: Tally): OpenTally 
   return { id, day, ...counts, journal: undefined, unwritten: '' }
 }
 
-/** @returns undefined where not even its beginning was written. */
+/** @returns undefined if the header is incomplete. */
 function readJournal(text: string): OpenTally | undefined {
   const [day = '', json, ...views] = text.split('\n').slice(0, -1)
   const parsed = viewDays.parse(new TextEncoder().encode(json))
@@ -132,7 +132,7 @@ export function openViews(
 ): Views & { stop(): Promise<void> } {
   const { clock, random, log, objects } = core
   let tallies: readonly OpenTally[] = []
-  /** A day that comes again, as after a change of the time zone, gets a new one. */
+  /** A repeated day, as after a time zone change, gets a new tally. */
   let current: OpenTally | undefined
   let journals: Journals | undefined
   let second = Number.NaN
@@ -148,7 +148,7 @@ export function openViews(
     tallies = kept
   }
 
-  /** The calendar is asked only once a second. */
+  /** Recomputes the date at most once a second. */
   function today(timeZone: string): OpenTally {
     const nowMs = clock.nowMs()
     if (current !== undefined && Math.floor(nowMs / 1_000) === second) return current
@@ -162,7 +162,7 @@ export function openViews(
     return current
   }
 
-  /** Replaces its journal by one that begins with the tally as it is now, or by none where that is stored. */
+  /** Compacts the journal to a snapshot of the tally, or removes it if the tally is stored. */
   function renewJournal(open: OpenTally): void {
     const old = open.journal
     const isStored = open.total === open.storedTotal
@@ -172,26 +172,26 @@ export function openViews(
     old?.remove()
   }
 
-  /** Not in the queue of the store: whoever waits for that must not wait for views. */
+  /** Separate from the store's write queue, so that draining that queue never waits for views. */
   const inTurn = atATime(1)
   const putAll = (): Promise<void> =>
     inTurn(async () => {
       try {
-        // A server that starts without its store counts before it knows whether it may.
+        // A server that starts during an outage counts views before it knows whether counting is enabled.
         if ((await settings()).views === 'off') {
           keepOnly([])
           current = undefined
         }
         for (const open of unstored()) await putTally(core, open)
       } finally {
-        // Also while the store is away, so that no journal grows.
+        // Compact during outages too, to bound the journals.
         for (const open of tallies) if (open.journal !== undefined) renewJournal(open)
         if (isStopped) for (const open of tallies) open.journal?.close()
       }
     })
 
   const warn = (error: unknown): void => {
-    log.write('warn', 'views could not be stored yet', { error: String(error) })
+    log.write('warn', 'failed to store view counts', { error: String(error) })
   }
 
   function putSoon(withinMs = storeAfterMs): void {

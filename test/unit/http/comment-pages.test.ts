@@ -154,7 +154,7 @@ describe('the permalink of a comment', () => {
   test('an answer to nothing is refused in words above the form, where no field shows it', async () => {
     app.blog.failing.set(
       'comments.add',
-      new InvalidInputError([{ field: 'parent', message: 'not the id of a comment' }]),
+      new InvalidInputError([{ field: 'parent', message: 'must be a comment id' }]),
     )
     const typed = { author: 'Ada', body: 'Two hours of work', parent: 'nonsense' }
     const refused = await app.form('/posts/short/comments', typed)

@@ -69,10 +69,10 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
     expect(south.lateSinceMs()).toBeUndefined()
     expect(log.lines.slice(-4).map(({ event }) => event)).toEqual([
       // Each centre logs both lines.
-      'nothing arrives from another data centre',
-      'nothing arrives from another data centre',
-      'another data centre is heard again',
-      'another data centre is heard again',
+      'replication from another data centre has stalled',
+      'replication from another data centre has stalled',
+      'replication from another data centre has resumed',
+      'replication from another data centre has resumed',
     ])
   },
 )

@@ -158,7 +158,7 @@ describe('the keeper of the listings', () => {
     expect(await tagged(blog)).toBe(3)
     expect(blog.keeper.state()).toMatchObject({ differences: 4 })
     expect(blog.keeper.state().healed).toBeGreaterThan(0)
-    expect(events()).toContain('listings differ from what they are made from, and are healed')
+    expect(events()).toContain('listings differ from their sources; repairing')
   })
 
   test('once after nodes were away and the unsettled time is over, not before', async () => {
@@ -237,7 +237,7 @@ describe('the keeper of the listings', () => {
     )
     await pass(clock, throughNightMs)
     expect(count()).toBe(0)
-    expect(events()).toContain('the listings could not be verified and are tried again')
+    expect(events()).toContain('index verification failed and will be retried')
     answer()
     await pass(clock, keeperRetryMs + 5 * 60_000)
     expect(count()).toBe(1)

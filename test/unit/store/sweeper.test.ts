@@ -371,7 +371,7 @@ describe('the sweeper', () => {
     blog.sweeper.start()
     await pass(on.clock, 60_000)
     expect(await isWhole(blog, id)).toBe(true)
-    expect(log.lines.map(({ event }) => event)).toContain('a source could not be looked at again')
+    expect(log.lines.map(({ event }) => event)).toContain('failed to rederive a post or comment')
     const stopping = blog.sweeper.stop()
     await pass(on.clock, 2_000)
     await stopping

@@ -154,7 +154,7 @@ describe('a theme file', () => {
   test.each([
     ['{"preset": ', 'the file is no theme: Unexpected end of JSON input'],
     ['{"title": "My blog"}', 'the file is no theme of Ringpost'],
-    ['{"ringpost": "theme", "accent": "red"}', 'accent: a colour such as #8a3b12'],
+    ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
     ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
   ])('with a fault changes nothing, and the fault is named: %s', async (content, fault) => {
