@@ -76,12 +76,12 @@ const folders = {
   'src/store/views': ['blog', 'objects'],
   'src/store/site': ['blog', 'objects'],
   'src/store/posts': ['blog', 'objects', 'listings'],
-  'src/store/together': ['blog', 'objects', 'posts'],
+  'src/store/collaboration': ['blog', 'objects', 'posts'],
   'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
-  'src/store/copies': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
-  'src/store/upkeep': [
+  'src/store/backups': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
+  'src/store/maintenance': [
     'blog',
     'objects',
     'ring',

@@ -6,7 +6,7 @@
  *
  * Pure. Rows in an unknown form are returned in `unknown`. Objects that the job could not judge are returned
  * in `unresolved`: the store reads these itself.
- * Not here: which language a cluster runs, pages of keys, retries (`src/store/upkeep/row-jobs.ts`).
+ * Not here: which language a cluster runs, pages of keys, retries (`src/store/maintenance/row-jobs.ts`).
  */
 
 import { postFieldNames } from '../buckets/post-fields.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import type { Clock } from '../../../src/kernel/ports.ts'
-import { sweepWindowMs } from '../../../src/store/upkeep/sweeper.ts'
+import { sweepWindowMs } from '../../../src/store/maintenance/sweeper.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { barrier, interceptRiak, lost } from '../../support/intercept-riak.ts'

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { collectExpectations, type SourceReader } from '../../../src/store/upkeep/expectations.ts'
+import {
+  collectExpectations,
+  type SourceReader,
+} from '../../../src/store/maintenance/expectations.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import type { PostRow } from '../../../mapreduce/rows.ts'
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import { keeperFirstMs, keeperRetryMs } from '../../../src/store/upkeep/index-keeper.ts'
+import { keeperFirstMs, keeperRetryMs } from '../../../src/store/maintenance/index-keeper.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'

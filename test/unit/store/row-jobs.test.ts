@@ -6,7 +6,7 @@ import { JobRefusedError, OperationError, type StoreError } from '../../../src/k
 import type { JsonValue } from '../../../src/kernel/json.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { MapReduceJob, RiakKv } from '../../../src/riak/riak-kv.ts'
-import { RowJobs, postJob, jobKeysMin } from '../../../src/store/upkeep/row-jobs.ts'
+import { RowJobs, postJob, jobKeysMin } from '../../../src/store/maintenance/row-jobs.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
