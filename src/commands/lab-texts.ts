@@ -12,7 +12,7 @@ import {
 import { canTakeBoth, isInPlace, settle } from '../http/admin/merging/settlement.ts'
 import { atATime } from '../kernel/async.ts'
 import { ignoreUnsettled } from '../kernel/errors.ts'
-import type { Blog, ConflictView, Saved } from '../store/blog/blog.ts'
+import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { Opened } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
@@ -129,7 +129,7 @@ function demandText<T>(text: T | undefined): T {
   return text
 }
 
-type PostText = Pick<Saved['post'], 'body' | 'revision' | 'conflicts'>
+type PostText = Pick<SaveResult['post'], 'body' | 'revision' | 'conflicts'>
 
 /** Reads conflicts only if there are some, because the page asks twice a second. */
 async function conflictsOf(
@@ -159,7 +159,7 @@ function clashOf(conflict: ConflictView): LabClash {
   }
 }
 
-const savedText = (posts: Blog['posts'], { post, merge }: Saved): Promise<LabText> =>
+const savedText = (posts: Blog['posts'], { post, merge }: SaveResult): Promise<LabText> =>
   labText(posts, post, merge)
 
 /** The text that two type in at once: a post of its own, reached as the blog's editor reaches one. */

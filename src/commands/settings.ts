@@ -3,9 +3,9 @@
 import { limits } from '../kernel/limits.ts'
 import {
   isSettingName,
-  readSetting,
+  parseSetting,
   settingNames,
-  showSetting,
+  formatSetting,
 } from '../store/blog/settings-text.ts'
 import type { SettingName } from '../store/blog/settings-text.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -17,11 +17,11 @@ export async function getSettings(request: StoreRequest, name: string | undefine
   await withBlog(request, async (blog, terminal) => {
     const settings = await blog.settings()
     if (wanted !== undefined) {
-      terminal.print(showSetting(settings, wanted))
+      terminal.print(formatSetting(settings, wanted))
       return
     }
     for (const each of settingNames) {
-      const text = showSetting(settings, each)
+      const text = formatSetting(settings, each)
       terminal.print(text === '' ? each : `${each}\n${text.replace(/^/gm, '  ')}`)
     }
   })
@@ -36,7 +36,7 @@ export async function setSetting(
   const known = knownName(name)
   const text = value === '-' ? await standardInput() : value
   await withBlog(request, async (blog, terminal) => {
-    await blog.changeSettings(readSetting(known, text), request.program)
+    await blog.changeSettings(parseSetting(known, text), request.program)
     terminal.tell(`${known} is set. A running server shows it within seconds.`)
   })
 }

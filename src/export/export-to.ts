@@ -22,7 +22,7 @@ import { StoreError, assert } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { decodeUri } from '../kernel/text.ts'
-import type { Blog, Copy, CopyGap, CopyStep, PostView } from '../store/blog/blog.ts'
+import type { Blog, ExportRecord, ExportGap, CopyStep, PostView } from '../store/blog/blog.ts'
 import { zipWriter, folderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
@@ -186,7 +186,7 @@ class ExportRun {
     }
   }
 
-  #count(copy: Copy): void {
+  #count(copy: ExportRecord): void {
     if (copy.type in this.#counts) this.#counts[copy.type as keyof Counts] += 1
     if (copy.type !== 'media') return
     const parsed = mediaBucket.parse(new TextEncoder().encode(copy.json))
@@ -244,7 +244,7 @@ class ExportRun {
   }
 }
 
-function showGap({ type, key, kind, reason }: CopyGap): string {
+function showGap({ type, key, kind, reason }: ExportGap): string {
   return `${type}/${key}: ${kind === 'unreadable' ? 'it cannot be read: ' : ''}${reason}`
 }
 

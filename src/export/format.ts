@@ -12,7 +12,7 @@
 
 import { z } from 'zod'
 import { limits } from '../kernel/limits.ts'
-import type { Copy, CopyType } from '../store/blog/blog.ts'
+import type { ExportRecord, ExportRecordType } from '../store/blog/blog.ts'
 import { hashPattern } from '../kernel/ids.ts'
 import { parsedJson } from '../kernel/json.ts'
 import type { MediaValue } from '../../buckets/media/bucket.ts'
@@ -106,7 +106,7 @@ export function readManifest(text: string): ReadManifest {
 }
 
 /** A record's line, with its line feed. The value is written as in the store. */
-export function recordLine({ key, type, json }: Copy): string {
+export function recordLine({ key, type, json }: ExportRecord): string {
   return `{"key":${JSON.stringify(key)},"type":"${type}","value":${json}}\n`
 }
 
@@ -119,7 +119,7 @@ const types = [
   'sites',
   'counters',
   'quarantine',
-] as const satisfies readonly CopyType[]
+] as const satisfies readonly ExportRecordType[]
 
 const recordSchema = z.looseObject({
   key: z.string().min(1).max(limits.keyBytesMax),
@@ -128,7 +128,7 @@ const recordSchema = z.looseObject({
 })
 
 /** @returns the reason, as a sentence, where it is no valid record or of an unknown type. */
-export function readRecord(line: string): Copy | string {
+export function readRecord(line: string): ExportRecord | string {
   const json = parsedJson(line)
   if (json === undefined) return 'it is no JSON'
   const parsed = recordSchema.safeParse(json)

@@ -12,7 +12,12 @@ import { KeyedQueue } from '../kernel/async.ts'
 import { StoreError } from '../kernel/errors.ts'
 import { latestEntries } from '../kernel/kept-answers.ts'
 import { limits } from '../kernel/limits.ts'
-import type { Answers, MailedComment, PublishedComment, ReaderChoices } from '../store/blog/blog.ts'
+import type {
+  ReplyNotifications,
+  MailedComment,
+  PublishedComment,
+  ReaderChoices,
+} from '../store/blog/blog.ts'
 import type { AnswerLetters, Letter } from './letters.ts'
 import { LetterDeferred, LetterRefused, type Mailer } from './mailer.ts'
 import {
@@ -32,7 +37,7 @@ export const answerMailsAnHour = 10
 export const answerMailHourMs = 3_600_000
 
 export interface AnswerMailOptions extends RoundsOptions {
-  readonly answers: Answers
+  readonly answers: ReplyNotifications
   readonly letters: AnswerLetters
   readonly mailer: Mailer
 }

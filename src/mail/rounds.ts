@@ -3,7 +3,7 @@
 import { jittered, recurring } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Random, Log } from '../kernel/ports.ts'
-import type { SharedWork } from '../store/blog/blog.ts'
+import type { LeasedJob } from '../store/blog/blog.ts'
 
 /** A letter that is being sent when the server stops may take this long. */
 export const mailStopMs = 5_000
@@ -95,7 +95,7 @@ export function createRounds(
 
 /** Does work that one server does for all, however slow the mail server is. */
 export async function withLease(
-  shared: SharedWork,
+  shared: LeasedJob,
   clock: Clock,
   work: () => Promise<void>,
 ): Promise<void> {

@@ -18,7 +18,7 @@ import { batchesOf, waitAtMost } from '../kernel/async.ts'
 import { StoreError } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Log, Threads, Timer, WholeFile } from '../kernel/ports.ts'
-import type { Blog, PostNews } from '../store/blog/blog.ts'
+import type { Blog, PostUpdate } from '../store/blog/blog.ts'
 import { PaceStopped, restingPace, type StoppablePace } from '../kernel/background-pace.ts'
 import type { IndexState } from './engine.ts'
 import { batches, searchPost } from './search-post.ts'
@@ -84,7 +84,7 @@ export class SearchKeeper {
   #savedAtMs = -Infinity
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
-  readonly #news = new Map<string, PostNews>()
+  readonly #news = new Map<string, PostUpdate>()
   /** Some changes were missed: everything since the mark must be read again. */
   #isBehind = false
   #pace: StoppablePace | undefined
@@ -155,7 +155,7 @@ export class SearchKeeper {
     this.#thread = undefined
   }
 
-  #hear(news: PostNews): void {
+  #hear(news: PostUpdate): void {
     if (news.post.isPending) return
     if (this.#news.size >= searchNewsMax) {
       this.#isBehind = true
@@ -326,7 +326,7 @@ export class SearchKeeper {
     }
   }
 
-  async #put(thread: SearchThread, news: readonly PostNews[]): Promise<void> {
+  async #put(thread: SearchThread, news: readonly PostUpdate[]): Promise<void> {
     const posts = news.filter(({ post }) => !post.isPending).map(searchPost)
     for (const batch of batches(posts)) {
       const wasFull = this.#index.isFull

@@ -1,7 +1,7 @@
 /** Makes the search index's version of a post. */
 
 import { limits } from '../kernel/limits.ts'
-import type { PostNews, PostView } from '../store/blog/blog.ts'
+import type { PostUpdate, PostView } from '../store/blog/blog.ts'
 import type { ExcerptSource } from './engine.ts'
 import type { SearchPost } from './index/search-index.ts'
 
@@ -10,7 +10,7 @@ const searchTextCharsMax = 65_536
 /** Characters of the posts that are indexed together. */
 const searchBatchChars = 262_144
 
-export function searchPost({ post, changedMs, isErased }: PostNews): SearchPost {
+export function searchPost({ post, changedMs, isErased }: PostUpdate): SearchPost {
   const shownFromMs = shownFrom(post)
   // No text of a post that is not public gets into the index.
   const isShown = shownFromMs !== undefined

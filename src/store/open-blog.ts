@@ -11,16 +11,16 @@ import type { RiakKv } from '../riak/riak-kv.ts'
 import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
 import { openAuthors } from './accounts/authors.ts'
-import type { Blog, PostNews, StoreChange } from './blog/blog.ts'
-import { openAnswers } from './comments/answers.ts'
+import type { Blog, PostUpdate, StoreChange } from './blog/blog.ts'
+import { openReplyNotifications } from './comments/reply-notifications.ts'
 import { CommentDeriver } from './comments/comment-deriver.ts'
 import { openCommentQueue } from './comments/comment-queue.ts'
 import { CommentSource } from './comments/comment-source.ts'
 import { openThreads } from './comments/comment-threads.ts'
-import { openCopies } from './backups/copies.ts'
+import { openBackups } from './backups/backups.ts'
 import { openComments } from './comments/comments.ts'
 import { PostDeriver } from './posts/deriver.ts'
-import { openDesk } from './posts/desk.ts'
+import { openAdminPostList } from './posts/admin-post-list.ts'
 import { openDrafts } from './posts/drafts.ts'
 import { openErasures } from './erasing/erasures.ts'
 import { EmptyThreads } from './posts/empty-threads.ts'
@@ -34,7 +34,7 @@ import { openMedia } from './media/media.ts'
 import { openRelations } from './listings/relations.ts'
 import { PostSource, PostAbsence } from './posts/post-source.ts'
 import { PostWriter } from './posts/post-writer.ts'
-import { openPostWalk } from './posts/post-walk.ts'
+import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
 import { Objects } from './objects/read-merge-write.ts'
 import { ClusterState } from './objects/cluster-state.ts'
@@ -50,10 +50,10 @@ import { openSpamReports } from './comments/spam-reports.ts'
 import { openNewsletter } from './subscribers/newsletter.ts'
 import { openSubscribers } from './subscribers/subscribers.ts'
 import { openTokens } from './accounts/tokens.ts'
-import { sharedRing, openRing, type OpenedRing } from './ring/ring-watch.ts'
-import { openTogether } from './collaboration/together.ts'
+import { sharedRing, openRing, type OpenedRing } from './ring/ring-monitor.ts'
+import { openCollaboration } from './collaboration/collaboration.ts'
 import { openChangeFeed } from './maintenance/change-feed.ts'
-import { openUpkeep } from './maintenance/upkeep.ts'
+import { openMaintenance } from './maintenance/maintenance.ts'
 import { openViews } from './views/views.ts'
 import type { OwnWriteListener, StoreCore } from './objects/core.ts'
 
@@ -80,7 +80,7 @@ export interface BlogOptions {
 }
 
 /** Cluster state shared by the blogs in one process. */
-const surroundings = new WeakMap<Blog, OpenedRing & { readonly cluster: ClusterState }>()
+const sharedClusterState = new WeakMap<Blog, OpenedRing & { readonly cluster: ClusterState }>()
 
 /** Reads and writes nothing: the store may be unreachable when the program starts. */
 export function openBlog(options: BlogOptions): Promise<Blog> {
@@ -91,7 +91,7 @@ export function openBlog(options: BlogOptions): Promise<Blog> {
   return Promise.resolve(assembleBlog(options))
 }
 
-function hostOf(url: string | undefined): string | undefined {
+function parseHost(url: string | undefined): string | undefined {
   return url === undefined ? undefined : parseUrl(url)?.host
 }
 
@@ -99,19 +99,19 @@ function hostOf(url: string | undefined): string | undefined {
 export function assembleBlog(options: BlogOptions): Blog {
   const { riak, clock, random, log, site, centre, isSingleNode = false, isAlone = false } = options
   const { firstBlog } = options
-  const shared = firstBlog && surroundings.get(firstBlog)
+  const shared = firstBlog && sharedClusterState.get(firstBlog)
   const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
   const parsedBytes = isAlone || firstBlog ? limits.parsedBytesAloneMax : undefined
   const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
   const queue = new KeyedQueue()
   const core: StoreCore = { riak, site, clock, random, log, cluster, objects, queue }
 
-  const around = shared ?? openRing(core, { centre, isSingleNode })
-  const { centres, noteChange } = around
-  const ring = shared === undefined ? around.ring : sharedRing(shared.ring)
+  const monitoring = shared ?? openRing(core, { centre, isSingleNode })
+  const { centres, noteChange } = monitoring
+  const ring = shared === undefined ? monitoring.ring : sharedRing(shared.ring)
   const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
-  const searchListeners = new Listeners<[PostNews]>()
+  const searchListeners = new Listeners<[PostUpdate]>()
   const { add: onOwnWrite, tell: notifyLocalWrite } = new Listeners<Parameters<OwnWriteListener>>()
   const derived = latestEntries<number>(limits.sweepRemembered)
 
@@ -119,7 +119,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { catalogs, listings, threads } = lists
 
   const history = new History(objects, log, cluster)
-  const source = new PostSource({ objects, history, log, ownHost: hostOf(options.url) })
+  const source = new PostSource({ objects, history, log, ownHost: parseHost(options.url) })
   const erasedListeners = new Listeners<[postId: string]>()
   const erased = new ErasedPosts(core, history, erasedListeners.tell)
   const writer = new PostWriter({ source, history, queue, clock, erased, notifyLocalWrite })
@@ -137,7 +137,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     derived,
     notifySearch: searchListeners.tell,
   })
-  const desk = openDesk({ ...core, source, onChange })
+  const desk = openAdminPostList({ ...core, source, onChange })
 
   const commentSource = new CommentSource({ ...core, notifyLocalWrite })
   const commentDeriver = new CommentDeriver({
@@ -186,7 +186,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
 
-  const { jobs, sweeper, keeper, mailing, answering } = openUpkeep({
+  const { jobs, sweeper, keeper, mailing, replyLease } = openMaintenance({
     ...core,
     ...lists,
     source,
@@ -196,7 +196,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     derived,
     centres,
     settle,
-    eraseAgain: (pace) => erasures.keep(pace),
+    eraseAgain: (pace) => erasures.reapply(pace),
     reconcileSubscribers: (pace) => subscribers.reconcile(pace),
   })
 
@@ -211,12 +211,12 @@ export function assembleBlog(options: BlogOptions): Blog {
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
-  const answers = openAnswers({
+  const answers = openReplyNotifications({
     ...core,
     posts: source,
     source: commentSource,
     absence,
-    work: answering,
+    work: replyLease,
   })
   const posts = openPosts({
     ...core,
@@ -233,7 +233,15 @@ export function assembleBlog(options: BlogOptions): Blog {
   const newsletter = openNewsletter({ ...core, listings: pages, source, history, emit })
   const onErased = erasedListeners.add
   const drafts = openDrafts({ ...core, source })
-  const together = openTogether({ ...core, drafts, source, history, absence, onChange, onErased })
+  const together = openCollaboration({
+    ...core,
+    drafts,
+    source,
+    history,
+    absence,
+    onChange,
+    onErased,
+  })
   const others = openOtherSites(core)
   const blog: Blog = {
     site,
@@ -271,8 +279,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     together,
     views,
     media,
-    walk: openPostWalk({ ...core, source, listeners: searchListeners }),
-    copies: openCopies({
+    walk: openPostScan({ ...core, source, listeners: searchListeners }),
+    copies: openBackups({
       ...core,
       history,
       source,
@@ -325,8 +333,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     leadToTags: settings.leadToTags,
     onChange,
     async health() {
-      const answer = riak.ping().then(() => true)
-      const answers = (await answer.catch(ignoreStoreError)) === true
+      const ping = riak.ping().then(() => true)
+      const answers = (await ping.catch(ignoreStoreError)) === true
       const { refusal } = riak.health()
       return { answers, isSettled: answers && cluster.isSettled(), refusal }
     },
@@ -338,6 +346,6 @@ export function assembleBlog(options: BlogOptions): Blog {
       await settle()
     },
   }
-  surroundings.set(blog, { ...around, cluster })
+  sharedClusterState.set(blog, { ...monitoring, cluster })
   return blog
 }

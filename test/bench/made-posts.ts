@@ -17,7 +17,7 @@ import { threadOf } from '../../mapreduce/rows.ts'
 import type { SourcePost } from '../../src/import/source/import-source.ts'
 import { ownNames } from '../../src/kernel/own-names.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
-import { countOf, countedAt } from '../../src/store/listings/catalog-counts.ts'
+import { countEntries, locateInCatalog } from '../../src/store/listings/catalog-counts.ts'
 import { ClusterState } from '../../src/store/objects/cluster-state.ts'
 import { Objects } from '../../src/store/objects/read-merge-write.ts'
 import { postEntries } from '../../src/store/posts/deriver.ts'
@@ -124,8 +124,8 @@ class Listings {
   end(): void {
     const counts = new Map<string, ListingBuilder<CatalogRow>>()
     for (const [name, { builder, times }] of [...this.#all].sort(([a], [b]) => (a < b ? -1 : 1))) {
-      const count = countOf(builder.end())
-      const counted = countedAt(name)
+      const count = countEntries(builder.end())
+      const counted = locateInCatalog(name)
       if (counted === undefined) continue
       const { catalog, id, month } = counted
       const into = counts.get(catalog) ?? this.#begin(catalog, catalogs)

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import * as Y from 'yjs'
 
-import type { PostView, SharedNews } from '../../src/store/blog/blog.ts'
+import type { PostView, WorkingCopyUpdate } from '../../src/store/blog/blog.ts'
 import { openBlog } from '../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -160,7 +160,7 @@ class Writer {
     const caret = randomBytes(12).toString('base64')
     const fields = { window, count, text, has, stamp, basis, caret, named: this.#names, ...typed }
     const answer = (await this.#send(`${url}/admin/posts/${this.#post.id}/together`, fields)) as {
-      readonly shared: SharedNews
+      readonly shared: WorkingCopyUpdate
       readonly others: readonly { readonly account: string }[]
     }
     if (answer.shared.isFull) throw new Error('the shared text is full')

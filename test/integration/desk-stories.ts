@@ -3,7 +3,13 @@
 import { setImmediate as afterTurn } from 'node:timers/promises'
 
 import { describe, expect, test } from 'vitest'
-import type { Blog, DeskRequest, PostInput, PostView, Saved } from '../../src/store/blog/blog.ts'
+import type {
+  Blog,
+  AdminPostQuery,
+  PostInput,
+  PostView,
+  SaveResult,
+} from '../../src/store/blog/blog.ts'
 import { forgetIndex } from '../support/forget-index.ts'
 import { stageForEach, type Stage, type StoryCluster } from '../support/two-programs.ts'
 
@@ -30,7 +36,7 @@ async function save(
   input: PostInput,
   by: string,
   resolves: readonly string[] = [],
-): Promise<Saved> {
+): Promise<SaveResult> {
   const ifMatch = base.revision.split('.')
   return (await blog.posts.save(base.id, input, { ifMatch, mode: 'change', by, resolves }))!
 }
@@ -256,7 +262,7 @@ async function tick(): Promise<void> {
 }
 
 function shelfStories(on: () => Stage): void {
-  const listed = async (blog: Blog, request: Partial<DeskRequest>): Promise<readonly string[]> =>
+  const listed = async (blog: Blog, request: Partial<AdminPostQuery>): Promise<readonly string[]> =>
     (await blog.desk.page({ shelf: 'draft', limit: 50, ...request })).posts.map(
       ({ title }) => title,
     )

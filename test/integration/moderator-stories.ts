@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest'
 
 import type { Blog, CommentStatus } from '../../src/store/blog/blog.ts'
-import { visitorKeptMs } from '../../src/store/comments/spam-reports.ts'
+import { visitorRetentionMs } from '../../src/store/comments/spam-reports.ts'
 import { until } from '../support/program.ts'
 import { stageForEach, type Stage, type StoryCluster, bothAtOnce } from '../support/two-programs.ts'
 import { uncheckedRecord } from '../support/spam-checks.ts'
@@ -142,7 +142,7 @@ function reportStories(on: () => Stage): void {
   test('who sent a comment is forgotten after its time, and of nobody before it', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
-    const old = await addChecked(one, post.id, 'old', Date.now() - visitorKeptMs - 1_000)
+    const old = await addChecked(one, post.id, 'old', Date.now() - visitorRetentionMs - 1_000)
     const young = await addChecked(one, post.id, 'young')
     expect(await two.reports.forget()).toBe(1)
     expect(await two.reports.forget()).toBe(0)

@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import type { Blog, PostView, Saved } from '../../src/store/blog/blog.ts'
+import type { Blog, PostView, SaveResult } from '../../src/store/blog/blog.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { interceptRiak, lost } from '../support/intercept-riak.ts'
 import { rounds } from '../support/rounds.ts'
@@ -45,7 +45,7 @@ async function edit(
   ifMatch: string,
   change: Parameters<Blog['posts']['save']>[1],
   by = 'ann',
-): Promise<Saved> {
+): Promise<SaveResult> {
   const saved = await blog.posts.save(id, change, {
     ifMatch: ifMatch.split('.'),
     mode: 'change',

@@ -2,7 +2,7 @@
 
 import { startersIn } from '../../src/http/admin/kinds/starters.ts'
 import { english } from '../../src/http/words/words.ts'
-import type { Blog, PostInput, Saved } from '../../src/store/blog/blog.ts'
+import type { Blog, PostInput, SaveResult } from '../../src/store/blog/blog.ts'
 
 /** What no page links to: redirects, what was deleted or is not out yet. */
 export const hiddenPaths = [
@@ -26,7 +26,7 @@ const png = Uint8Array.from(
 
 /** @returns once all that follows is written. */
 export async function fillRichBlog(blog: Blog): Promise<void> {
-  const add = (input: PostInput): Promise<Saved> =>
+  const add = (input: PostInput): Promise<SaveResult> =>
     blog.posts.create({ status: 'published', author: 'Ann', ...input }, { by: 'ann' })
   const first = await add({
     title: 'First words',
@@ -88,9 +88,9 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
 }
 
 /** Two saves on one revision that clash: an open conflict, and a history of several parents. */
-async function editApart(blog: Blog, { post }: Saved): Promise<void> {
+async function editApart(blog: Blog, { post }: SaveResult): Promise<void> {
   const ifMatch = [post.revision]
-  const save = (input: PostInput, by: string): Promise<Saved | undefined> =>
+  const save = (input: PostInput, by: string): Promise<SaveResult | undefined> =>
     blog.posts.save(post.id, input, { ifMatch, mode: 'change', by })
   await save({ body: post.body.replace('kettle', 'teapot kettle') }, 'ann')
   await save({ body: post.body.replace('Third', 'Last') }, 'bob')
@@ -140,7 +140,10 @@ async function commentOn(blog: Blog, postId: string): Promise<void> {
   blog.comments.discard()
 }
 
-async function addPicture(blog: Blog, add: (input: PostInput) => Promise<Saved>): Promise<void> {
+async function addPicture(
+  blog: Blog,
+  add: (input: PostInput) => Promise<SaveResult>,
+): Promise<void> {
   const put = async (bytes: Uint8Array, name: string, contentType: string): Promise<string> =>
     (await blog.media.put({ bytes, name, contentType, by: 'ann' })).file.hash
   const hash = await put(png, 'A dot (1).png', 'image/png')

@@ -8,7 +8,7 @@ import type { Clock, Random } from '../../src/kernel/ports.ts'
 import type {
   Blog,
   CommentView,
-  KeeperState,
+  IndexSchedulerState,
   QueuedComment,
   Role,
   Scope,
@@ -32,7 +32,7 @@ export interface WatchedBlog extends Blog {
   /** Awaited by every verb while set: a store that takes its time. */
   delay: (() => Promise<void>) | undefined
   /** What its keeper says, in place of the real one. */
-  kept: KeeperState | undefined
+  kept: IndexSchedulerState | undefined
   /** Comments that its queue could not read. */
   unread: readonly string[]
   /** Fields of comments, by their id, that no form takes: as an older program may have stored them. */

@@ -86,7 +86,7 @@ async function ownersOf(riak: RiakKv, site: string): Promise<readonly (string | 
       const told = await eachBounded(keys, limits.storeConcurrency, (key) =>
         riak.preflist({ type: 'default', bucket: site, key }),
       )
-      for (const [index, key] of keys.entries()) view.noteOwners(key, told[index] ?? [])
+      for (const [index, key] of keys.entries()) view.recordOwners(key, told[index] ?? [])
       if (round > 0 && !view.owners().includes(undefined)) break
     }
     return view.owners()

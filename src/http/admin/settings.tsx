@@ -9,9 +9,9 @@ import { languageName, languageTag, usualLanguages } from '../../kernel/language
 import { usualZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import {
-  readSetting,
+  parseSetting,
   settingNames as allNames,
-  showSetting,
+  formatSetting,
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
 import { inItsWords } from '../page-data/layout-data.ts'
@@ -125,7 +125,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   const { blog, frames } = visit.web
   const { speech } = await frames.load()
   const settings = inItsWords(await blog.settings(), speech)
-  const values = new Map(settingNames.map((name) => [name, showSetting(settings, name)]))
+  const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
   const marks = new Map([...values].map(([name, text]) => [name, markOf(text)]))
   return page(visit, { values, marks, isSaved: visit.c.req.query('done') === 'saved' })
 }
@@ -139,7 +139,7 @@ export async function save(visit: AdminForm): Promise<Response> {
   const marks = new Map(settingNames.map((name) => [name, form.get(`was-${name}`) ?? '']))
   const changed = typed.filter(([name, text]) => markOf(text) !== marks.get(name))
   const change = changed.reduce<Partial<SiteSettings>>(
-    (all, [name, text]) => ({ ...all, ...readSetting(name, text) }),
+    (all, [name, text]) => ({ ...all, ...parseSetting(name, text) }),
     {},
   )
   try {

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { isListed, isPublic } from '../../../buckets/post-fields.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { ListingName, PostInput, PostView, Saved } from '../../store/blog/blog.ts'
+import type { ListingName, PostInput, PostView, SaveResult } from '../../store/blog/blog.ts'
 import { checkKind } from '../content-types/validate-fields.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import type { Web } from '../context/app-context.ts'
@@ -54,7 +54,11 @@ export async function readVisible(
   throw new WebError(post.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
 }
 
-async function replySaved(web: Web, saved: Saved, status: 200 | 201): Promise<Reply<PostShape>> {
+async function replySaved(
+  web: Web,
+  saved: SaveResult,
+  status: 200 | 201,
+): Promise<Reply<PostShape>> {
   const { post, merge } = saved
   const value = await postShape(web, post)
   const headers = { etag: `"${post.revision}"`, 'ringpost-merge': merge }

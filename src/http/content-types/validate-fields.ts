@@ -3,7 +3,7 @@
 import type { PostData } from '../../../buckets/post-fields.ts'
 import type { Kind } from '../../../buckets/sites/content-types.ts'
 import { Issues } from '../../kernel/input-issues.ts'
-import { checkData } from '../../store/blog/kind-data.ts'
+import { checkData } from '../../store/blog/custom-fields.ts'
 
 /**
  * @param type - name of the kind; one that this blog does not have takes all data.

@@ -22,7 +22,7 @@ import type {
   PostEntry,
   PostView,
   SiteSettings,
-  SlugAnswer,
+  SlugResolution,
   StoreChange,
   OtherSite,
 } from '../../store/blog/blog.ts'
@@ -201,7 +201,7 @@ function wordsOf(
 
 /** The blog as its readers see it. */
 export function withCrossposts(blog: Blog, crossposts: Crossposts): Blog {
-  const answer = async (found: SlugAnswer): Promise<SlugAnswer> => {
+  const answer = async (found: SlugResolution): Promise<SlugResolution> => {
     if (found.kind !== 'post') return found
     const post = await crossposts.post(found.post)
     if (post.status === 'published') return { kind: 'post', post }

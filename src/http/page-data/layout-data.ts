@@ -9,7 +9,7 @@ import { markOf } from '../../../buckets/media/addresses.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { decodedUri } from '../../kernel/text.ts'
-import { emptySettings, unnamedColophon, unnamedTagline } from '../../store/blog/blog.ts'
+import { emptySettings, defaultColophon, defaultTagline } from '../../store/blog/blog.ts'
 import type { Blog, ListingPage, PostEntry, SiteSettings, TagCount } from '../../store/blog/blog.ts'
 import { sizeOfPicture, type PictureSize } from '../markdown/picture-sizes.ts'
 import { englishIn, speechFor, type Speech } from '../words/speech.ts'
@@ -62,8 +62,8 @@ export function inItsWords(settings: SiteSettings, { words, isEnglish }: Speech)
   const { tagline, colophon } = settings
   return {
     ...settings,
-    tagline: tagline === unnamedTagline ? words.unnamed.tagline : tagline,
-    colophon: colophon === unnamedColophon ? words.unnamed.colophon : colophon,
+    tagline: tagline === defaultTagline ? words.unnamed.tagline : tagline,
+    colophon: colophon === defaultColophon ? words.unnamed.colophon : colophon,
   }
 }
 

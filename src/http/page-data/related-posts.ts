@@ -6,7 +6,13 @@ import { languageTag } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { compareText, upperFirst } from '../../kernel/text.ts'
-import type { Blog, PostEntry, PostView, RelatedEntry, SlugAnswer } from '../../store/blog/blog.ts'
+import type {
+  Blog,
+  PostEntry,
+  PostView,
+  RelatedEntry,
+  SlugResolution,
+} from '../../store/blog/blog.ts'
 import type { Crossposts } from './crossposts.ts'
 import type { Frame, Frames } from './layout-data.ts'
 
@@ -372,7 +378,10 @@ export function languageOf(relations: readonly Relation[] = []): string | undefi
 }
 
 /** What is at an address; a former one leads on to the present one. */
-export async function answerAt({ posts }: Pick<Blog, 'posts'>, slug: string): Promise<SlugAnswer> {
+export async function answerAt(
+  { posts }: Pick<Blog, 'posts'>,
+  slug: string,
+): Promise<SlugResolution> {
   const answer = await posts.bySlug(slug)
   return answer.kind === 'moved' ? posts.bySlug(answer.slug) : answer
 }

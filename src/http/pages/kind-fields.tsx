@@ -7,7 +7,7 @@ import type { DataValue } from '../../../buckets/post-fields.ts'
 import { type Kind, type KindField, textLine } from '../../../buckets/sites/content-types.ts'
 import { webAddress } from '../../kernel/text.ts'
 import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
-import { useOf } from '../../store/blog/kind-data.ts'
+import { getInputType } from '../../store/blog/custom-fields.ts'
 import { inWordsOf } from '../markdown/localize-html.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
 import { type Speech, useSpeech } from '../words/speech.ts'
@@ -107,7 +107,7 @@ function saidIn(of: KindFieldsSource): readonly FieldValue[] {
   })
 }
 
-const isList = ({ field }: FieldValue): boolean => useOf(field) === 'lines'
+const isList = ({ field }: FieldValue): boolean => getInputType(field) === 'lines'
 
 /** @returns undefined where the kind has no template. */
 function templated(of: KindFieldsSource): AroundText | undefined {
@@ -172,7 +172,7 @@ const ordered: ReadonlySet<string> = new Set(['recipeInstructions', 'step'])
 function wordsOf({ field, value }: FieldValue): readonly string[] {
   if (typeof value === 'object') return value
   const text = String(value)
-  const use = useOf(field)
+  const use = getInputType(field)
   const { words, dates } = useSpeech()
   if (use === 'tick') return [words.post.yes]
   if (use === 'date') return [dates.wholeDay(text)]
@@ -181,7 +181,7 @@ function wordsOf({ field, value }: FieldValue): readonly string[] {
 
 function Value(said: FieldValue): Child {
   const text = wordsOf(said).join(useSpeech().comma)
-  const use = useOf(said.field)
+  const use = getInputType(said.field)
   if (use === 'address') {
     const url = webAddress(text)
     return url === undefined ? text : <a href={url}>{url.replace(/^https?:\/\/|\/$/g, '')}</a>

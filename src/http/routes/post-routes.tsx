@@ -5,7 +5,7 @@ import type { Context } from 'hono'
 import { isPublic, type PostKind } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { PostView, SlugAnswer } from '../../store/blog/blog.ts'
+import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import type { Visit } from '../comments/comment-section.tsx'
 import { commentAnchor, postPath } from '../urls/links.ts'
@@ -35,7 +35,7 @@ export function redirectPage(location: string, dependsOn: readonly string[]): Pa
 
 async function pageOfAnswer(
   web: Web,
-  answer: SlugAnswer,
+  answer: SlugResolution,
   asked: { readonly dependsOn: string; readonly kind?: 'post' | 'page'; readonly suffix?: string },
   show: (post: PostView) => Promise<Page>,
 ): Promise<Page> {

@@ -5,7 +5,7 @@
  * not enough the comments are left out, rather than shown below a wrong post.
  */
 
-import type { Posts, PostView, PostAddress } from '../../store/blog/blog.ts'
+import type { Posts, PostView, PostLocator } from '../../store/blog/blog.ts'
 import { queryOf, pathOf } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/names.ts'
 import { unique } from '../../kernel/text.ts'
@@ -95,7 +95,7 @@ const listPath = /^(?:.+\/)?(?:tags?|category|categories|topics?|authors?|archiv
 const pageEnding = /\.(?:html?|php|aspx?|md)$/i
 
 /** The most reliable first. */
-function addressesOf({ link, identifier }: ThreadPage): readonly PostAddress[] {
+function addressesOf({ link, identifier }: ThreadPage): readonly PostLocator[] {
   const [, number, wordPressAddress] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
   const named = wordPressAddress ?? identifier
   const isPlace = /^https?:\/\//i.test(named) || named.includes('/')

@@ -5,7 +5,7 @@ import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
 import { withShownInstead } from './shown-instead.ts'
 import { oneLine, isMailAddress, webAddress } from '../../kernel/text.ts'
-import type { CommentToBring } from '../../store/blog/blog.ts'
+import type { CommentToImport } from '../../store/blog/blog.ts'
 import { plainLine } from './html-tree.ts'
 import { escapeCode } from './escape-html.ts'
 import { cut, printable } from '../text/plain-text.ts'
@@ -57,7 +57,7 @@ export function commentAuthor(
   name: string,
   email: string,
   url: string,
-): Pick<CommentToBring, 'author' | 'email' | 'url'> {
+): Pick<CommentToImport, 'author' | 'email' | 'url'> {
   const address = webAddress(url) ?? ''
   return {
     author:

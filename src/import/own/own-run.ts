@@ -20,7 +20,7 @@ import { atATime, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Blog, BroughtAs, Copy, CopyType } from '../../store/blog/blog.ts'
+import type { Blog, RestoreOutcome, ExportRecord, ExportRecordType } from '../../store/blog/blog.ts'
 import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
 import type { OwnArchive } from './own-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
@@ -32,12 +32,12 @@ const bringAtOnce = 48
 /** … and their length together. */
 const bringCharsMax = 16_777_216
 
-export type RestoreCounts = Readonly<Record<BroughtAs | 'failed', number>>
+export type RestoreCounts = Readonly<Record<RestoreOutcome | 'failed', number>>
 
 /** What is counted apart. */
-type RecordKind = CopyType | 'subscribers'
+type RecordKind = ExportRecordType | 'subscribers'
 
-const kindOf = ({ type, key }: Copy): RecordKind =>
+const kindOf = ({ type, key }: ExportRecord): RecordKind =>
   key.startsWith(`${subscribersPrefix}/`) ? 'subscribers' : type
 
 export interface RestoreReport {
@@ -165,7 +165,7 @@ class OwnRun {
     }
   }
 
-  #start(copy: Copy, waitsFor: readonly Promise<void>[]): Promise<void> {
+  #start(copy: ExportRecord, waitsFor: readonly Promise<void>[]): Promise<void> {
     this.#heldChars += copy.json.length
     const task = Promise.all(waitsFor)
       .then(() => this.#restore(copy))
@@ -184,7 +184,7 @@ class OwnRun {
   }
 
   /** Never rejects. */
-  async #restore(copy: Copy): Promise<void> {
+  async #restore(copy: ExportRecord): Promise<void> {
     if (this.#stoppedBy !== undefined) return
     try {
       const outcome = await this.#bring(copy)
@@ -195,14 +195,14 @@ class OwnRun {
     if (copy.type === 'posts') this.#listener.done(total(this.#counts.posts))
   }
 
-  #bring(copy: Copy): Promise<BroughtAs> {
+  #bring(copy: ExportRecord): Promise<RestoreOutcome> {
     const { copies } = this.#blog
     if (this.#isDryRun) return retryWhileBusy(this.#clock, () => copies.compare(copy))
     if (copy.type === 'media') return this.#inTurn(() => this.#media(copy))
     return retryWhileBusy(this.#clock, () => copies.bring(copy, this.#entry.note))
   }
 
-  async #media(copy: Copy): Promise<BroughtAs> {
+  async #media(copy: ExportRecord): Promise<RestoreOutcome> {
     const parsed = mediaBucket.parse(new TextEncoder().encode(copy.json))
     if (parsed.kind === 'unreadable') throw new ArchiveError(parsed.reason)
     const name = mediaName(parsed.value, this.#archive.manifest.layout)
@@ -226,7 +226,7 @@ class OwnRun {
     try {
       const chunks = await this.#archive.read(name)
       const text = chunks === undefined ? '' : await readSmallFile(chunks)
-      const bring = (): Promise<BroughtAs> => saveEditedPage(this.#blog, this.#entry, text)
+      const bring = (): Promise<RestoreOutcome> => saveEditedPage(this.#blog, this.#entry, text)
       this.#edited[this.#isDryRun ? 'updated' : await retryWhileBusy(this.#clock, bring)] += 1
     } catch (error) {
       this.#fail(name, error, this.#edited)
@@ -269,7 +269,7 @@ async function saveEditedPage(
   { posts, copies }: Blog,
   entry: LogEntry,
   text: string,
-): Promise<BroughtAs> {
+): Promise<RestoreOutcome> {
   const read = readIndex(text)
   if (typeof read === 'string') throw new ArchiveError(read)
   const { id, revision } = read

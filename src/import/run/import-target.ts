@@ -16,10 +16,10 @@ import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type {
   Blog,
-  BroughtComments,
-  CommentToBring,
+  CommentImportResult,
+  CommentToImport,
   LoggedImport,
-  NoteSteps,
+  RecordImportSteps,
   Posts,
   RevisionSummary,
   PostView,
@@ -158,7 +158,10 @@ export class ImportTarget {
   }
 
   /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
-  async comments(postId: string, comments: readonly CommentToBring[]): Promise<BroughtComments> {
+  async comments(
+    postId: string,
+    comments: readonly CommentToImport[],
+  ): Promise<CommentImportResult> {
     if (!this.#isDryRun) return this.#blog.comments.bring(postId, comments, this.#entry.note)
     const unchanged = this.#known.has(postId) ? comments.length : 0
     return { created: comments.length - unchanged, unchanged, refused: [] }
@@ -245,7 +248,7 @@ const runId = (folder: string | undefined, sinceMs: number): string | undefined 
 export interface LogEntry {
   readonly sinceMs: number
   readonly begin: () => Promise<unknown>
-  readonly note: NoteSteps
+  readonly note: RecordImportSteps
   /** Where the store refuses, the next import ends it. */
   end(): Promise<void>
 }

@@ -18,7 +18,7 @@ import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, ImportStep, LoggedImport, PostInput, PostStep } from '../../store/blog/blog.ts'
-import type { RevisionSummary, TakenBack } from '../../store/blog/blog.ts'
+import type { RevisionSummary, ImportUndoCounts } from '../../store/blog/blog.ts'
 import { revisionsOf } from './import-target.ts'
 
 /** What becomes of a post. `changed`, `commented`: why it stays. */
@@ -41,7 +41,10 @@ const commentsLookedAt = 100
 const commentsAtOnce = 1_000
 
 /** @throws StoreError: some of it may be done. Repeat it. */
-export async function undoImport(logged: LoggedImport, options: UndoOptions): Promise<TakenBack> {
+export async function undoImport(
+  logged: LoggedImport,
+  options: UndoOptions,
+): Promise<ImportUndoCounts> {
   const { blog, clock, isDryRun } = options
   // Else these saves would count as those of an import that was interrupted.
   if (!isDryRun) await blog.importLog.close()

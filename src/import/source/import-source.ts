@@ -12,7 +12,7 @@
  */
 
 import type { Flags, PostKind, PostStatus, TextFields } from '../../../buckets/post-fields.ts'
-import type { CommentToBring } from '../../store/blog/blog.ts'
+import type { CommentToImport } from '../../store/blog/blog.ts'
 import type { SourceField } from '../text/attachments.ts'
 import type { Note } from '../text/notes.ts'
 
@@ -70,7 +70,7 @@ export interface SourcePost extends TextFields, Flags {
 }
 
 /** Its id and its parent's are hashes of the source's own ids. */
-export type SourceComment = CommentToBring
+export type SourceComment = CommentToImport
 
 /** A picture or another file that a text links to. */
 export interface ImportedFile {

@@ -6,7 +6,7 @@ import { retryWhileBusy, sleep } from '../../kernel/async.ts'
 import { KeptAnswers } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import type {
-  LetterProgress,
+  DeliveryProgress,
   MissedPost,
   PostView,
   SendingState,
@@ -129,7 +129,7 @@ export class PostRound {
     yield* waitingReaders(blog.subscribers, schedule, clock.nowMs())
   }
 
-  #note(reader: string, progress: LetterProgress): Promise<void> {
+  #note(reader: string, progress: DeliveryProgress): Promise<void> {
     const { blog, clock } = this.#options
     if (progress.toldMs !== undefined) this.#watermarks.set(reader, progress.toldMs)
     for (const post of progress.missed ?? []) this.#missed.set(`${reader}/${post.id}`, post)

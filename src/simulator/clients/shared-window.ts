@@ -5,11 +5,11 @@ import * as Y from 'yjs'
 import { asBase64, bodyIn, bytesIn, newDoc } from '../../../buckets/collaboration/working-copy.ts'
 import type {
   Blog,
-  Meeting,
+  EditorSyncResult,
   PostView,
-  SharedNews,
-  SharedReport,
-  WindowReport,
+  WorkingCopyUpdate,
+  WorkingCopyRequest,
+  EditorSyncRequest,
 } from '../../store/blog/blog.ts'
 
 export class SharedWindow {
@@ -35,13 +35,13 @@ export class SharedWindow {
   }
 
   /** Sends one report and applies the response. */
-  async exchange({ together }: Blog): Promise<Meeting | undefined> {
+  async exchange({ together }: Blog): Promise<EditorSyncResult | undefined> {
     const meeting = await together.meet(this.#post.id, this.report(), () => undefined)
     this.take(meeting?.shared)
     return meeting
   }
 
-  report(): WindowReport & { readonly shared: SharedReport } {
+  report(): EditorSyncRequest & { readonly shared: WorkingCopyRequest } {
     const since = Y.encodeStateVector(this.#stored.sv)
     const isInStep = this.#sent && Y.snapshotContainsUpdate(this.#stored, this.#sent)
     const keys = this.#typed.splice(0)
@@ -64,7 +64,7 @@ export class SharedWindow {
     }
   }
 
-  take(news: SharedNews | undefined): void {
+  take(news: WorkingCopyUpdate | undefined): void {
     const { change, stamp = '', basis } = news ?? {}
     if (change !== undefined) {
       Y.applyUpdate(this.doc, bytesIn(change.update))

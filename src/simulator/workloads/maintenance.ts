@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import type { Blog, Copy } from '../../store/blog/blog.ts'
+import type { Blog, ExportRecord } from '../../store/blog/blog.ts'
 import { createPost, listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
@@ -22,8 +22,8 @@ const describeEntries = (entries: readonly PostEntry[]): string =>
     .sort()
     .join('; ')
 
-async function exportBlog({ copies }: Blog): Promise<readonly Copy[]> {
-  const exported: Copy[] = []
+async function exportBlog({ copies }: Blog): Promise<readonly ExportRecord[]> {
+  const exported: ExportRecord[] = []
   for await (const step of copies.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type !== 'media') exported.push(step.copy)
   }

@@ -6,7 +6,7 @@ import '../../http/apps/micropub/micropub.ts'
 import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/tell.ts'
 import '../../store/collaboration/erase-writers.ts'
-import '../../store/collaboration/open-text.ts'
+import '../../store/collaboration/working-copy.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { homeOf } from '../../commands/store/open-store.ts'

@@ -27,8 +27,8 @@ export class AccountSource {
    * @param input - the username as entered, before normalisation.
    * @throws OperationError `BLOG_UNSETTLED` if the account was not found but may exist; `BLOG_UNREADABLE_VALUE`
    */
-  async read(typed: string): Promise<AuthorValue | undefined> {
-    const name = accountName(typed)
+  async read(input: string): Promise<AuthorValue | undefined> {
+    const name = accountName(input)
     return isAccountName(name) ? (await this.#find(name))?.value : undefined
   }
 
@@ -37,7 +37,7 @@ export class AccountSource {
     const { riak, site } = this.#core
     for await (const names of pageKeys(riak, { type: authorBucket.type, bucket: site })) {
       const found = await eachBounded(names, limits.storeConcurrency, (name) => this.#find(name))
-      yield found.flatMap((each) => each?.value ?? [])
+      yield found.flatMap((object) => object?.value ?? [])
     }
   }
 
@@ -48,32 +48,32 @@ export class AccountSource {
    */
   create(
     name: string,
-    make: (there: AuthorValue | undefined, clock: number) => AuthorValue | undefined,
+    transform: (existing: AuthorValue | undefined, clock: number) => AuthorValue | undefined,
   ): Promise<AuthorValue | undefined> {
     return this.#core.queue.run(`authors/${name}`, async () => {
       const found = await this.#read(name)
-      const next = make(found?.value, this.#after(found?.value))
+      const next = transform(found?.value, this.#nextClock(found?.value))
       return next === undefined ? undefined : this.#put(name, next, found)
     })
   }
 
   /** @returns the account after the write, or undefined if it does not exist. */
   async update(
-    typed: string,
-    make: (value: AuthorValue, clock: number) => AuthorValue,
+    input: string,
+    transform: (value: AuthorValue, clock: number) => AuthorValue,
   ): Promise<AuthorValue | undefined> {
-    const name = accountName(typed)
+    const name = accountName(input)
     if (!isAccountName(name)) return undefined
     return this.#core.queue.run(`authors/${name}`, async () => {
       const found = await this.#find(name)
       if (found?.value === undefined) return undefined
-      const next = make(found.value, this.#after(found.value))
+      const next = transform(found.value, this.#nextClock(found.value))
       if (isAsFound(authorBucket, next, found)) return found.value
       return this.#put(name, next, found)
     })
   }
 
-  #after(value: AuthorValue | undefined): number {
+  #nextClock(value: AuthorValue | undefined): number {
     const { role, password, displayName, email, url, sessions } = value ?? {}
     const registers = [role, password, displayName, email, url, sessions]
     return nextClock(

@@ -13,8 +13,8 @@ import { freshId } from '../../kernel/ids.ts'
 import type { Apps, AuthorView } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'
-import { showAuthor } from './authors.ts'
-import { freshSecret, noteUse, readStored, secretHash } from './credentials.ts'
+import { toAuthorView } from './authors.ts'
+import { generateSecret, recordLastUse, readCredential, secretHash } from './credentials.ts'
 
 export interface AppsOptions extends StoreCore {
   readonly accounts: AccountSource
@@ -22,16 +22,16 @@ export interface AppsOptions extends StoreCore {
 
 /** Makes app tokens longer than JSON API tokens, so no version of the API accepts them. */
 const prefix = 'ringpost_app_'
-const anyToken = /^ringpost_(?:app_)?[\w-]{43}$/
+const tokenPattern = /^ringpost_(?:app_)?[\w-]{43}$/
 
 /** @returns undefined if the account has since been closed or has revoked its sessions. */
-export async function accountOfApp(
+export async function readAppAccount(
   { accounts }: AppsOptions,
   value: Pick<TokenValue, 'name' | 'account' | 'generation'>,
 ): Promise<AuthorView | undefined> {
   const stored = await accounts.read(value.name)
   if (stored === undefined || stored.role.value === 'none') return undefined
-  const account = showAuthor(stored)
+  const account = toAuthorView(stored)
   const isSame = value.account === account.account && value.generation === account.generation
   return isSame ? account : undefined
 }
@@ -39,12 +39,16 @@ export async function accountOfApp(
 export function openApps(options: AppsOptions): Apps {
   const { objects, queue, clock, random } = options
   const read = async (id: string): Promise<TokenValue | undefined> =>
-    (await readStored(options, 'token', id))?.value
+    (await readCredential(options, 'token', id))?.value
 
   return {
-    accountOf: (held) => accountOfApp(options, held),
+    accountOf: (identity) => readAppAccount(options, identity),
 
-    async grant({ name, account, generation }, { client, grants }, secret = freshSecret(random)) {
+    async grant(
+      { name, account, generation },
+      { client, grants },
+      secret = generateSecret(random),
+    ) {
       const token = prefix + secret
       const id = secretHash(token)
       const value: TokenValue = {
@@ -59,19 +63,19 @@ export function openApps(options: AppsOptions): Apps {
         redemptions: [freshId(clock, random)],
       }
       const written = await queue.run(`tokens/${id}`, () => objects.mergeInto(tokens, id, value))
-      const again = (await objects.read(tokens, id, 'edit'))?.value ?? value
-      return isLive(mergeTokens(written.value, again), clock.nowMs()) ? { id, token } : undefined
+      const reread = (await objects.read(tokens, id, 'edit'))?.value ?? value
+      return isLive(mergeTokens(written.value, reread), clock.nowMs()) ? { id, token } : undefined
     },
 
     async holder(token) {
-      if (!anyToken.test(token)) return undefined
+      if (!tokenPattern.test(token)) return undefined
       const id = secretHash(token)
       const value = await read(id)
       if (value?.kind !== 'token' || !isLive(value, clock.nowMs())) return undefined
       const { name, scope, app } = value
-      const account = app && (await accountOfApp(options, value))
+      const account = app && (await readAppAccount(options, value))
       if (app !== undefined && account === undefined) return undefined
-      noteUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
+      recordLastUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
       const known = new Map(value.known?.map(({ post, revision }) => [post, revision]))
       return {
         id,
@@ -85,22 +89,24 @@ export function openApps(options: AppsOptions): Apps {
     },
 
     async remember({ id, known: before, accesses: recorded = [] }, revisions, used = []) {
-      const news = [...revisions].filter(([post, revision]) => before.get(post) !== revision)
+      const changedRevisions = [...revisions].filter(
+        ([post, revision]) => before.get(post) !== revision,
+      )
       const stored = new Map(recorded.map((access) => [accessKey(access), access]))
       const added = used.filter((access) => {
         const old = stored.get(accessKey(access))
         return old === undefined || old.isSuperseded !== access.isSuperseded
       })
-      if (news.length === 0 && added.length === 0) return
+      if (changedRevisions.length === 0 && added.length === 0) return
       await queue.run(`tokens/${id}`, async () => {
-        const found = await readStored(options, 'token', id)
+        const found = await readCredential(options, 'token', id)
         if (found?.value === undefined) return
         const { value } = found
         const at = nextClock(clock.nowMs(), [
           value.known?.[0]?.clock ?? 0,
           value.accesses?.[0]?.clock ?? 0,
         ])
-        const known = news.map(([post, revision]) => ({ post, revision, clock: at }))
+        const known = changedRevisions.map(([post, revision]) => ({ post, revision, clock: at }))
         const accesses = added.map((access) => ({ ...access, clock: at }))
         await objects.putUnion(tokens, id, mergeTokens(value, { ...value, known, accesses }), found)
       })

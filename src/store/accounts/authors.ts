@@ -31,12 +31,12 @@ import {
   checkName,
   checkPasswordLength,
   checkProfile,
-  passwordForm,
+  normalisePassword,
 } from '../blog/account-input.ts'
 import { Objects } from '../objects/read-merge-write.ts'
 import { AccountSource } from './account-source.ts'
 
-const accountsListed = 1_000
+const listedAccountsMax = 1_000
 
 export interface AuthorsOptions extends StoreCore {
   readonly source: AccountSource
@@ -51,19 +51,19 @@ export function openAuthors(options: AuthorsOptions): Authors {
   const { source, passwords, clock, random } = options
   const update = async (
     name: string,
-    make: (value: AuthorValue, clockOf: number, id: string) => AuthorValue,
+    transform: (value: AuthorValue, writeClock: number, id: string) => AuthorValue,
   ): Promise<AuthorView | undefined> => {
-    const value = await source.update(name, (account, clockOf) =>
-      make(account, clockOf, freshId(clock, random)),
+    const value = await source.update(name, (account, writeClock) =>
+      transform(account, writeClock, freshId(clock, random)),
     )
-    return value && showAuthor(value)
+    return value && toAuthorView(value)
   }
-  const giveRole = (name: string, value: Role | 'none', by: string, reopen = true) =>
-    update(name, (account, clockOf, id) => {
+  const assignRole = (name: string, value: Role | 'none', by: string, reopen = true) =>
+    update(name, (account, writeClock, id) => {
       if (!reopen && account.role.value === 'none') return account
       return {
-        ...withGeneration(account, { value: id, clock: clockOf, by }),
-        role: writeRetractable(account.role, { value, clock: clockOf, by }, id),
+        ...withGeneration(account, { value: id, clock: writeClock, by }),
+        role: writeRetractable(account.role, { value, clock: writeClock, by }, id),
       }
     })
 
@@ -72,14 +72,14 @@ export function openAuthors(options: AuthorsOptions): Authors {
 
     async read(name) {
       const value = await source.read(name)
-      return value && showAuthor(value)
+      return value && toAuthorView(value)
     },
 
     async list() {
       const found: AuthorView[] = []
       for await (const accounts of source.all()) {
-        found.push(...accounts.map(showAuthor))
-        if (found.length >= accountsListed) break
+        found.push(...accounts.map(toAuthorView))
+        if (found.length >= listedAccountsMax) break
       }
       return found.sort((a, b) => compareText(a.name, b.name))
     },
@@ -99,21 +99,21 @@ export function openAuthors(options: AuthorsOptions): Authors {
       const issues = new Issues()
       const checked = checkProfile(issues, profile)
       issues.throwIfAny()
-      return update(name, (account, clockOf, id) =>
-        withProfile(account, checked, { clock: clockOf, by }, id),
+      return update(name, (account, writeClock, id) =>
+        withProfile(account, checked, { clock: writeClock, by }, id),
       )
     },
 
     async setPassword(name, password, by) {
       const issues = new Issues()
       const owner = await source.read(name)
-      const { displayName = '', email = '' } = owner === undefined ? {} : showAuthor(owner)
+      const { displayName = '', email = '' } = owner === undefined ? {} : toAuthorView(owner)
       await checkPassword(options, issues, password, [accountName(name), displayName, email])
       issues.throwIfAny()
-      const value = await passwords.hash(passwordForm(password))
-      return update(name, (account, clockOf, id) => {
-        const signedOut = withGeneration(account, { value: id, clock: clockOf, by })
-        return withPassword(signedOut, { value, clock: clockOf, by }, id)
+      const value = await passwords.hash(normalisePassword(password))
+      return update(name, (account, writeClock, id) => {
+        const signedOut = withGeneration(account, { value: id, clock: writeClock, by })
+        return withPassword(signedOut, { value, clock: writeClock, by }, id)
       })
     },
 
@@ -121,10 +121,10 @@ export function openAuthors(options: AuthorsOptions): Authors {
       const issues = new Issues()
       issues.choice('role', role, roles)
       issues.throwIfAny()
-      return giveRole(name, role, by, reopen)
+      return assignRole(name, role, by, reopen)
     },
 
-    close: (name, by) => giveRole(name, 'none', by),
+    close: (name, by) => assignRole(name, 'none', by),
   }
 }
 
@@ -136,7 +136,7 @@ async function checkPassword(
   owner: readonly string[],
 ): Promise<void> {
   if (!checkPasswordLength(issues, password) || judgePassword === undefined) return
-  const weakness = await judgePassword(passwordForm(password), [...owner, await siteTitle()])
+  const weakness = await judgePassword(normalisePassword(password), [...owner, await siteTitle()])
   if (weakness !== undefined) issues.add('password', reason('weakPassword', { why: weakness }))
 }
 
@@ -150,19 +150,19 @@ async function addAccount(
   const name = checkName(issues, input.name)
   issues.choice('role', input.role, roles)
   // If normalisation changes the username, keep the original spelling as the display name.
-  const shown = input.name.trim() === name ? {} : { displayName: input.name }
-  const profile = checkProfile(issues, { ...shown, ...input })
+  const defaults = input.name.trim() === name ? {} : { displayName: input.name }
+  const profile = checkProfile(issues, { ...defaults, ...input })
   if (input.password !== undefined) {
     const { displayName = '', email = '' } = profile
     await checkPassword(options, issues, input.password, [name, displayName, email])
   }
   issues.throwIfAny()
   const { password, role } = input
-  const hash = password === undefined ? '' : await passwords.hash(passwordForm(password))
+  const hash = password === undefined ? '' : await passwords.hash(normalisePassword(password))
   const id = freshId(clock, random)
-  const stored = await source.create(name, (there, clockOf) => {
-    if (there !== undefined && there.role.value !== 'none') return undefined
-    const register = <T>(value: T): Register<T> => ({ value, clock: clockOf, by })
+  const stored = await source.create(name, (existing, writeClock) => {
+    if (existing !== undefined && existing.role.value !== 'none') return undefined
+    const register = <T>(value: T): Register<T> => ({ value, clock: writeClock, by })
     const empty = register('')
     const account: AuthorValue = {
       schema: 1,
@@ -173,21 +173,21 @@ async function addAccount(
       email: empty,
       url: empty,
       password: { ...empty, clock: 0 },
-      ...there,
+      ...existing,
       // The username may now belong to a different person.
       // defence: passkeys-of-a-closed-account
       // defence: passkeys-of-a-closed-account
-      ...withoutPasskeys(there?.passkeys),
-      role: writeRetractable(there?.role, register<Role | 'none'>(role), id),
+      ...withoutPasskeys(existing?.passkeys),
+      role: writeRetractable(existing?.role, register<Role | 'none'>(role), id),
     }
-    const opened = withProfile(account, profile, { clock: clockOf, by }, id)
+    const opened = withProfile(account, profile, { clock: writeClock, by }, id)
     return withPassword(withGeneration(opened, register(id)), register(hash), id)
   })
   // An older account has this name, even if the read before the write missed it.
   if (stored?.sessions?.value !== id) {
     throw new InvalidInputError([{ field: 'name', ...reason('taken', { name }) }])
   }
-  return showAuthor(stored)
+  return toAuthorView(stored)
 }
 
 async function verify(
@@ -199,7 +199,7 @@ async function verify(
   const isOpen = value !== undefined && value.role.value !== 'none'
   const [hash = '', ...concurrent] = isOpen ? passwordHashes(value) : []
   // defence: time-of-unknown-names
-  const text = passwordForm(password)
+  const text = normalisePassword(password)
   const { isRight, isDated } = await passwords.verify(text, hash)
   if (!isOpen || !isRight) return undefined
   for (const other of concurrent) {
@@ -207,20 +207,20 @@ async function verify(
   }
   // Concurrent hashes stay as they are until the next password change.
   if (isDated && value.password.causal?.heads === undefined) {
-    strengthen(source, value, await passwords.hash(text)).catch((error: unknown) => {
+    storeRehashedPassword(source, value, await passwords.hash(text)).catch((error: unknown) => {
       log.write('warn', 'failed to store the rehashed password', {
         error: String(error),
       })
     })
   }
-  return showAuthor(value)
+  return toAuthorView(value)
 }
 
 /**
  * Stores the password rehashed with the current parameters. Keeps the old hash's clock, so that a concurrent password
  * change on any server wins.
  */
-async function strengthen(
+async function storeRehashedPassword(
   source: AccountSource,
   { name, password: known }: AuthorValue,
   hash: string,
@@ -245,7 +245,7 @@ function withProfile(
   }
 }
 
-export function showAuthor(value: AuthorValue): AuthorView {
+export function toAuthorView(value: AuthorValue): AuthorView {
   return {
     name: value.name,
     account: accountId(value),

@@ -14,15 +14,15 @@ import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 
 /** Minimum interval between writes of the last-use time. */
-const sessionSeenMs = 3_600_000
+const lastUseIntervalMs = 3_600_000
 /** Cache TTL. A token revoked on another server is still accepted for up to this long. */
 export const tokenCacheMs = 5_000
 const tokenCacheMax = 1_000
 /** How long a previously valid session or token is accepted while the store is unavailable. */
-export const sessionAwayMs = 3_600_000
+export const outageGraceMs = 3_600_000
 
 /** @throws OperationError if an unreachable node may hold the credential, so that a valid one is not rejected. */
-export async function readStored(
+export async function readCredential(
   { objects, cluster }: Pick<StoreCore, 'objects' | 'cluster'>,
   kind: TokenValue['kind'],
   id: string,
@@ -33,17 +33,17 @@ export async function readStored(
 }
 
 /** Revokes a token or session. @returns whether it exists. */
-export function endStored(
+export function revokeCredential(
   core: StoreCore,
   kind: TokenValue['kind'],
   id: string,
-  isTheirs: (value: TokenValue) => boolean = () => true,
+  isOwner: (value: TokenValue) => boolean = () => true,
 ): Promise<boolean> {
   const { objects, queue, clock } = core
   return queue.run(`tokens/${id}`, async () => {
-    const found = await readStored(core, kind, id)
+    const found = await readCredential(core, kind, id)
     const value = found?.value
-    if (value?.kind !== kind || !isTheirs(value)) return false
+    if (value?.kind !== kind || !isOwner(value)) return false
     if (value.revokedAtMs !== undefined) return true
     await objects.putUnion(tokenBucket, id, { ...value, revokedAtMs: clock.nowMs() }, found)
     return true
@@ -51,14 +51,14 @@ export function endStored(
 }
 
 /** @param lastMs - returns the stored last-use time, in epoch ms. */
-export function noteUse(
+export function recordLastUse(
   { objects, queue, clock, log }: Pick<StoreCore, 'objects' | 'queue' | 'clock' | 'log'>,
   id: string,
   lastMs: (value: TokenValue) => number,
   value: TokenValue,
 ): void {
   const now = clock.nowMs()
-  if (now - lastMs(value) < sessionSeenMs) return
+  if (now - lastMs(value) < lastUseIntervalMs) return
   queue
     .run(`tokens/${id}`, async () => {
       const found = await objects.read(tokenBucket, id, 'edit')
@@ -81,7 +81,7 @@ interface CachedIdentity<T> {
 
 export class IdentityCache<T> {
   readonly #clock: Clock
-  #known = emptyCache<T>()
+  #cache = emptyCache<T>()
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -92,34 +92,34 @@ export class IdentityCache<T> {
    *   returned instead of the error.
    */
   async get(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
-    const known = this.#known
-    const before = known.get(id)
+    const cache = this.#cache
+    const before = cache.get(id)
     const startedMs = this.#clock.monotonicMs()
     const ageMs = before === undefined ? Infinity : startedMs - before.readAtMs
     if (ageMs < tokenCacheMs) return before?.identity
     try {
       const identity = await read()
       // After a concurrent `invalidate` this result may be stale. It then goes into the discarded cache.
-      known.set(id, { identity, readAtMs: startedMs })
+      cache.set(id, { identity, readAtMs: startedMs })
       return identity
     } catch (error) {
-      const mayStay = before?.identity !== undefined && ageMs < sessionAwayMs
-      const isStillCached = this.#known.get(id)?.identity !== undefined
-      if (mayStay && isStillCached && isNoAnswer(error)) return before.identity
+      const isWithinGrace = before?.identity !== undefined && ageMs < outageGraceMs
+      const isStillCached = this.#cache.get(id)?.identity !== undefined
+      if (isWithinGrace && isStillCached && isOutage(error)) return before.identity
       throw error
     }
   }
 
   delete(id: string): void {
-    this.#known.delete(id)
+    this.#cache.delete(id)
   }
 
   /** Other valid identities stay cached: during a partition they may not be readable again. */
   invalidate(isAffected: (identity: T) => boolean): void {
-    const previous = [...this.#known.entries()].reverse()
-    this.#known = emptyCache()
+    const previous = [...this.#cache.entries()].reverse()
+    this.#cache = emptyCache()
     for (const [id, cached] of previous) {
-      if (cached.identity !== undefined && !isAffected(cached.identity)) this.#known.set(id, cached)
+      if (cached.identity !== undefined && !isAffected(cached.identity)) this.#cache.set(id, cached)
     }
   }
 }
@@ -129,12 +129,12 @@ function emptyCache<T>(): LRUCache<string, CachedIdentity<T>> {
 }
 
 /** Every store error except an unreadable value counts as an outage. */
-function isNoAnswer(error: unknown): boolean {
+function isOutage(error: unknown): boolean {
   return error instanceof StoreError && error.code !== 'BLOG_UNREADABLE_VALUE'
 }
 
 /** A random secret: 256 bits as 43 characters of base64url. */
-export function freshSecret(random: Random): string {
+export function generateSecret(random: Random): string {
   return Buffer.from(random.bytes(32)).toString('base64url')
 }
 

@@ -10,14 +10,14 @@ import {
 } from '../../../buckets/authors/passkeys.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { Passkeys } from '../blog/account-verbs.ts'
+import type { Passkeys } from '../blog/account-operations.ts'
 import type { AccountSource } from './account-source.ts'
-import { showAuthor } from './authors.ts'
+import { toAuthorView } from './authors.ts'
 
 /** Limit per account, including removed passkeys. */
 const passkeysMax = 200
 /** A last-use time further in the future than this came from a wrong clock and must not lock the passkey. */
-const aheadMsMax = 3_600_000
+const clockSkewMsMax = 3_600_000
 /** A WebAuthn credential id has at most 1,023 bytes. */
 const idPattern = /^[\w-]{1,1364}$/
 
@@ -33,7 +33,7 @@ function livePasskeys(account: AuthorValue | undefined): readonly Passkey[] {
   return account === undefined || account.role.value === 'none' ? [] : validPasskeys(account)
 }
 
-function merged(account: AuthorValue, change: Partial<PasskeySet>): AuthorValue {
+function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): AuthorValue {
   const { passkeys = noPasskeys } = account
   return { ...account, passkeys: mergePasskeys(passkeys, { ...noPasskeys, ...change }) }
 }
@@ -48,7 +48,7 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
       const added = { ...passkey, agent, addedAtMs: clock.nowMs(), usedAtMs: 0 }
       const stored = await accounts.update(name, (account) => {
         if (isStored(account, added.id) || isFull(account)) return account
-        return merged(account, { live: [{ ...added, passwordIds: passwordIds(account) }] })
+        return withPasskeys(account, { live: [{ ...added, passwordIds: passwordIds(account) }] })
       })
       return livePasskeys(stored).some(({ id }) => id === added.id)
     },
@@ -57,7 +57,7 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
       // An unknown id is recorded too: the passkey may not have reached this server yet.
       await accounts.update(name, (account) =>
         isStored(account, id) || (idPattern.test(id) && !isFull(account))
-          ? merged(account, { removed: [id] })
+          ? withPasskeys(account, { removed: [id] })
           : account,
       )
     },
@@ -67,15 +67,15 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
       const stored = await accounts.update(name, (account) => {
         const passkey = livePasskeys(account).find(({ id }) => id === use.id)
         if (passkey === undefined) return account
-        const isAhead = passkey.usedAtMs > clock.nowMs() + aheadMsMax
+        const isAhead = passkey.usedAtMs > clock.nowMs() + clockSkewMsMax
         // defence: passkey-answers-once
         if (use.usedAtMs <= passkey.usedAtMs && !isAhead) return account
         used.push({ ...passkey, ...use })
-        return merged(account, { live: used })
+        return withPasskeys(account, { live: used })
       })
       // The put may have been merged with a concurrent removal.
       const isLive = livePasskeys(stored).some(({ id }) => id === used[0]?.id)
-      return stored !== undefined && isLive ? showAuthor(stored) : undefined
+      return stored !== undefined && isLive ? toAuthorView(stored) : undefined
     },
   }
 }

@@ -3,7 +3,7 @@
  *
  *     cookie ─SHA-256─▶ tokens/<site>/<hash>  {name, account, generation, seenAtMs, …}
  *                                                │ the same account, the same generation,
- *                                                ▼ not revoked, not past its end
+ *                                                ▼ not revoked, not expired
  *                       authors/<site>/<name> {role, sessions, …}
  *
  * A session has its account's current permissions. Changing the account's `generation` revokes all its sessions.
@@ -25,17 +25,17 @@ import { freshId, isHash } from '../../kernel/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'
-import { showAuthor } from './authors.ts'
+import { toAuthorView } from './authors.ts'
 import {
-  endStored,
-  noteUse,
-  readStored,
+  revokeCredential,
+  recordLastUse,
+  readCredential,
   IdentityCache,
-  freshSecret,
+  generateSecret,
   secretHash,
 } from './credentials.ts'
 
-const sessionsListed = 100
+const listedSessionsMax = 100
 
 /** A session expires this long after its last use. */
 export const sessionIdleMs = 1_209_600_000
@@ -50,12 +50,12 @@ const cookiePattern = /^[A-Za-z0-9_-]{43}$/
 
 export function openSessions(options: SessionsOptions): Sessions {
   const { objects, accounts, clock, random } = options
-  const known = new IdentityCache<Identity>(clock)
-  accounts.onChange((name) => known.invalidate(({ account }) => account.name === name))
+  const cache = new IdentityCache<Identity>(clock)
+  accounts.onChange((name) => cache.invalidate(({ account }) => account.name === name))
 
   return {
     async start(account, { agent }) {
-      const token = freshSecret(random)
+      const token = generateSecret(random)
       const id = sessionId(token)
       const now = clock.nowMs()
       const value: TokenValue = {
@@ -77,22 +77,27 @@ export function openSessions(options: SessionsOptions): Sessions {
     authenticate(token) {
       if (!cookiePattern.test(token)) return Promise.resolve(undefined)
       const id = sessionId(token)
-      return known.get(id, () => identify(options, id))
+      return cache.get(id, () => identify(options, id))
     },
 
     async end(name, id) {
       if (!isHash(id)) return false
       const account = accountName(name)
-      const isEnded = await endStored(options, 'session', id, (value) => value.name === account)
-      known.delete(id)
-      return isEnded
+      const isRevoked = await revokeCredential(
+        options,
+        'session',
+        id,
+        (value) => value.name === account,
+      )
+      cache.delete(id)
+      return isRevoked
     },
 
     async endAll(name, by) {
       const value = await accounts.update(name, (account, at) =>
         withGeneration(account, { value: freshId(clock, random), clock: at, by }),
       )
-      return value && showAuthor(value)
+      return value && toAuthorView(value)
     },
 
     list: (account) => listSessions(options, account),
@@ -104,7 +109,7 @@ function sessionId(token: string): string {
   return secretHash(`session ${token}`)
 }
 
-function isOpen(value: TokenValue, nowMs: number): boolean {
+function isActive(value: TokenValue, nowMs: number): boolean {
   if (value.kind !== 'session' || !isLive(value, nowMs)) return false
   return nowMs - lastSeenMs(value) < sessionIdleMs
 }
@@ -114,21 +119,21 @@ function lastSeenMs({ seenAtMs, createdAtMs }: TokenValue): number {
 }
 
 /** Whether the session belongs to this account and its current generation. */
-function isOf(value: TokenValue, account: AuthorView): boolean {
+function belongsTo(value: TokenValue, account: AuthorView): boolean {
   // defence: sessions-after-a-new-password
   return value.account === account.account && value.generation === account.generation
 }
 
 async function identify(options: SessionsOptions, id: string): Promise<Identity | undefined> {
   const { accounts, clock } = options
-  const value = (await readStored(options, 'session', id))?.value
-  if (value === undefined || !isOpen(value, clock.nowMs())) return undefined
+  const value = (await readCredential(options, 'session', id))?.value
+  if (value === undefined || !isActive(value, clock.nowMs())) return undefined
   const stored = await accounts.read(value.name)
   if (stored === undefined || stored.role.value === 'none') return undefined
-  const account = showAuthor(stored)
-  if (!isOf(value, account)) return undefined
+  const account = toAuthorView(stored)
+  if (!belongsTo(value, account)) return undefined
   // Reset the idle timeout.
-  noteUse(options, id, lastSeenMs, value)
+  recordLastUse(options, id, lastSeenMs, value)
   return { id, account }
 }
 
@@ -146,14 +151,14 @@ async function listSessions(
     maxResults: limits.sweepPageKeys,
   })
   const ids = [...new Set(page.entries.map(({ key }) => key))]
-  const read = await eachBounded(ids, limits.storeConcurrency, async (id) => {
+  const sessions = await eachBounded(ids, limits.storeConcurrency, async (id) => {
     const value = (await objects.read(tokenBucket, id, 'edit'))?.value
-    return value && isOpen(value, now) && isOf(value, account) ? [{ id, value }] : []
+    return value && isActive(value, now) && belongsTo(value, account) ? [{ id, value }] : []
   })
-  return read
+  return sessions
     .flat()
     .sort((a, b) => b.value.createdAtMs - a.value.createdAtMs)
-    .slice(0, sessionsListed)
+    .slice(0, listedSessionsMax)
     .map(({ id, value }) => ({
       id,
       startedAt: new Date(value.createdAtMs).toISOString(),

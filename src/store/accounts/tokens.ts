@@ -16,13 +16,13 @@ import { isHash } from '../../kernel/ids.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { Scope, TokenInput, TokenView, Tokens } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { accountOfApp, type AppsOptions } from './apps.ts'
+import { readAppAccount, type AppsOptions } from './apps.ts'
 import {
-  endStored,
-  noteUse,
-  readStored,
+  revokeCredential,
+  recordLastUse,
+  readCredential,
   IdentityCache,
-  freshSecret,
+  generateSecret,
   secretHash,
 } from './credentials.ts'
 
@@ -39,14 +39,14 @@ export function openTokens(options: AppsOptions): Tokens {
   return {
     async create(input) {
       const { secret } = input
-      const value = firstValue(input, clock.nowMs())
-      const token = prefix + (secret ?? freshSecret(random))
+      const value = buildToken(input, clock.nowMs())
+      const token = prefix + (secret ?? generateSecret(random))
       const id = secretHash(token)
       const before = secret === undefined ? undefined : await objects.read(tokenBucket, id, 'edit')
-      if (before?.value !== undefined) assertRepeated(before.value, value)
+      if (before?.value !== undefined) assertSameRequest(before.value, value)
       const stored = await objects.putUnion(tokenBucket, id, before?.value ?? value, before)
       cache.delete(id)
-      return { ...showToken(id, stored.value), token }
+      return { ...toTokenView(id, stored.value), token }
     },
 
     async list() {
@@ -55,8 +55,8 @@ export function openTokens(options: AppsOptions): Tokens {
       const found = await eachBounded(ids, limits.storeConcurrency, async (id) => {
         const value = await readIndexed(options, id)
         if (value?.kind !== 'token' || !isLive(value, now)) return []
-        const hasEnded = value.app !== undefined && !(await accountOfApp(options, value))
-        return hasEnded ? [] : [showToken(id, value)]
+        const isRevoked = value.app !== undefined && !(await readAppAccount(options, value))
+        return isRevoked ? [] : [toTokenView(id, value)]
       })
       return found.flat().sort((a, b) => (a.createdAt < b.createdAt ? 1 : -1))
     },
@@ -69,15 +69,15 @@ export function openTokens(options: AppsOptions): Tokens {
 
     async end(id) {
       if (!isHash(id)) return false
-      const isEnded = await endStored(options, 'token', id)
+      const isRevoked = await revokeCredential(options, 'token', id)
       cache.delete(id)
-      return isEnded
+      return isRevoked
     },
   }
 }
 
 /** @throws InvalidInputError */
-function firstValue(input: TokenInput, nowMs: number): TokenValue {
+function buildToken(input: TokenInput, nowMs: number): TokenValue {
   const issues = new Issues()
   const name = issues.line('name', input.name, {
     charsMax: limits.authorCharsMax,
@@ -98,22 +98,22 @@ function firstValue(input: TokenInput, nowMs: number): TokenValue {
 }
 
 /** @throws OperationError `BLOG_KEY_REUSED` */
-function assertRepeated(known: TokenValue, value: TokenValue): void {
+function assertSameRequest(stored: TokenValue, value: TokenValue): void {
   const isSame =
-    known.name === value.name &&
-    known.scope === value.scope &&
-    known.expiresAtMs === value.expiresAtMs
-  if (isSame && known.revokedAtMs === undefined) return
-  const why = isSame
+    stored.name === value.name &&
+    stored.scope === value.scope &&
+    stored.expiresAtMs === value.expiresAtMs
+  if (isSame && stored.revokedAtMs === undefined) return
+  const problem = isSame
     ? 'has been revoked'
     : 'was created by a different request with the same idempotency key'
-  throw new OperationError('BLOG_KEY_REUSED', `this token ${why}`)
+  throw new OperationError('BLOG_KEY_REUSED', `this token ${problem}`)
 }
 
 async function identify(options: StoreCore, id: string): Promise<Identity | undefined> {
-  const value = (await readStored(options, 'token', id))?.value
+  const value = (await readCredential(options, 'token', id))?.value
   if (value?.kind !== 'token' || !isLive(value, options.clock.nowMs())) return undefined
-  noteUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
+  recordLastUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
   return { name: value.name, scope: value.scope }
 }
 
@@ -131,16 +131,16 @@ async function readIndexed(
   id: string,
 ): Promise<TokenValue | undefined> {
   const found = await objects.read(tokenBucket, id, 'edit')
-  const isKnown = found?.indexes.some(({ field }) => field === kindField) === true
-  if (found?.value === undefined || isKnown) return found?.value
+  const isIndexed = found?.indexes.some(({ field }) => field === kindField) === true
+  if (found?.value === undefined || isIndexed) return found?.value
   return queue.run(`tokens/${id}`, async () => {
-    const again = await objects.read(tokenBucket, id, 'edit')
-    if (again?.value === undefined) return undefined
-    return (await objects.putUnion(tokenBucket, id, again.value, again)).value
+    const reread = await objects.read(tokenBucket, id, 'edit')
+    if (reread?.value === undefined) return undefined
+    return (await objects.putUnion(tokenBucket, id, reread.value, reread)).value
   })
 }
 
-function showToken(id: string, value: TokenValue): TokenView {
+function toTokenView(id: string, value: TokenValue): TokenView {
   const time = (ms: number | undefined): string | null =>
     ms === undefined ? null : new Date(ms).toISOString()
   return {

@@ -19,12 +19,12 @@ import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Key of the time up to which everything is derived. */
-export const wholeMark = 'sweep/whole'
+export const fullyDerivedKey = 'sweep/whole'
 /**
  * Key of the time when the sweeper finished backfilling new listings for older posts. Each new listing type needs a new
  * key.
  */
-export const relatedMark = 'relate/coauthors'
+export const listingBackfillKey = 'relate/coauthors'
 
 export function openImportRuns({
   riak,
@@ -45,10 +45,10 @@ export function openImportRuns({
     const [begunMs, endedMs] = await Promise.all([begun.read(), ended.read()])
     return { begunMs, endedMs }
   }
-  const whole = new HighMark(objects, wholeMark)
-  const related = new HighMark(objects, relatedMark)
-  let isWholeBefore = false
-  let isEmptyBefore = false
+  const fullyDerived = new HighMark(objects, fullyDerivedKey)
+  const backfilled = new HighMark(objects, listingBackfillKey)
+  let wasFullyDerived = false
+  let wasEmpty = false
   const hasChangedSince = async (sinceMs: number): Promise<boolean> => {
     for (const type of ['posts', 'comments']) {
       for await (const page of pageChanges(riak, { type, bucket: site }, sinceMs)) {
@@ -64,9 +64,9 @@ export function openImportRuns({
     },
 
     async begin() {
-      const wholeMs = await whole.read()
-      isWholeBefore = isAlone && !(await hasChangedSince(wholeMs + 1))
-      isEmptyBefore = isWholeBefore && wholeMs === 0
+      const fullyDerivedMs = await fullyDerived.read()
+      wasFullyDerived = isAlone && !(await hasChangedSince(fullyDerivedMs + 1))
+      wasEmpty = wasFullyDerived && fullyDerivedMs === 0
       const { begunMs, endedMs } = await read()
       if (begunMs <= endedMs) await begun.raise(Math.max(clock.nowMs(), endedMs + 1))
     },
@@ -74,8 +74,8 @@ export function openImportRuns({
     async end() {
       await deriver.idle()
       await listMany()
-      if (isWholeBefore) await whole.raise(clock.nowMs())
-      if (isEmptyBefore) await related.raise(clock.nowMs())
+      if (wasFullyDerived) await fullyDerived.raise(clock.nowMs())
+      if (wasEmpty) await backfilled.raise(clock.nowMs())
       const { begunMs, endedMs } = await read()
       if (begunMs > endedMs) await ended.raise(begunMs)
     },

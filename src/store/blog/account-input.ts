@@ -27,13 +27,13 @@ export function checkName(issues: Issues, value: string): string {
  *
  * Source: RFC 8265 §4.2 (OpaqueString): NFC, no case mapping, no trimming.
  */
-export function passwordForm(password: string): string {
+export function normalisePassword(password: string): string {
   return password.normalize('NFC')
 }
 
 /** Checks length only, not strength. @returns whether the length is allowed. */
 export function checkPasswordLength(issues: Issues, password: string): boolean {
-  const count = charCount(passwordForm(password))
+  const count = charCount(normalisePassword(password))
   if (count < limits.passwordCharsMin) {
     issues.add('password', reason('passwordShort', { count: limits.passwordCharsMin }))
   } else if (count > passwordCharsMax) {

@@ -9,35 +9,41 @@
 import type { Kind, KindChange } from '../../../buckets/sites/content-types.ts'
 import type { Look } from '../../../buckets/sites/theme.ts'
 import type { PostFields, PostKind, WrittenTogether } from '../../../buckets/posts/schema.ts'
-import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-verbs.ts'
-import type { Comments, SpamReports, Answers, SharedWork, SentMentions } from './comment-verbs.ts'
-import type { CameIn, ConflictView, RevisionSummary, RevisionView } from './conflict-verbs.ts'
-import type { Copies, ImportLog } from './copy-verbs.ts'
-import type { Desk, Drafts } from './desk-verbs.ts'
-import type { Erasures } from './erasure-verbs.ts'
-import type { Media } from './media-verbs.ts'
+import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-operations.ts'
+import type {
+  Comments,
+  SpamReports,
+  ReplyNotifications,
+  LeasedJob,
+  SentMentions,
+} from './comment-operations.ts'
+import type { IncomingSave, ConflictView, RevisionSummary, RevisionView } from './revision-views.ts'
+import type { Backups, ImportLog } from './backup-operations.ts'
+import type { AdminPostList, Drafts } from './authoring-operations.ts'
+import type { Erasures } from './erasure-operations.ts'
+import type { Media } from './media-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
-import type { OtherSites, Views, ChangeFeed, LocalState } from './site-verbs.ts'
-import type { Newsletter, Subscribers } from './subscriber-verbs.ts'
-import type { Together } from './together-verbs.ts'
-import type { OwnTuning, ReadTuning, WriteTuning } from './tuning.ts'
+import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
+import type { Newsletter, Subscribers } from './subscriber-operations.ts'
+import type { Collaboration } from './collaboration-operations.ts'
+import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
-export type * from './account-verbs.ts'
-export type * from './comment-verbs.ts'
-export type * from './conflict-verbs.ts'
-export type * from './copy-verbs.ts'
-export type * from './desk-verbs.ts'
-export type * from './erasure-verbs.ts'
-export type * from './media-verbs.ts'
+export type * from './account-operations.ts'
+export type * from './comment-operations.ts'
+export type * from './revision-views.ts'
+export type * from './backup-operations.ts'
+export type * from './authoring-operations.ts'
+export type * from './erasure-operations.ts'
+export type * from './media-operations.ts'
 export type * from './post-view.ts'
-export type * from './site-verbs.ts'
-export type * from './subscriber-verbs.ts'
-export type * from './together-verbs.ts'
+export type * from './site-operations.ts'
+export type * from './subscriber-operations.ts'
+export type * from './collaboration-operations.ts'
 export type * from './tuning.ts'
 
 export type MergeOutcome = 'none' | 'clean' | 'conflict' | 'pending'
 
-export interface Saved {
+export interface SaveResult {
   readonly post: PostView
   readonly merge: MergeOutcome
   /** False if nothing was written, because the request was a retry or changed nothing. */
@@ -47,7 +53,7 @@ export interface Saved {
   /** Whether some derived objects are still being written in the background. */
   readonly isTrailing: boolean
   /** Up to 20 saves by others since this save's base revision, newest first. */
-  readonly cameIn: readonly CameIn[]
+  readonly cameIn: readonly IncomingSave[]
 }
 
 export interface SaveOptions extends WriteTuning {
@@ -83,7 +89,7 @@ export interface CreateOptions extends WriteTuning {
 }
 
 /** The result of resolving a slug. */
-export type SlugAnswer =
+export type SlugResolution =
   | { readonly kind: 'post'; readonly post: PostView }
   /** The post has another slug now: redirect (301). */
   | { readonly kind: 'moved'; readonly slug: string; readonly kindOfPost: PostKind }
@@ -93,12 +99,12 @@ export type SlugAnswer =
   | { readonly kind: 'none' }
 
 /** A slug, or an alias path without leading or trailing slashes. */
-export type PostAddress = { readonly slug: string } | { readonly alias: string }
+export type PostLocator = { readonly slug: string } | { readonly alias: string }
 
 export interface Posts {
   /** Generates an id for a new post without storing anything. */
   freshId(): string
-  create(input: PostInput, options: CreateOptions): Promise<Saved>
+  create(input: PostInput, options: CreateOptions): Promise<SaveResult>
   /**
    * Saves a post. Concurrent saves are merged, never rejected. If the input has every field, the save succeeds even
    * while the post cannot be read.
@@ -106,7 +112,7 @@ export interface Posts {
    * @returns undefined if the post does not exist.
    * @throws OperationError `BLOG_NOT_A_REVISION`
    */
-  save(id: string, input: PostInput, options: SaveOptions): Promise<Saved | undefined>
+  save(id: string, input: PostInput, options: SaveOptions): Promise<SaveResult | undefined>
   /** Rederives a stored post: its slugs immediately, and its listings on the next `listMany`. */
   complete(id: string): Promise<void>
   /**
@@ -117,14 +123,14 @@ export interface Posts {
    */
   listMany(): Promise<void>
   /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
-  read(id: string, options?: OwnTuning): Promise<PostView | undefined>
-  bySlug(slug: string, options?: ReadTuning): Promise<SlugAnswer>
+  read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
+  bySlug(slug: string, options?: ReadTuning): Promise<SlugResolution>
   /** An imported old path (without leading slash). */
-  byAlias(path: string): Promise<SlugAnswer>
+  byAlias(path: string): Promise<SlugResolution>
   /**
    * Returns the id of the post that owns a current or former slug or alias, even if it is not public. Costs one read.
    */
-  holder(address: PostAddress): Promise<string | undefined>
+  holder(address: PostLocator): Promise<string | undefined>
   revisions(
     id: string,
     page: {
@@ -139,7 +145,7 @@ export interface Posts {
   /** Like `revision`, but includes the author and time of the save. */
   revisionAt(id: string, revision: string): Promise<RevisionView | undefined>
   /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
-  conflicts(id: string, options?: OwnTuning): Promise<readonly ConflictView[] | undefined>
+  conflicts(id: string, options?: AuthorReadTuning): Promise<readonly ConflictView[] | undefined>
 }
 
 export type ListingName =
@@ -233,9 +239,9 @@ export type SettingsChange = Partial<Omit<SiteSettings, 'kinds'>> & {
   readonly kinds?: readonly KindChange[]
 }
 
-export const unnamedTitle = 'Ringpost'
-export const unnamedTagline = 'a blog that stays up'
-export const unnamedColophon = 'Built using Ringpost, on Riak.'
+export const defaultSiteTitle = 'Ringpost'
+export const defaultTagline = 'a blog that stays up'
+export const defaultColophon = 'Built using Ringpost, on Riak.'
 
 export const emptySettings: SiteSettings = {
   title: '',
@@ -272,7 +278,7 @@ export interface IndexDifference {
 }
 
 /** A post and the time of its last change. */
-export interface PostNews {
+export interface PostUpdate {
   readonly post: PostView
   /** Its index entry `changed_int`, epoch ms. */
   readonly changedMs: number
@@ -281,7 +287,7 @@ export interface PostNews {
 }
 
 /** Scans all posts for the search index. A post missing from a scan may still exist. */
-export interface PostWalk {
+export interface PostScan {
   /** In pages, the oldest change first; a post may appear more than once. */
   changedSince(
     sinceMs: number,
@@ -292,9 +298,9 @@ export interface PostWalk {
    */
   restoredAtMs(): Promise<number>
   /** Reads posts concurrently with the page quorum. @returns posts by id, omitting missing and unreadable ones. */
-  look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostNews>>
+  look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostUpdate>>
   /** Subscribes to posts that this server writes or rederives. @returns an unsubscribe function. */
-  onSeen(listener: (news: PostNews) => void): () => void
+  onSeen(listener: (update: PostUpdate) => void): () => void
 }
 
 export interface IndexJobs {
@@ -326,7 +332,7 @@ export interface ImportRuns {
 }
 
 /** The last verification of the listings. */
-export interface KeeperState {
+export interface IndexSchedulerState {
   readonly isRunning: boolean
   /** When any server last completed a verification, in epoch ms, if known. */
   readonly verifiedAtMs?: number
@@ -337,12 +343,12 @@ export interface KeeperState {
 }
 
 /** Verifies and repairs the listings in the background, nightly and after nodes recover. */
-export interface Keeper {
+export interface IndexScheduler {
   /** Idempotent. */
   start(): void
   /** Stops immediately, aborting any verification in progress. */
   stop(): Promise<void>
-  state(): KeeperState
+  state(): IndexSchedulerState
   /** As `state().verifiedAtMs`, but read from the store now. */
   verifiedAtMs(): Promise<number | undefined>
 }
@@ -372,12 +378,12 @@ export interface RingState {
   /** The name of this data centre (RINGPOST_CENTRE). */
   readonly centre?: string
   /** Known data centres that replicate with this one. */
-  readonly otherCentres?: readonly OtherCentre[]
+  readonly otherCentres?: readonly RemoteDataCentre[]
   /** Remote writes since this time (epoch ms) may still arrive. Absent if replication is not lagging. */
   readonly lateSinceMs?: number
 }
 
-export interface OtherCentre {
+export interface RemoteDataCentre {
   readonly name: string
   /** Time since the last update from that data centre. */
   readonly ageMs: number
@@ -403,7 +409,7 @@ export interface BlogHealth {
 export interface Blog {
   readonly site: string
   readonly posts: Posts
-  readonly desk: Desk
+  readonly desk: AdminPostList
   readonly drafts: Drafts
   readonly listings: Listings
   readonly relations: Relations
@@ -414,21 +420,21 @@ export interface Blog {
   readonly authors: Authors
   readonly sessions: Sessions
   readonly passkeys: Passkeys
-  readonly together: Together
+  readonly together: Collaboration
   readonly views: Views
   readonly media: Media
   readonly jobs: IndexJobs
-  readonly walk: PostWalk
-  readonly copies: Copies
+  readonly walk: PostScan
+  readonly copies: Backups
   readonly erasures: Erasures
   readonly importRuns: ImportRuns
   readonly importLog: ImportLog
   readonly sweeper: Sweeper
-  readonly keeper: Keeper
+  readonly keeper: IndexScheduler
   /** The lease for emailing moderators. */
-  readonly mailing: SharedWork
+  readonly mailing: LeasedJob
   /** Reply notifications for commenters. */
-  readonly answers: Answers
+  readonly answers: ReplyNotifications
   /** Webmentions to other sites. */
   readonly mentions: SentMentions
   readonly subscribers: Subscribers

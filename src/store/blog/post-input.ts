@@ -17,7 +17,7 @@ import { Issues, charCount } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isBlank } from '../../kernel/text.ts'
 import type { PostInput } from './blog.ts'
-import { checkData } from './kind-data.ts'
+import { checkData } from './custom-fields.ts'
 import {
   partOf,
   targetKey,
@@ -43,7 +43,7 @@ const line =
     issues.line(name, value, { charsMax, isRequired })
 
 /** Validators for the fields that authors edit. A field missing here would be dropped on every save. */
-const typed: Checks<TypedFields> = {
+const editableChecks: Checks<TypedFields> = {
   title: line(limits.titleCharsMax, true),
   body: (issues, value, name) => issues.block(name, value, { bytesMax: limits.postBodyBytesMax }),
   ...eachTextField((field): Check<string> => (issues, value, name) => {
@@ -69,7 +69,7 @@ const typed: Checks<TypedFields> = {
 }
 
 /** Validators for the fields that the server and importers set. */
-const untyped: Checks<UntypedFields> = {
+const systemChecks: Checks<UntypedFields> = {
   feedId: line(limits.urlCharsMax),
   revisedAt: (issues, value, name) => issues.time(name, value) ?? undefined,
   carries: (_issues, value) => value as UntypedFields['carries'],
@@ -84,11 +84,11 @@ const blocks =
   (issues, value, name) =>
     issues
       .list(name, value, countMax)
-      .map((each) => issues.block(name, each, { bytesMax: limits.aliasCharsMax * 4 }))
+      .map((item) => issues.block(name, item, { bytesMax: limits.aliasCharsMax * 4 }))
 
 /** Autosaves accept incomplete input. Errors are reported when the post is saved. */
-const unsaved: Checks<TypedFields> = {
-  ...typed,
+const autosaveChecks: Checks<TypedFields> = {
+  ...editableChecks,
   title: block,
   ...eachTextField(() => block),
   slug: block,
@@ -115,14 +115,14 @@ function checkFields(
 /** @param mode - `whole`: a title is required; `change`: only given fields are checked. @throws InvalidInputError */
 export function checkPostInput(input: PostInput, mode: 'whole' | 'change'): CheckedPost {
   const issues = new Issues()
-  const whole = mode === 'whole' ? { ...input, title: input.title ?? '' } : input
-  const checked = checkFields(issues, whole, { ...typed, ...untyped })
+  const fields = mode === 'whole' ? { ...input, title: input.title ?? '' } : input
+  const checked = checkFields(issues, fields, { ...editableChecks, ...systemChecks })
   issues.throwIfAny()
   return checked
 }
 
-export function checkUnsaved(issues: Issues, input: PostInput): Partial<TypedFields> {
-  return checkFields(issues, input, unsaved)
+export function checkAutosave(issues: Issues, input: PostInput): Partial<TypedFields> {
+  return checkFields(issues, input, autosaveChecks)
 }
 
 /** Preserves the spelling of tags. Keys and display names are derived during normalisation. */
@@ -167,16 +167,16 @@ export function aliasPath(path: string): string {
 /* Relations. */
 
 /** The highest position of a post in a series. */
-const relationPlaceMax = 1_000_000_000
+const seriesPositionMax = 1_000_000_000
 /** Limits on the number and length of a relation's properties. */
 const relationPropertiesMax = 10
 const relationValueCharsMax = 200
 
 const field = 'relations'
 
-function checkRelations(issues: Issues, given: unknown): readonly Relation[] {
-  return issues.list(field, given, limits.relationsMax).flatMap((each) => {
-    if (isJsonObject(each)) return checkRelation(issues, each)
+function checkRelations(issues: Issues, input: unknown): readonly Relation[] {
+  return issues.list(field, input, limits.relationsMax).flatMap((item) => {
+    if (isJsonObject(item)) return checkRelation(issues, item)
     issues.add(field, 'each relation must be an object with "type" and "to')
     return []
   })
@@ -197,18 +197,18 @@ function checkRelation(
   }
   const checked = checkProperties(issues, properties)
   const { place } = checked
-  if (typeKey(relation.type) === partOf && place !== undefined && !isPlace(place)) {
+  if (typeKey(relation.type) === partOf && place !== undefined && !isSeriesPosition(place)) {
     issues.add(field, reason('relationPlace'))
   }
   return [Object.keys(checked).length === 0 ? relation : { ...relation, properties: checked }]
 }
 
-function checkProperties(issues: Issues, given: unknown): RelationProperties {
-  if (!isJsonObject(given)) {
+function checkProperties(issues: Issues, input: unknown): RelationProperties {
+  if (!isJsonObject(input)) {
     issues.add(field, '"properties" must be an object of strings and numbers')
     return {}
   }
-  const all = Object.entries(given)
+  const all = Object.entries(input)
   if (all.length > relationPropertiesMax) {
     issues.add(field, `at most ${relationPropertiesMax} properties each`)
   }
@@ -223,7 +223,7 @@ function checkProperties(issues: Issues, given: unknown): RelationProperties {
   return Object.fromEntries(checked) as RelationProperties
 }
 
-function isPlace(value: string | number): boolean {
-  const place = Number(value)
-  return Number.isInteger(place) && place >= 0 && place <= relationPlaceMax
+function isSeriesPosition(value: string | number): boolean {
+  const position = Number(value)
+  return Number.isInteger(position) && position >= 0 && position <= seriesPositionMax
 }

@@ -6,7 +6,7 @@ import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import type { Kind } from '../../../buckets/sites/content-types.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 
-export interface Home {
+export interface CrosspostOrigin {
   /** URL of the original post. */
   readonly url: string
   /** URL of the origin site, without a trailing slash. */
@@ -32,7 +32,7 @@ export interface PostView extends PostFields, Publication {
   /** The most recent previous slugs, if any. */
   readonly formerSlugs?: readonly string[]
   /** The origin of a crosspost. Set only in the public view. */
-  readonly home?: Home
+  readonly home?: CrosspostOrigin
   /** Ids of the merged heads, sorted and joined by `.`. A pending post has a single id. */
   readonly revision: string
   readonly conflicts: readonly OpenConflict[]

@@ -14,41 +14,41 @@ import { trimmedParts } from '../../kernel/text.ts'
 /** Content types are excluded because they are edited individually on their own page. */
 export type SettingName = Exclude<keyof SiteSettings, 'kinds'>
 
-const asTyped = (text: string): string => text
-const numberOrNone = (text: string): number | null =>
-  text.trim() === '' ? null : wholeNumber(text)
-const readLinks = (text: string): SiteSettings['stuff'] =>
-  trimmedParts(text, /\r\n?|\n/).map(readLink)
+const verbatim = (text: string): string => text
+const parseOptionalInteger = (text: string): number | null =>
+  text.trim() === '' ? null : parseInteger(text)
+const parseLinks = (text: string): SiteSettings['stuff'] =>
+  trimmedParts(text, /\r\n?|\n/).map(parseLink)
 
 /** The parser for each setting, in form order. */
-const readers: { readonly [Name in SettingName]: (text: string) => SiteSettings[Name] } = {
-  title: asTyped,
-  tagline: asTyped,
-  language: asTyped,
-  timeZone: asTyped,
-  about: asTyped,
-  aboutPicture: asTyped,
-  stuff: readLinks,
-  menu: readLinks,
-  colophon: asTyped,
+const parsers: { readonly [Name in SettingName]: (text: string) => SiteSettings[Name] } = {
+  title: verbatim,
+  tagline: verbatim,
+  language: verbatim,
+  timeZone: verbatim,
+  about: verbatim,
+  aboutPicture: verbatim,
+  stuff: parseLinks,
+  menu: parseLinks,
+  colophon: verbatim,
   // `checkSettings` rejects other values.
   comments: (text) => text.trim().toLowerCase() as SiteSettings['comments'],
-  commentDays: numberOrNone,
+  commentDays: parseOptionalInteger,
   webmentions: (text) => text.trim().toLowerCase() as SiteSettings['webmentions'],
   views: (text) => text.trim().toLowerCase() as SiteSettings['views'],
-  spamSince: numberOrNone,
-  spamBefore: (text) => (text.trim() === '' ? 0 : wholeNumber(text)),
+  spamSince: parseOptionalInteger,
+  spamBefore: (text) => (text.trim() === '' ? 0 : parseInteger(text)),
   // `checkSettings` rejects invalid themes.
-  look: (text) => readLook(text) as Look,
+  look: (text) => parseThemeJson(text) as Look,
 }
 
-export const settingNames: readonly SettingName[] = Object.keys(readers) as SettingName[]
+export const settingNames: readonly SettingName[] = Object.keys(parsers) as SettingName[]
 
 export function isSettingName(text: string): text is SettingName {
   return (settingNames as readonly string[]).includes(text)
 }
 
-export function showSetting(settings: SiteSettings, name: SettingName): string {
+export function formatSetting(settings: SiteSettings, name: SettingName): string {
   if (name === 'stuff' || name === 'menu') {
     return settings[name].map((link) => `${link.name} ${link.url}`).join('\n')
   }
@@ -60,12 +60,12 @@ export function showSetting(settings: SiteSettings, name: SettingName): string {
 }
 
 /** Parses a setting. `checkSettings` validates the result. */
-export function readSetting(name: SettingName, text: string): Partial<SiteSettings> {
-  return { [name]: readers[name](text) }
+export function parseSetting(name: SettingName, text: string): Partial<SiteSettings> {
+  return { [name]: parsers[name](text) }
 }
 
 /** @returns null for invalid JSON. */
-export function readLook(text: string): Look | null {
+export function parseThemeJson(text: string): Look | null {
   if (text.trim() === '') return {}
   try {
     return JSON.parse(text) as Look
@@ -75,13 +75,13 @@ export function readLook(text: string): Look | null {
 }
 
 /** The URL is the last word of the line. */
-function readLink(line: string): SiteSettings['stuff'][number] {
+function parseLink(line: string): SiteSettings['stuff'][number] {
   const at = Math.max(line.lastIndexOf(' '), line.lastIndexOf('\t'))
   return { name: line.slice(0, Math.max(0, at)).trim(), url: line.slice(at + 1) }
 }
 
 /** Allows thousands separators. @returns NaN for invalid input. */
-function wholeNumber(text: string): number {
+function parseInteger(text: string): number {
   const digits = text.trim().replace(/(?<=\d)[ ,.'_](?=\d{3}(?:\D|$))/g, '')
   return /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN
 }

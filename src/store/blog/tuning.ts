@@ -9,7 +9,7 @@ export interface ReadTuning {
   readonly unchangedSinceMs?: number
 }
 /** Gives an author read-your-writes consistency. */
-export interface OwnTuning extends ReadTuning {
+export interface AuthorReadTuning extends ReadTuning {
   /** Revisions that this person has saved or seen: the result is never older (`posts/post-reads.ts`). */
   readonly seen?: readonly string[]
 }

@@ -13,7 +13,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { OpenText } from './open-text.ts'
+import { WorkingCopy } from './working-copy.ts'
 
 interface Options extends StoreCore {
   readonly source: PostSource
@@ -41,7 +41,7 @@ export async function eraseWritersAt(
   const post = (await options.source.read(postId, 'edit'))?.merged
   const first = post && (await options.history.snapshot(post.value, name))
   if (post !== undefined && first !== undefined) {
-    const { accounts, body, basedOn } = await new OpenText(options, post, first).unsavedWithout(
+    const { accounts, body, basedOn } = await new WorkingCopy(options, post, first).unsavedWithout(
       values,
       isErased,
     )

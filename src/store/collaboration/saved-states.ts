@@ -24,14 +24,14 @@ import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
 /** Maximum number of saves applied to one working copy. */
-const sharedSavesMax = 1_000
+const appliedSavesMax = 1_000
 
 /** A snapshot, held encoded because Yjs mutates snapshots when merging them. */
 export type State = Uint8Array
 /** `unrelated` means that the revision does not descend from the working copy's initial revision. */
-type Standing = State | 'unrelated' | 'waiting'
+type RevisionState = State | 'unrelated' | 'waiting'
 
-export const stateOf = (doc: Y.Doc): State => Y.encodeSnapshot(Y.snapshot(doc))
+export const encodeState = (doc: Y.Doc): State => Y.encodeSnapshot(Y.snapshot(doc))
 
 export function hasAll(doc: Y.Doc, vector: ReadonlyMap<number, number>): boolean {
   return [...vector].every(([client, clock]) => clock <= Y.getState(doc.store, client))
@@ -53,7 +53,7 @@ function isWithin(part: State, whole: State): boolean {
 }
 
 /** @returns undefined if the reference has no valid snapshot. */
-export function snapshotIn(mark: string): Y.Snapshot | undefined {
+export function parseSnapshotRef(mark: string): Y.Snapshot | undefined {
   try {
     return Y.decodeSnapshot(bytesIn(mark.slice(mark.indexOf('.') + 1)))
   } catch {
@@ -62,7 +62,7 @@ export function snapshotIn(mark: string): Y.Snapshot | undefined {
 }
 
 /** Both methods return undefined if a revision is unavailable. */
-export interface Saves {
+export interface RevisionReader {
   revision(id: string): Promise<Revision | undefined>
   /** The merged view of these revisions. */
   view(ids: readonly string[]): Promise<View | undefined>
@@ -77,13 +77,13 @@ export class SavedStates {
   /** Snapshot references of the saves that are waiting for updates. */
   #awaited: string[] = []
   /** Snapshot reference of the last save applied. */
-  #lastMark = ''
+  #lastSnapshotRef = ''
 
   /** @param doc - must contain only the initial revision's body. */
   constructor(doc: Y.Doc, { id, clock }: Revision) {
     this.#doc = doc
     this.#first = { id, clock }
-    this.#known.set(id, stateOf(doc))
+    this.#known.set(id, encodeState(doc))
   }
 
   includes(revisions: readonly string[]): boolean {
@@ -95,13 +95,13 @@ export class SavedStates {
     return field === 'body' && this.#savedHere.has(hidden) && this.#savedHere.has(shown)
   }
 
-  async follow(heads: readonly string[], saves: Saves): Promise<void> {
+  async follow(heads: readonly string[], saves: RevisionReader): Promise<void> {
     const tried = new Set<string>()
     this.#awaited = []
-    const visit = async (id: string): Promise<Standing> => {
+    const visit = async (id: string): Promise<RevisionState> => {
       const known = this.#known.get(id)
       if (known !== undefined) return known
-      if (tried.has(id) || Math.max(tried.size, this.#known.size) > sharedSavesMax) {
+      if (tried.has(id) || Math.max(tried.size, this.#known.size) > appliedSavesMax) {
         return 'waiting'
       }
       tried.add(id)
@@ -109,30 +109,30 @@ export class SavedStates {
       if (revision === undefined) return 'waiting'
       // A descendant always has a later clock than its ancestors.
       const isOlder = revision.clock <= this.#first.clock
-      const parents: Standing[] = []
+      const parents: RevisionState[] = []
       for (const parent of isOlder ? [] : revision.parents) parents.push(await visit(parent))
-      const standing = await this.#include(revision, parents, saves)
-      if (standing !== 'waiting') this.#known.set(id, standing)
-      return standing
+      const result = await this.#include(revision, parents, saves)
+      if (result !== 'waiting') this.#known.set(id, result)
+      return result
     }
     for (const head of heads) await visit(head)
   }
 
   async #include(
     revision: Revision,
-    parents: readonly Standing[],
-    saves: Saves,
-  ): Promise<Standing> {
-    const mark = this.#own(revision.together?.mark)
-    const marked = mark === undefined ? undefined : this.#stateIn(mark)
-    if (parents.includes('waiting') || marked === 'waiting') {
+    parents: readonly RevisionState[],
+    saves: RevisionReader,
+  ): Promise<RevisionState> {
+    const mark = this.#matchingRef(revision.together?.mark)
+    const savedState = mark === undefined ? undefined : this.#resolveRef(mark)
+    if (parents.includes('waiting') || savedState === 'waiting') {
       if (mark !== undefined) this.#awaited.push(mark)
       return 'waiting'
     }
-    const states = [...parents, marked].filter((state) => state instanceof Uint8Array)
+    const states = [...parents, savedState].filter((state) => state instanceof Uint8Array)
     if (states.length === 0) return 'unrelated'
     const start = union(states)
-    this.#lastMark = mark ?? this.#lastMark
+    this.#lastSnapshotRef = mark ?? this.#lastSnapshotRef
     const { body } = revision.fields
     const isMerge = revision.author === ownNames.merge
     if (
@@ -142,21 +142,23 @@ export class SavedStates {
       this.#savedHere.add(revision.id)
     }
     if (mark !== undefined || parents.includes('unrelated'))
-      return this.#typeOn(start, revision.id, () => body)
+      return this.#applyEdit(start, revision.id, () => body)
     // A merge revision shows only one side of a conflict. The working copy keeps both, even across later saves.
     if (isMerge) return start
     const before = await saves.view(revision.parents)
     if (before === undefined) return 'waiting'
     if (revision.conflicts.length >= before.conflicts.length) {
-      return this.#typeOn(start, revision.id, (text) => withBoth(before.fields.body, text, body))
+      return this.#applyEdit(start, revision.id, (text) =>
+        mergeBothSides(before.fields.body, text, body),
+      )
     }
     // This save resolved a conflict, so its body decides which text remains.
     for (const { hidden } of revision.conflicts) this.#savedHere.delete(hidden)
-    return this.#typeOn(start, revision.id, () => body)
+    return this.#applyEdit(start, revision.id, () => body)
   }
 
-  #typeOn(start: State, revision: string, change: (text: string) => string): State {
-    const fork = this.#at(start)
+  #applyEdit(start: State, revision: string, change: (text: string) => string): State {
+    const fork = this.#forkAt(start)
     const text = bodyIn(fork).toJSON()
     const patches = wordPatches(text, change(text))
     if (patches.length === 0) return start
@@ -164,59 +166,59 @@ export class SavedStates {
     const digits = hashId([revision, asBase64(start), patches]).slice(0, 12)
     fork.clientID = 2 ** 32 + Number.parseInt(digits, 16)
     const before = Y.encodeStateVector(fork)
-    bodyIn(fork).applyDelta(deltaOf(patches))
+    bodyIn(fork).applyDelta(toDelta(patches))
     Y.applyUpdate(this.#doc, Y.encodeStateAsUpdate(fork, before))
-    return stateOf(fork)
+    return encodeState(fork)
   }
 
-  #own(mark: string | undefined): string | undefined {
+  #matchingRef(mark: string | undefined): string | undefined {
     return mark?.startsWith(`${this.#first.id}.`) === true ? mark : undefined
   }
 
-  #stateIn(mark: string): State | 'waiting' {
-    const snapshot = snapshotIn(mark)
-    const isHere = snapshot !== undefined && hasAll(this.#doc, snapshot.sv)
-    if (!isHere) return 'waiting'
+  #resolveRef(mark: string): State | 'waiting' {
+    const snapshot = parseSnapshotRef(mark)
+    const isAvailable = snapshot !== undefined && hasAll(this.#doc, snapshot.sv)
+    if (!isAvailable) return 'waiting'
     // Deletions may be missing too.
     const state = Y.encodeSnapshot(snapshot)
-    return isWithin(state, stateOf(this.#doc)) ? state : 'waiting'
+    return isWithin(state, encodeState(this.#doc)) ? state : 'waiting'
   }
 
-  #at(state: State): Y.Doc {
+  #forkAt(state: State): Y.Doc {
     return Y.createDocFromSnapshot(this.#doc, Y.decodeSnapshot(state), newDoc())
   }
 
   /** Returns the base snapshot of a form's body and the edits since. @returns undefined if the base is unknown. */
-  startOf(
-    was: readonly string[],
+  diffFromBase(
+    baseRevisions: readonly string[],
     { body, mark }: { readonly body: string; readonly mark: string },
   ): { readonly snapshot: string; readonly patches: readonly Patch[] } | undefined {
     // Text from another working copy may also arrive through a save, and would be duplicated.
-    if (mark !== '' && this.#own(mark) === undefined) return undefined
-    const standings = [
-      ...was.map((id) => this.#known.get(id)),
-      ...(mark ? [this.#stateIn(mark)] : []),
+    if (mark !== '' && this.#matchingRef(mark) === undefined) return undefined
+    const candidates = [
+      ...baseRevisions.map((id) => this.#known.get(id)),
+      ...(mark ? [this.#resolveRef(mark)] : []),
     ]
-    const states = standings.filter((state) => state instanceof Uint8Array)
-    if (states.length === 0 || states.length < standings.length) return undefined
+    const states = candidates.filter((state) => state instanceof Uint8Array)
+    if (states.length === 0 || states.length < candidates.length) return undefined
     const start = union(states)
     return {
       snapshot: asBase64(start),
-      patches: wordPatches(bodyIn(this.#at(start)).toJSON(), body),
+      patches: wordPatches(bodyIn(this.#forkAt(start)).toJSON(), body),
     }
   }
 
   /** Whether a save contains all of `state`. Waiting saves count, because a window may return with a dropped state. */
   hasSaved(state: State): boolean {
-    return [...this.#awaited, this.#lastMark].some((mark) => {
-      const snapshot = snapshotIn(mark)
+    return [...this.#awaited, this.#lastSnapshotRef].some((mark) => {
+      const snapshot = parseSnapshotRef(mark)
       return snapshot !== undefined && isWithin(state, Y.encodeSnapshot(snapshot))
     })
   }
 
   /** The current text without these clients' input since `baseRevisions`. */
-  textWithout(was: readonly string[], clients: ReadonlySet<number>): string {
-    const saved = this.#vectorAt(was)
+  textWithout(baseRevisions: readonly string[], clients: ReadonlySet<number>): string {
+    const saved = this.#vectorAt(baseRevisions)
     const { ds, sv } = Y.snapshot(this.#doc)
     const unsaved = Y.createDeleteSet()
     for (const client of clients) {
@@ -225,26 +227,26 @@ export class SavedStates {
       if (len > 0) unsaved.clients.set(client, [{ clock, len }])
     }
     const state = Y.encodeSnapshot(Y.createSnapshot(Y.mergeDeleteSets([ds, unsaved]), sv))
-    return bodyIn(this.#at(state)).toJSON()
+    return bodyIn(this.#forkAt(state)).toJSON()
   }
 
   #vectorAt(revisions: readonly string[]): ReadonlyMap<number, number> {
     const states = revisions
       .map((id) => this.#known.get(id))
-      .filter((each) => each instanceof Uint8Array)
+      .filter((state) => state instanceof Uint8Array)
     return Y.decodeSnapshot(union(states)).sv
   }
 
   /** Ids of the clients that inserted text between these revisions and a snapshot. */
-  clientsSince(was: readonly string[], mark: string): readonly number[] {
-    const before = this.#vectorAt(was)
-    return [...(snapshotIn(mark)?.sv ?? [])].flatMap(([client, clock]) =>
+  clientsSince(baseRevisions: readonly string[], mark: string): readonly number[] {
+    const before = this.#vectorAt(baseRevisions)
+    return [...(parseSnapshotRef(mark)?.sv ?? [])].flatMap(([client, clock]) =>
       clock > (before.get(client) ?? 0) ? [client] : [],
     )
   }
 }
 
-function deltaOf(patches: readonly Patch[]): Record<string, number | string>[] {
+function toDelta(patches: readonly Patch[]): Record<string, number | string>[] {
   return patches.flatMap(([from, to, text], at) => [
     { retain: from - (patches[at - 1]?.[1] ?? 0) },
     { delete: to - from },
@@ -253,13 +255,13 @@ function deltaOf(patches: readonly Patch[]): Record<string, number | string>[] {
 }
 
 /** Applies both sides' changes to `base`. */
-function withBoth(base: string, ...sides: readonly [string, string]): string {
+function mergeBothSides(base: string, ...sides: readonly [string, string]): string {
   if (sides[0] === base) return sides[1]
   const both = seedOf(base)
   for (const [at, side] of sides.entries()) {
     const doc = seedOf(base)
     doc.clientID = 2 + at
-    bodyIn(doc).applyDelta(deltaOf(wordPatches(base, side)))
+    bodyIn(doc).applyDelta(toDelta(wordPatches(base, side)))
     Y.applyUpdate(both, Y.encodeStateAsUpdate(doc))
   }
   return bodyIn(both).toJSON()

@@ -56,12 +56,14 @@ export class CommentDeriver {
   ): Promise<boolean> {
     const { threads, emit, derived, cluster } = this.#options
     const isCurrent = mode === 'fresh' && !cluster.mayReadOldValues()
-    const knows = (version: string): boolean => supersedes(value, version, isCurrent)
+    const supersedesVersion = (version: string): boolean => supersedes(value, version, isCurrent)
     const flushed = await Promise.all(
-      threadEntries(value).map(([listing, entry]) => threads.put(listing, entry, mode, knows)),
+      threadEntries(value).map(([listing, entry]) =>
+        threads.put(listing, entry, mode, supersedesVersion),
+      ),
     )
     derived.set(`comments/${value.postId}/${value.id}`, commentClock(value))
-    const isWritten = flushed.some((each) => each.isWritten)
+    const isWritten = flushed.some((result) => result.isWritten)
     if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
     return isWritten
   }
@@ -127,12 +129,12 @@ export function threadEntries(
       clock,
       version,
       present: present === 1,
-      data: present === 1 && status !== 'deleted' ? showRow(value, status) : null,
+      data: present === 1 && status !== 'deleted' ? toThreadRow(value, status) : null,
     },
   ])
 }
 
-function showRow(value: CommentValue, status: ThreadRow['status']): ThreadRow {
+function toThreadRow(value: CommentValue, status: ThreadRow['status']): ThreadRow {
   return {
     parent: value.parent,
     author: value.text.author,

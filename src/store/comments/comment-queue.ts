@@ -17,7 +17,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import { countPlaces, keptCounts, readPlaced, walkPlaces } from '../objects/place-walk.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { showComment, type CommentSource } from './comment-source.ts'
+import { toCommentView, type CommentSource } from './comment-source.ts'
 import { seenToken } from './seen-token.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 
@@ -39,7 +39,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
 
   return {
     async queue({ status, limit, cursor, find = '', sinceMs }) {
-      const words = wordsOf(find)
+      const terms = wordsOf(find)
       // Each post is read once for all its comments on the page.
       const titles = new Map<string, Promise<QueuedPost | undefined>>()
       const { found, unread, ...page } = await walkPlaces({
@@ -50,7 +50,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
         sinceMs,
         limit,
         cursor,
-        isSearch: words.length > 0,
+        isSearch: terms.length > 0,
         read: async ({ key }) => {
           const postId = postOfKey(key)
           if (!titles.has(postId)) titles.set(postId, readTitle(posts, postId))
@@ -60,8 +60,8 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
             titles.get(postId),
           ])
           if (typeof value === 'string') return value
-          const comment = showQueued(value, post)
-          return comment.status === status && contains(comment, words) ? comment : 'nothing'
+          const comment = toQueuedComment(value, post)
+          return comment.status === status && matchesSearch(comment, terms) ? comment : 'nothing'
         },
       })
       return { ...page, comments: found, unread: unread.map(idOfKey) }
@@ -78,33 +78,33 @@ async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | un
   return { title, slug, kind, status }
 }
 
-function showQueued(value: CommentValue, post: QueuedPost | undefined): QueuedComment {
+function toQueuedComment(value: CommentValue, post: QueuedPost | undefined): QueuedComment {
   const { moderation, check, report } = value
-  const judged = textHash(value.text)
+  const currentHash = textHash(value.text)
   return {
-    ...showComment(value),
+    ...toCommentView(value),
     seen: seenToken(value),
     decision: {
       status: moderation.status,
       by: moderation.by,
       at: new Date(moderation.clock).toISOString(),
-      isOfThisText: moderation.judged === judged,
+      isOfThisText: moderation.judged === currentHash,
     },
     post,
-    check: check === undefined ? undefined : showCheck(check, judged),
+    check: check === undefined ? undefined : toQueuedCheck(check, currentHash),
     report: report === undefined ? undefined : { want: report.want, state: report.state },
   }
 }
 
-function showCheck(check: CommentCheck, textHashNow: string): QueuedCheck {
+function toQueuedCheck(check: CommentCheck, currentHash: string): QueuedCheck {
   const { atMs, said, reason, would, isLogOnly, traps, visitor } = check
-  const isOfThisText = check.of === textHashNow
+  const isOfThisText = check.of === currentHash
   return { atMs, said, reason, would, isLogOnly, traps, visitor, isOfThisText }
 }
 
 /** Whether every search term occurs in a field visible to moderators. */
-function contains(comment: QueuedComment, words: readonly string[]): boolean {
+function matchesSearch(comment: QueuedComment, terms: readonly string[]): boolean {
   const { id, author, email, url, body, post, check } = comment
   const address = check?.visitor?.address ?? ''
-  return containsAll([id, author, email, url, body, address, post?.title ?? ''], words)
+  return containsAll([id, author, email, url, body, address, post?.title ?? ''], terms)
 }

@@ -18,7 +18,7 @@ import type { ReadUse } from '../objects/quorums.ts'
 import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 
 /** Lookup attempts while nodes may lack index entries. Each query may reach any of the 3 replicas. */
-const indexLooksMax = 8
+const lookupAttemptsMax = 8
 
 export interface WrittenComment {
   readonly value: CommentValue
@@ -48,15 +48,15 @@ export class CommentSource {
    * @param postId - avoids a secondary index query, which needs coverage of every partition.
    * @returns the key `<post>/<comment>`, or undefined if the comment does not exist.
    */
-  async keyOf(id: string, postId?: string): Promise<string | undefined> {
+  async findKey(id: string, postId?: string): Promise<string | undefined> {
     // A successful read caches the key.
-    if (!this.#keys.has(id)) await this.#readOn(postId, id)
+    if (!this.#keys.has(id)) await this.#readInPost(postId, id)
     const known = this.#keys.get(id)
     if (known !== undefined) return known
     const { cluster } = this.#core
     // Each query reads one index replica, chosen by Riak. A recovering node's replica may lack the comment.
-    const looksMax = cluster.mayReadOldValues() ? indexLooksMax : 1
-    for (let looks = 0; looks < looksMax; looks++) {
+    const attemptsMax = cluster.mayReadOldValues() ? lookupAttemptsMax : 1
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const key = await this.#lookUp(id)
       if (key === undefined) continue
       this.#keys.set(id, key)
@@ -79,19 +79,19 @@ export class CommentSource {
   }
 
   /** Whether a quorum finds a readable comment. */
-  async isThere(key: string): Promise<boolean> {
+  async exists(key: string): Promise<boolean> {
     return (await this.#core.objects.read(commentBucket, key, 'edit'))?.value !== undefined
   }
 
   /** @throws OperationError `BLOG_UNSETTLED` if the comment was not found but may exist. */
-  async readNamed(id: string, postId?: string): Promise<CommentValue | undefined> {
-    const value = await this.#readOn(postId, id)
+  async readById(id: string, postId?: string): Promise<CommentValue | undefined> {
+    const value = await this.#readInPost(postId, id)
     if (value !== undefined) return value
-    const key = await this.keyOf(id)
+    const key = await this.findKey(id)
     return key === undefined ? undefined : (await this.#find(key))?.value
   }
 
-  async #readOn(postId: string | undefined, id: string): Promise<CommentValue | undefined> {
+  async #readInPost(postId: string | undefined, id: string): Promise<CommentValue | undefined> {
     if (postId === undefined || !isId(postId)) return undefined
     return this.read(`${postId}/${id}`, 'edit').catch(ignoreStoreError)
   }
@@ -101,7 +101,7 @@ export class CommentSource {
    */
   create(
     key: string,
-    first: CommentValue | Promise<CommentValue>,
+    initial: CommentValue | Promise<CommentValue>,
     options: CreateOptions,
   ): Promise<WrittenComment> {
     const { tuning, isNew = false, findEarlier } = options
@@ -112,18 +112,18 @@ export class CommentSource {
         : await Promise.all([this.#read(key, 'expectAbsent'), findEarlier?.()])
       const stored = earlier ?? found?.value
       if (stored !== undefined) return { value: stored, isWritten: false }
-      return this.#put(key, await first, found, tuning)
+      return this.#put(key, await initial, found, tuning)
     })
   }
 
   /** Stores an imported comment. @param transform - merges it with the stored comment, if any. */
-  bring(
+  restore(
     key: string,
-    make: (known: CommentValue | undefined) => CommentValue | Promise<CommentValue>,
+    transform: (known: CommentValue | undefined) => CommentValue | Promise<CommentValue>,
   ): Promise<WrittenComment & { readonly isFresh: boolean }> {
     return this.#core.queue.run(`comments/${key}`, async () => {
       const found = await this.#read(key, 'edit')
-      const next = await make(found?.value)
+      const next = await transform(found?.value)
       if (found?.value !== undefined && isAsFound(commentBucket, next, found)) {
         return { value: found.value, isWritten: false, isFresh: false }
       }
@@ -134,13 +134,13 @@ export class CommentSource {
 
   update(
     key: string,
-    make: (value: CommentValue, nowMs: number) => CommentValue,
+    transform: (value: CommentValue, nowMs: number) => CommentValue,
   ): Promise<WrittenComment | undefined> {
     return this.#core.queue.run(`comments/${key}`, async () => {
       const found = await this.#find(key)
       if (found?.value === undefined) return undefined
       // An erased comment stays as it is.
-      const next = withoutErased(make(found.value, this.#core.clock.nowMs()))
+      const next = withoutErased(transform(found.value, this.#core.clock.nowMs()))
       if (isAsFound(commentBucket, next, found)) return { value: found.value, isWritten: false }
       return this.#put(key, next, found, undefined)
     })
@@ -173,7 +173,7 @@ export class CommentSource {
   }
 }
 
-export function showComment(value: CommentValue): CommentView {
+export function toCommentView(value: CommentValue): CommentView {
   return {
     id: value.id,
     postId: value.postId,

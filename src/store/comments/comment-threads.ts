@@ -11,7 +11,7 @@ import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { CommentView, Comments } from '../blog/blog.ts'
-import { countOf } from '../listings/catalog-counts.ts'
+import { countEntries } from '../listings/catalog-counts.ts'
 import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
 import { updatedAt } from './comment-source.ts'
 
@@ -19,13 +19,17 @@ type Request = Parameters<Comments['ofPost']>[1]
 type ThreadPage = Awaited<ReturnType<Comments['ofPost']>>
 
 export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'ofPost' | 'counts'> {
-  const pageOf = async (postId: string, listing: string, request: Request): Promise<ThreadPage> => {
+  const readPage = async (
+    postId: string,
+    listing: string,
+    request: Request,
+  ): Promise<ThreadPage> => {
     const { page } = await reader.page(listing, {
       order: request.order === 'newest first' ? 'descending' : 'ascending',
       limit: request.limit,
       cursor: request.cursor,
     })
-    const comments = page.entries.flatMap((entry) => showEntry(postId, entry))
+    const comments = page.entries.flatMap((entry) => entryToComments(postId, entry))
     return { comments, next: page.next, total: page.total }
   }
 
@@ -33,10 +37,10 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
     async ofPost(postId, request) {
       assertCursor(request.cursor)
       if (!isId(postId)) return { comments: [], next: null, total: 0 }
-      const approved = await pageOf(postId, threadOf(postId), request)
+      const approved = await readPage(postId, threadOf(postId), request)
       if ((request.all ?? false) === false || request.order === 'newest first') return approved
       try {
-        const held = await pageOf(postId, heldOf(postId), request)
+        const held = await readPage(postId, heldOf(postId), request)
         return interleave(approved, held, request.limit)
       } catch (error) {
         if (request.all !== 'found') throw error
@@ -49,7 +53,7 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
     async counts(postIds, tuning) {
       const counted = await eachBounded(postIds, limits.storeConcurrency, async (postId) => {
         const directory = await reader.directory(threadOf(postId), 'page', tuning)
-        return [postId, countOf(directory)] as const
+        return [postId, countEntries(directory)] as const
       })
       return new Map(counted)
     },
@@ -62,24 +66,24 @@ function interleave(a: ThreadPage, b: ThreadPage, limit: number): ThreadPage {
   const all = [...a.comments, ...b.comments].sort(byCreation)
   const total = a.total + b.total
   // One of the two listings was not read yet beyond the nearer cursor.
-  const known = bound === undefined ? all : all.filter((comment) => cursorOf(comment) < bound)
+  const known = bound === undefined ? all : all.filter((comment) => commentCursor(comment) < bound)
   const comments = known.slice(0, limit)
   const last = comments.at(-1)
-  const isCut = known.length > limit
-  const next = isCut && last !== undefined ? `${cursorOf(last)}\u0000` : (bound ?? null)
+  const isTruncated = known.length > limit
+  const next = isTruncated && last !== undefined ? `${commentCursor(last)}\u0000` : (bound ?? null)
   return { comments, next, total }
 }
 
 /** The cursor of a page that begins with this comment. */
-export function cursorOf(comment: Pick<CommentView, 'id' | 'createdAt'>): string {
+export function commentCursor(comment: Pick<CommentView, 'id' | 'createdAt'>): string {
   return sortKey(Date.parse(comment.createdAt), comment.id)
 }
 
 function byCreation(a: CommentView, b: CommentView): number {
-  return compareText(cursorOf(a), cursorOf(b))
+  return compareText(commentCursor(a), commentCursor(b))
 }
 
-function showEntry(postId: string, entry: Entry<ThreadRow>): readonly CommentView[] {
+function entryToComments(postId: string, entry: Entry<ThreadRow>): readonly CommentView[] {
   if (entry.data === null) return []
   const { data, id, version } = entry
   // The entry's own clock may have been raised above the comment's.

@@ -27,7 +27,7 @@ import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { derivedId, isId } from '../../kernel/ids.ts'
 import type {
-  CommentPick,
+  CommentSelection,
   CommentStatus,
   CommentView,
   Comments,
@@ -37,11 +37,11 @@ import { checkCommentBody, checkCommentInput, type CheckedComment } from '../blo
 import type { StoreCore } from '../objects/core.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { PostAbsence, PostSource } from '../posts/post-source.ts'
-import { bringComments } from './bring-comments.ts'
+import { importPostComments } from './import-comments.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentQueue } from './comment-queue.ts'
-import { showComment, type CommentSource, type WrittenComment } from './comment-source.ts'
-import { cursorOf } from './comment-threads.ts'
+import { toCommentView, type CommentSource, type WrittenComment } from './comment-source.ts'
+import { commentCursor } from './comment-threads.ts'
 import { contentId, findOriginal } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
 import { isStaleDecision } from './seen-token.ts'
@@ -68,7 +68,7 @@ type AddOptions = Parameters<Comments['add']>[2]
 export function openComments(options: CommentsOptions): Comments {
   const { clock, log, posts, absence, source, threads, moderation, deriver, emit } = options
   /** Background thread writes for held comments. Each resolves within 300 ms. */
-  const trailing = new Set<Promise<void>>()
+  const backgroundWrites = new Set<Promise<void>>()
 
   /** Only public posts are open for comments. */
   const isOpen = async (postId: string): Promise<boolean> => {
@@ -80,7 +80,10 @@ export function openComments(options: CommentsOptions): Comments {
   /**
    * Derives the thread entry even for an existing comment, because an earlier attempt may have failed after storing it.
    */
-  const follow = async ({ value, isWritten }: WrittenComment, isSeen = true): Promise<void> => {
+  const updateThread = async (
+    { value, isWritten }: WrittenComment,
+    isSeen = true,
+  ): Promise<void> => {
     if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
     const derived = deriver.derive(value, 'cached', { isSeen })
     await waitAtMost(clock, limits.derivedInlineMsMax, derived, (error) => {
@@ -93,20 +96,20 @@ export function openComments(options: CommentsOptions): Comments {
 
   /** Updates a stored comment. The returned `following` promise tracks the thread update for at most 300 ms. */
   const store = async (
-    { id, postId }: Pick<CommentPick, 'id' | 'postId'>,
-    make: (value: CommentValue, nowMs: number) => CommentValue,
+    { id, postId }: Pick<CommentSelection, 'id' | 'postId'>,
+    transform: (value: CommentValue, nowMs: number) => CommentValue,
   ) => {
     if (!isId(id)) return undefined
-    const key = await source.keyOf(id, postId)
+    const key = await source.findKey(id, postId)
     if (key === undefined) return undefined
     let before: CommentValue | undefined
     const written = await source.update(key, (value, nowMs) => {
       before = value
-      return make(value, nowMs)
+      return transform(value, nowMs)
     })
     if (written === undefined || before === undefined) return undefined
     if (written.isWritten) announce(options, before, written.value)
-    return { comment: showComment(written.value), following: follow(written) }
+    return { comment: toCommentView(written.value), following: updateThread(written) }
   }
 
   const change = async (...change: Parameters<typeof store>): Promise<CommentView | undefined> => {
@@ -116,8 +119,8 @@ export function openComments(options: CommentsOptions): Comments {
   }
 
   const read: Comments['read'] = async (id, postId) => {
-    const value = isId(id) ? await source.readNamed(id, postId) : undefined
-    return value === undefined || value.erased !== undefined ? undefined : showComment(value)
+    const value = isId(id) ? await source.readById(id, postId) : undefined
+    return value === undefined || value.erased !== undefined ? undefined : toCommentView(value)
   }
 
   return {
@@ -125,17 +128,17 @@ export function openComments(options: CommentsOptions): Comments {
       const checked = checkCommentInput(input)
       if (!isId(postId)) return undefined
       if (add.postIsKnown !== true && !(await isOpen(postId))) return undefined
-      const made = await addOnce(options, postId, checked, add)
-      if (made.isWritten) announce(options, undefined, made.value)
+      const result = await addOnce(options, postId, checked, add)
+      if (result.isWritten) announce(options, undefined, result.value)
       // A held comment changes no page, so the cache stays valid.
-      const isSeen = effectiveStatus(made.value) === 'approved'
-      const following = follow(made, isSeen)
+      const isSeen = effectiveStatus(result.value) === 'approved'
+      const following = updateThread(result, isSeen)
       if (isSeen || add.listsHeldLater !== true) await following
       else {
-        trailing.add(following)
-        void following.then(() => trailing.delete(following))
+        backgroundWrites.add(following)
+        void following.then(() => backgroundWrites.delete(following))
       }
-      return { comment: showComment(made.value), changed: made.isWritten }
+      return { comment: toCommentView(result.value), changed: result.isWritten }
     },
 
     async edit(id, input, checked) {
@@ -145,19 +148,19 @@ export function openComments(options: CommentsOptions): Comments {
       return change({ id }, (value, nowMs) => decideEdit(value, body, checked, nowMs))
     },
 
-    bring: (...comments) => bringComments(options, ...comments),
+    bring: (...comments) => importPostComments(options, ...comments),
 
     discard: () => options.counter.add(1),
 
-    moderate: (id, status, by, pick = {}) =>
-      change({ ...pick, id }, decideAs(status, by, pick, options)),
+    moderate: (id, status, by, selection = {}) =>
+      change({ ...selection, id }, decideAs(status, by, selection, options)),
 
-    async moderateMany(picks, status, by) {
+    async moderateMany(selections, status, by) {
       const following: Promise<void>[] = []
-      const decided = await eachBounded(picks, limits.storeConcurrency, async (pick) => {
-        const { id } = pick
+      const decided = await eachBounded(selections, limits.storeConcurrency, async (selection) => {
+        const { id } = selection
         try {
-          const stored = await store(pick, decideAs(status, by, pick, options))
+          const stored = await store(selection, decideAs(status, by, selection, options))
           if (stored === undefined) return { id, outcome: 'gone' } as const
           following.push(stored.following)
           // Errors are thrown by the `Promise.all` below.
@@ -182,12 +185,12 @@ export function openComments(options: CommentsOptions): Comments {
     withKey: (postId, key) => read(keyedId(options, postId, key), postId),
 
     async ofPost(postId, request) {
-      if ((request.all ?? false) !== false) await Promise.all(trailing)
+      if ((request.all ?? false) !== false) await Promise.all(backgroundWrites)
       return threads.ofPost(postId, request)
     },
 
     counts: threads.counts,
-    cursorAt: cursorOf,
+    cursorAt: commentCursor,
   }
 }
 
@@ -195,7 +198,7 @@ export function openComments(options: CommentsOptions): Comments {
 function decideAs(
   status: CommentStatus,
   by: string,
-  { seen, was }: Pick<CommentPick, 'seen' | 'was'>,
+  { seen, was }: Pick<CommentSelection, 'seen' | 'was'>,
   { cluster, random }: StoreCore,
 ): (value: CommentValue, nowMs: number) => CommentValue {
   const nonce = random.uint32().toString(36)
@@ -212,11 +215,11 @@ function decideAs(
 function announce(
   { counter, onReportDue, onPublished }: CommentsOptions,
   before: CommentValue | undefined,
-  now: CommentValue,
+  after: CommentValue,
 ): void {
-  counter.moved(before && effectiveStatus(before), effectiveStatus(now))
-  if (now.report?.state === 'due' && now.report.clock !== before?.report?.clock) onReportDue()
-  if (typeof now.tellAtMs === 'number' && before?.tellAtMs === undefined) onPublished()
+  counter.recordStatusChange(before && effectiveStatus(before), effectiveStatus(after))
+  if (after.report?.state === 'due' && after.report.clock !== before?.report?.clock) onReportDue()
+  if (typeof after.tellAtMs === 'number' && before?.tellAtMs === undefined) onPublished()
 }
 
 function keyedId({ site }: CommentsOptions, postId: string, key: string): string {
@@ -237,21 +240,21 @@ async function addOnce(
   const submission = { postId, text, createdAtMs: now }
   const isKeyed = add.idempotencyKey !== undefined
   const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(site, submission)
-  const judged = newComment({ id, postId, parent, createdAtMs: now }, text, {
+  const comment = newComment({ id, postId, parent, createdAtMs: now }, text, {
     status: add.verdict,
     by: add.account ?? (add.verdict === 'pending' ? ownNames.server : ownNames.check),
   })
   const first = {
-    ...withCheck(judged, add.check),
+    ...withCheck(comment, add.check),
     ...(add.account === undefined ? {} : { account: add.account }),
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
-  const noted = withSeenRetractions(options, notePublished(first, add.verdict, now))
+  const prepared = withSeenRetractions(options, notePublished(first, add.verdict, now))
   const findEarlier = isKeyed ? undefined : () => findOriginal(options, submission)
-  const creating = source.create(`${postId}/${id}`, noted, { tuning: add, findEarlier })
-  const [made] = await Promise.all([creating, noted])
-  if (!made.isWritten && isKeyed) assertSame(made.value, input)
-  return made
+  const creating = source.create(`${postId}/${id}`, prepared, { tuning: add, findEarlier })
+  const [result] = await Promise.all([creating, prepared])
+  if (!result.isWritten && isKeyed) assertSame(result.value, input)
+  return result
 }
 
 /** @throws OperationError `BLOG_KEY_REUSED` */
@@ -267,7 +270,7 @@ function assertSame(stored: CommentValue, input: CheckedComment): void {
 // Applies decisions of moderators and of the spam check to a comment. Pure.
 
 /** Result of the spam check for a text that is not stored yet. */
-export interface Checked {
+export interface SpamCheckOutcome {
   readonly verdict: 'approved' | 'pending' | 'spam'
   readonly check?: CheckRecord
   /** The signed-in author, who skips the spam check. */
@@ -310,14 +313,14 @@ function decide(
 function decideEdit(
   value: CommentValue,
   body: string,
-  checked: Checked | undefined,
+  checked: SpamCheckOutcome | undefined,
   nowMs: number,
 ): CommentValue {
   if (value.text.body === body) return value
   const text: CommentText = { ...value.text, body, clock: clockAfter(value, nowMs) }
   const edited = withCheck(editText(value, text), checked?.check)
   const status = checked?.verdict ?? 'pending'
-  if (status === 'pending' || (status === 'approved' && !mayPass(value))) return edited
+  if (status === 'pending' || (status === 'approved' && !mayAutoApprove(value))) return edited
   const decided = moderate(edited, {
     status,
     judged: textHash(edited.text),
@@ -328,7 +331,7 @@ function decideEdit(
 }
 
 /** Whether the spam check may approve it again: not after a moderator has removed it or marked it as pending. */
-function mayPass({ moderation: { status, by } }: CommentValue): boolean {
+function mayAutoApprove({ moderation: { status, by } }: CommentValue): boolean {
   return status === 'approved' || (status === 'pending' && by === ownNames.server)
 }
 

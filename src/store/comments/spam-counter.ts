@@ -14,23 +14,23 @@ import type { StoreCore } from '../objects/core.ts'
 
 export class SpamCounter {
   readonly #core: StoreCore
-  readonly #at: Location
+  readonly #location: Location
   readonly #running = new Set<Promise<void>>()
 
   constructor(core: StoreCore) {
     this.#core = core
-    this.#at = { type: counterType.type, bucket: core.site, key: 'spam-killed' }
+    this.#location = { type: counterType.type, bucket: core.site, key: 'spam-killed' }
   }
 
   /** @param before - undefined for a new comment. */
-  moved(before: CommentStatus | undefined, now: CommentStatus): void {
-    const difference = step(before, now)
+  recordStatusChange(before: CommentStatus | undefined, after: CommentStatus): void {
+    const difference = counterDelta(before, after)
     if (difference !== 0) this.add(difference)
   }
 
   add(amount: number): void {
     const { riak, log } = this.#core
-    const counting = riak.updateCounter(this.#at, amount).then(
+    const counting = riak.updateCounter(this.#location, amount).then(
       () => undefined,
       (error: unknown) => logStoreError(log, 'warn', 'failed to update the spam counter', error),
     )
@@ -42,7 +42,9 @@ export class SpamCounter {
   async read(): Promise<{ readonly killed: number } | undefined> {
     const { riak, cluster } = this.#core
     try {
-      const killed = await riak.fetchCounter(this.#at, { timeoutMs: limits.unsettledReadTimeoutMs })
+      const killed = await riak.fetchCounter(this.#location, {
+        timeoutMs: limits.unsettledReadTimeoutMs,
+      })
       if (killed === undefined && !cluster.isSettled()) return undefined
       return { killed: Math.max(0, killed ?? 0) }
     } catch (error) {
@@ -57,7 +59,7 @@ export class SpamCounter {
 }
 
 /** Spam stays counted when it is deleted, so a deleted comment that becomes spam is not counted again. */
-function step(before: CommentStatus | undefined, now: CommentStatus): -1 | 0 | 1 {
-  if (now === 'spam') return before === 'spam' || before === 'deleted' ? 0 : 1
-  return before === 'spam' && now !== 'deleted' ? -1 : 0
+function counterDelta(before: CommentStatus | undefined, after: CommentStatus): -1 | 0 | 1 {
+  if (after === 'spam') return before === 'spam' || before === 'deleted' ? 0 : 1
+  return before === 'spam' && after !== 'deleted' ? -1 : 0
 }

@@ -23,14 +23,14 @@ import type { StoreCore } from '../objects/core.ts'
 import type { CommentSource } from './comment-source.ts'
 
 /** Batch size for counting reports and deleting visitor data. */
-const spamReportsPage = 500
+const batchSize = 500
 /** How long a commenter's IP address and user agent are retained. */
-export const visitorKeptMs = 2_592_000_000
+export const visitorRetentionMs = 2_592_000_000
 /** Bounds of the exponential backoff for failed reports. */
 export const spamReportPauseMsMin = 15_000
 export const spamReportPauseMsMax = 21_600_000
 
-export interface OwnSpamReports extends SpamReports {
+export interface InternalSpamReports extends SpamReports {
   /** Call it when a decision with a report was stored. */
   announce(): void
 }
@@ -38,12 +38,12 @@ export interface OwnSpamReports extends SpamReports {
 export function openSpamReports(
   { riak, site, clock }: StoreCore,
   source: CommentSource,
-): OwnSpamReports {
+): InternalSpamReports {
   const listeners = new Listeners()
   let counted: number | undefined
 
   /** Ascending in time; each key once, although siblings may have several index entries. */
-  const look = async (field: string, toMs: number) => {
+  const queryUntil = async (field: string, toMs: number) => {
     const page = await riak.queryIndex({
       type: commentBucket.type,
       bucket: site,
@@ -51,7 +51,7 @@ export function openSpamReports(
       from: '0',
       to: String(toMs),
       returnTerms: true,
-      maxResults: spamReportsPage,
+      maxResults: batchSize,
     })
     const times = new Map<string, number>()
     for (const { key, term } of page.entries) {
@@ -63,7 +63,7 @@ export function openSpamReports(
 
   return {
     async waiting() {
-      const { entries, isMore } = await look(reportField, Number.MAX_SAFE_INTEGER)
+      const { entries, isMore } = await queryUntil(reportField, Number.MAX_SAFE_INTEGER)
       const nowMs = clock.nowMs()
       counted = entries.length
       const due = entries.filter(({ atMs }) => atMs <= nowMs).map(({ key }) => key)
@@ -71,16 +71,18 @@ export function openSpamReports(
     },
 
     async claim(key) {
-      const own = { isClaimed: false }
+      const attempt = { isClaimed: false }
       const written = await source.update(key, (value, nowMs) => {
         const { report } = value
-        own.isClaimed = report?.state === 'due' && report.dueMs <= nowMs
-        if (report === undefined || !own.isClaimed) return value
-        const nextTryMs = nowMs + pauseMs(report.tries)
+        attempt.isClaimed = report?.state === 'due' && report.dueMs <= nowMs
+        if (report === undefined || !attempt.isClaimed) return value
+        const nextTryMs = nowMs + backoffMs(report.tries)
         const judged = textHash(value.text)
         return { ...value, report: claimReport(value, report, { judged, nextTryMs }) }
       })
-      return own.isClaimed && written !== undefined ? dueOf(key, written.value) : undefined
+      return attempt.isClaimed && written !== undefined
+        ? toDueReport(key, written.value)
+        : undefined
     },
 
     async accepted({ key, want, clock: decidedAt }) {
@@ -93,11 +95,11 @@ export function openSpamReports(
     },
 
     async forget() {
-      const { entries } = await look(visitorField, clock.nowMs() - visitorKeptMs)
+      const { entries } = await queryUntil(visitorField, clock.nowMs() - visitorRetentionMs)
       await eachBounded(entries, limits.storeConcurrency, ({ key }) =>
         source.update(key, (value, nowMs) => {
-          const isTime = (value.check?.atMs ?? nowMs) <= nowMs - visitorKeptMs
-          return isTime ? forgetVisitor(value) : value
+          const isExpired = (value.check?.atMs ?? nowMs) <= nowMs - visitorRetentionMs
+          return isExpired ? forgetVisitor(value) : value
         }),
       )
       return entries.length
@@ -111,13 +113,13 @@ export function openSpamReports(
 }
 
 /** @param tries - the number of previous attempts. */
-function pauseMs(tries: number): number {
+function backoffMs(tries: number): number {
   const doubled = spamReportPauseMsMin * 2 ** Math.min(tries, 30)
   return Math.min(doubled, spamReportPauseMsMax)
 }
 
 /** @returns undefined if there is nothing to send. */
-function dueOf(key: string, value: CommentValue): DueReport | undefined {
+function toDueReport(key: string, value: CommentValue): DueReport | undefined {
   const { text, parent, createdAtMs, check, report } = value
   if (report?.state !== 'due' || check === undefined || check.visitor === null) return undefined
   const { author, email, url, body } = text

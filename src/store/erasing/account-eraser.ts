@@ -32,10 +32,10 @@ export async function closeAccount(
   const { accountSource } = options
   await accountSource.update(name, (account, clock) => {
     const empty = { value: '', clock, by }
-    const nobody = { password: empty, displayName: empty, email: empty, url: empty }
+    const blankProfile = { password: empty, displayName: empty, email: empty, url: empty }
     return {
       ...account,
-      ...nobody,
+      ...blankProfile,
       ...withoutPasskeys(account.passkeys),
       role: writeRetractable<AuthorValue['role']>(
         account.role,
@@ -51,18 +51,18 @@ export async function closeAccount(
 export async function deleteAccounts(
   options: AccountEraserOptions,
   names: readonly string[],
-  isTheirs: NameFilter,
+  belongsToPerson: NameFilter,
 ): Promise<void> {
-  await eraseTokens(options, ({ name }) => isTheirs(name))
-  await removeObjects(options, draftBucket.type, await findDrafts(options, isTheirs))
-  await options.eraseWriters(isTheirs)
+  await eraseTokens(options, ({ name }) => belongsToPerson(name))
+  await removeObjects(options, draftBucket.type, await findDrafts(options, belongsToPerson))
+  await options.eraseWriters(belongsToPerson)
   await removeObjects(options, authorBucket.type, names)
 }
 
 /** Revokes API tokens and deletes sessions, including any restored from an old disk. @returns how many changed. */
 export async function eraseTokens(
   core: StoreCore,
-  isTheirs: (value: TokenValue) => boolean,
+  belongsToPerson: (value: TokenValue) => boolean,
 ): Promise<number> {
   const { riak, site, objects, queue } = core
   let written = 0
@@ -72,7 +72,8 @@ export async function eraseTokens(
         const found = await objects.read(tokenBucket, key, 'edit')
         if (found?.value === undefined) return
         const wasErased = isErasedToken(found.value)
-        if (wasErased ? isAsFound(tokenBucket, erasedToken, found) : !isTheirs(found.value)) return
+        if (wasErased ? isAsFound(tokenBucket, erasedToken, found) : !belongsToPerson(found.value))
+          return
         written += 1
         // A session needs no tombstone, because it is invalid without its account.
         if (found.value.kind === 'session') await removeObjects(core, tokenBucket.type, [key])

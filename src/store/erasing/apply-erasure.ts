@@ -19,13 +19,13 @@ import { closeAccount, deleteAccounts, type AccountEraserOptions } from './accou
 import { updateRecord } from './erasure-log.ts'
 import { accountIdentities, findAccounts, findComments, findPosts } from './find-person.ts'
 import { findCommentKey, Lookups } from './lookups.ts'
-import { removeFiles } from './own-files.ts'
+import { removeFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
 import {
   eraseComments,
   erasePosts,
-  findOwnFiles,
-  tracesOf,
+  findOrphanedFiles,
+  collectFootprint,
   type PostEraserOptions,
 } from './post-eraser.ts'
 
@@ -101,12 +101,12 @@ export class ErasureAttempt {
 
   async #erasePosts(ids: readonly string[]): Promise<void> {
     const store = this.#store
-    const traces = await tracesOf(store, this.#lookups, ids)
+    const traces = await collectFootprint(store, this.#lookups, ids)
     await this.#save({ fileReferences: traces.fileReferences, counts: traces.counts })
     this.written += await erasePosts(store, this.#lookups, traces, this.#options.onComment)
     if (isApplied(this.record) || !(await this.#isComplete())) return
     const references = [...this.record.fileReferences, ...traces.fileReferences]
-    const files = await findOwnFiles(store, references, ids)
+    const files = await findOrphanedFiles(store, references, ids)
     // A post on an unreachable node may use the same files.
     if (!(await this.#isComplete())) return
     await this.#save({ files, counts: { files: files.length } })
@@ -133,17 +133,17 @@ export class ErasureAttempt {
     if (this.record.counts['accounts'] === 0) return
     // A name whose account is not found may belong to a new account on an unreachable node.
     const isComplete = await this.#isComplete()
-    const isTheirs = (name: string): boolean => {
-      const account = all.find((each) => each.name === name)
+    const belongsToPerson = (name: string): boolean => {
+      const account = all.find((candidate) => candidate.name === name)
       if (account !== undefined) return accounts.includes(account)
       return isComplete && this.record.identities.includes(readerOf(name))
     }
     if (this.record.withPosts) {
-      await this.#erasePosts((await lookups.attempt(() => findPosts(store, isTheirs))) ?? [])
+      await this.#erasePosts((await lookups.attempt(() => findPosts(store, belongsToPerson))) ?? [])
     }
     // Until all nodes are back, the closed account has to win over concurrent changes.
     const deleted = isComplete ? accounts.map(({ name }) => name) : []
-    await lookups.attempt(() => deleteAccounts(store, deleted, isTheirs))
+    await lookups.attempt(() => deleteAccounts(store, deleted, belongsToPerson))
     this.written += deleted.length
   }
 }

@@ -48,7 +48,7 @@ export async function stripListing<D>(
   const strip = (value: Listing<D>): Listing<D> => {
     const entries = value.entries.map((entry) =>
       isErased(entry.id) && (entry.data !== null || entry.version !== '')
-        ? absent(entry, clock.nowMs())
+        ? toTombstone(entry, clock.nowMs())
         : entry,
     )
     const isSame = entries.every((entry, at) => entry === value.entries[at])
@@ -103,56 +103,59 @@ async function findSegments<D>(
   ])
 }
 
-function absent<D>({ id, sort, clock }: Entry<D>, nowMs: number): Entry<D> {
+function toTombstone<D>({ id, sort, clock }: Entry<D>, nowMs: number): Entry<D> {
   return { id, sort, clock: Math.max(clock + 1, nowMs), version: '', present: false, data: null }
 }
 
 /** @param names - the names of listings of posts. @returns how many objects were written or deleted. */
-export async function leaveListings(
+export async function removeFromListings(
   options: EntriesOptions,
   names: readonly string[],
   isErased: IsErased,
 ): Promise<number> {
   let written = 0
-  const gone = new Set<string>()
+  const deletedTags = new Set<string>()
   for (const name of names) {
     const stripped = await stripListing(options, postListings, name, isErased)
     written += stripped.written
-    options.listings.writer.forgetCached()
+    options.listings.writer.clearCache()
     // Delete empty author listings too, because their keys name a person. During an outage, a listing may only appear
     // empty.
     if (/^(?:tag|author)\//.test(name) && stripped.isEmpty && options.cluster.isSettled()) {
       await removeObjects(options, postListings.type, stripped.keys)
       written += stripped.keys.length
-      if (name.startsWith('tag/')) gone.add(name.slice('tag/'.length))
+      if (name.startsWith('tag/')) deletedTags.add(name.slice('tag/'.length))
     } else if (stripped.written > 0) await options.counts.recount(name).catch(ignoreUnsettled)
   }
-  return written + (options.cluster.isSettled() ? await forgetTags(options, gone) : 0)
+  return written + (options.cluster.isSettled() ? await pruneTagCatalog(options, deletedTags) : 0)
 }
 
 /** Removes the catalog entries of tags whose listings were deleted. */
-async function forgetTags(options: EntriesOptions, gone: ReadonlySet<string>): Promise<number> {
+async function pruneTagCatalog(
+  options: EntriesOptions,
+  deletedTags: ReadonlySet<string>,
+): Promise<number> {
   const { objects } = options
-  const under = await keysUnder(options, postListings.type, 'tag')
-  const listed = new Set(under.map((key) => key.slice('tag/'.length)))
+  const tagKeys = await keysUnder(options, postListings.type, 'tag')
+  const listed = new Set(tagKeys.map((key) => key.slice('tag/'.length)))
   const keys = [tagCatalog, ...(await keysUnder(options, catalogs.type, tagCatalog))]
   let written = 0
   for (const key of keys) {
     const found = await objects.read(catalogs, key, 'edit')
     if (found?.value === undefined) continue
     const entries = found.value.entries.filter(
-      ({ id, present }) => !gone.has(id) && (present || listed.has(id)),
+      ({ id, present }) => !deletedTags.has(id) && (present || listed.has(id)),
     )
     if (entries.length === found.value.entries.length) continue
     await objects.put(catalogs, key, { ...found.value, entries }, found)
     written += 1
   }
-  options.catalogs.writer.forgetCached()
+  options.catalogs.writer.clearCache()
   return written
 }
 
 /** @param keys - keys of the bucket `slugs`. @returns how many were written or deleted. */
-export async function releaseAddresses(
+export async function releaseSlugs(
   core: StoreCore,
   keys: readonly string[],
   isErased: IsErased,

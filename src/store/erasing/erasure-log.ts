@@ -61,5 +61,5 @@ async function readRecords(
   const found = await eachBounded([...keys], limits.storeConcurrency, (key) =>
     objects.read(erasures, key, 'edit'),
   )
-  return found.flatMap((each) => each?.value ?? []).sort((a, b) => b.atMs - a.atMs)
+  return found.flatMap((object) => object?.value ?? []).sort((a, b) => b.atMs - a.atMs)
 }

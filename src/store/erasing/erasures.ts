@@ -16,17 +16,17 @@ import type {
   Erasures,
   ErasureTarget,
   RunningErasure,
-} from '../blog/erasure-verbs.ts'
+} from '../blog/erasure-operations.ts'
 import { ErasureAttempt, type EraserOptions } from './apply-erasure.ts'
 import { createRecord, listRecords, updateRecord } from './erasure-log.ts'
 import { isOutage } from './lookups.ts'
-import { eraseAgain } from './post-eraser.ts'
+import { purgeErasedData } from './post-eraser.ts'
 import { noCounts, planErasure } from './preview.ts'
 import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resume-erasures.ts'
 
 export interface StoredErasures extends Erasures {
   /** A throttled version of `again`. */
-  keep(pace: Pace): Promise<number>
+  reapply(pace: Pace): Promise<number>
   readonly scheduler: ErasureScheduler
 }
 
@@ -48,7 +48,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
   /** @param records - must include all that are not applied. */
   function forgetApplied(records: readonly ErasureValue[]): void {
     for (const [id, { state }] of pending) {
-      const record = records.find((each) => each.id === id)
+      const record = records.find((candidate) => candidate.id === id)
       const isDone = record === undefined ? options.cluster.isSettled() : isApplied(record)
       if (isDone && state !== 'running') pending.delete(id)
     }
@@ -89,12 +89,12 @@ export function openErasures(options: EraserOptions): StoredErasures {
     })
     try {
       if (await attempt.run()) {
-        if (preview.isRepeated) await eraseAgain(options)
+        if (preview.isRepeated) await purgeErasedData(options)
         const applied = await updateRecord(options, attempt.record, {
           stage: erasureStages.applied,
         })
         pending.delete(record.id)
-        return showRecord(applied)
+        return toErasureRecord(applied)
       }
     } catch (error) {
       progress.state = 'failed'
@@ -104,7 +104,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
     log.write('warn', 'an erasure will be completed when all nodes are reachable', {
       id: record.id,
     })
-    return showRecord(attempt.record)
+    return toErasureRecord(attempt.record)
   }
 
   return {
@@ -124,13 +124,13 @@ export function openErasures(options: EraserOptions): StoredErasures {
           error,
         })
       })
-      const record = waited.kind === 'done' ? waited.value : showRecord(registered.record)
+      const record = waited.kind === 'done' ? waited.value : toErasureRecord(registered.record)
       return { record, isDone: record.isPending !== true }
     },
 
     running: () =>
       [...pending.values()].map(({ record, commentsErased, state }): RunningErasure => ({
-        ...showRecord(record),
+        ...toErasureRecord(record),
         commentsErased,
         hasFailed: state === 'failed',
       })),
@@ -138,11 +138,11 @@ export function openErasures(options: EraserOptions): StoredErasures {
     async list() {
       const records = await listRecords(options)
       forgetApplied(records)
-      return records.map(showRecord)
+      return records.map(toErasureRecord)
     },
 
     again: () => reapplyErasures(options, unpaced),
-    keep: (pace) => reapplyErasures(options, pace),
+    reapply: (pace) => reapplyErasures(options, pace),
     onErased: options.listeners.add,
     scheduler: scheduleErasures(
       options,
@@ -152,14 +152,14 @@ export function openErasures(options: EraserOptions): StoredErasures {
   }
 }
 
-function showRecord(record: ErasureValue): ErasureRecord {
+function toErasureRecord(record: ErasureValue): ErasureRecord {
   const { id, atMs, by, kind, counts } = record
-  const shown = {
+  const summary = {
     id,
     at: new Date(atMs).toISOString(),
     by,
     kind,
     counts: { ...noCounts, ...counts },
   }
-  return isApplied(record) ? shown : { ...shown, isPending: true }
+  return isApplied(record) ? summary : { ...summary, isPending: true }
 }

@@ -49,7 +49,9 @@ export async function findAccounts(
     return found
   })
   const read = (name: string) => accountSource.read(name).catch(ignoreStoreError)
-  return all ?? (await Promise.all(fallbackNames.map(read))).filter((each) => each !== undefined)
+  return (
+    all ?? (await Promise.all(fallbackNames.map(read))).filter((account) => account !== undefined)
+  )
 }
 
 /**
@@ -84,11 +86,11 @@ export async function findComments(
 /** @returns keys of the form `<post>/<author>`. */
 export async function findDrafts(
   { riak, site }: StoreCore,
-  isTheirs: NameFilter,
+  belongsToPerson: NameFilter,
 ): Promise<readonly string[]> {
   const found: string[] = []
   for await (const keys of pageKeys(riak, { type: draftBucket.type, bucket: site })) {
-    found.push(...keys.filter((key) => isTheirs(idOfKey(key))))
+    found.push(...keys.filter((key) => belongsToPerson(idOfKey(key))))
   }
   return found
 }
@@ -96,13 +98,14 @@ export async function findDrafts(
 /** Ids of the posts that they created, or that have their account name as the author. */
 export async function findPosts(
   { riak, site }: StoreCore,
-  isTheirs: NameFilter,
+  belongsToPerson: NameFilter,
 ): Promise<readonly string[]> {
   const found = new Set<string>()
   const query = { type: postBucket.type, bucket: site, field: deskField, from: 'by/', to: 'by0' }
   for await (const entries of pageEntries(riak, { ...query, returnTerms: true })) {
     // Terms are `by/<writerKey>/…`, and the `writerKey` of an account name is that name.
-    for (const { key, term } of entries) if (isTheirs(term?.split('/')[1] ?? '')) found.add(key)
+    for (const { key, term } of entries)
+      if (belongsToPerson(term?.split('/')[1] ?? '')) found.add(key)
   }
   return [...found]
 }

@@ -55,7 +55,7 @@ export async function findCommentKey(
   lookups: Lookups,
   id: string,
 ): Promise<string | undefined> {
-  const key = await lookups.attempt(() => options.commentSource.keyOf(id))
+  const key = await lookups.attempt(() => options.commentSource.findKey(id))
   if (lookups.failure === undefined) return key
   return (await reachableCommentKeys(options)).find((each) => idOfKey(each) === id)
 }

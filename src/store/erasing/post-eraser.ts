@@ -34,19 +34,19 @@ import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageIndex, pageKeys } from '../../riak/index-pages.ts'
-import type { ErasureCounts } from '../blog/erasure-verbs.ts'
+import type { ErasureCounts } from '../blog/erasure-operations.ts'
 import { isPostListing, tagCatalog } from '../listings/listings.ts'
 import type { Lists } from '../listings/lists.ts'
-import { allPlacesOf, relationsByListing } from '../listings/relations.ts'
+import { currentMemberships, relationsByListing } from '../listings/relations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAsFound } from '../objects/merged-object.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
-import { leaveListings, releaseAddresses, stripListing, type IsErased } from './erased-entries.ts'
+import { removeFromListings, releaseSlugs, stripListing, type IsErased } from './erased-entries.ts'
 import type { Lookups } from './lookups.ts'
-import { filesOf, ownFiles } from './own-files.ts'
+import { referencedFiles, findUnreferencedFiles } from './orphaned-files.ts'
 
 export interface PostEraserOptions extends StoreCore, Lists {
   readonly writer: PostWriter
@@ -59,7 +59,7 @@ export interface PostEraserOptions extends StoreCore, Lists {
 }
 
 /** Where data from the posts is stored, other than under keys that begin with their ids. */
-export interface Traces {
+export interface PostFootprint {
   readonly ids: readonly string[]
   readonly counts: Pick<ErasureCounts, 'posts' | 'revisions' | 'drafts' | 'comments'>
   /** Keys of `<post>/<comment>`. */
@@ -71,20 +71,21 @@ export interface Traces {
 }
 
 /** Reads every revision and autosave of the posts, without writing. */
-export async function tracesOf(
+export async function collectFootprint(
   options: PostEraserOptions,
   lookups: Lookups,
   ids: readonly string[],
-): Promise<Traces> {
+): Promise<PostFootprint> {
   const { objects } = options
   const addresses = new Set<string>()
   const listings = new Set<string>()
   const files = new Set<string>()
-  const note = (fields: PostFields): void => {
+  const collect = (fields: PostFields): void => {
     if (fields.slug !== '') addresses.add(fields.slug)
     for (const alias of fields.aliases) addresses.add(aliasKey(alias))
-    for (const { index } of allPlacesOf(fields, relationsByListing(fields, []))) listings.add(index)
-    for (const hash of filesOf(fields)) files.add(hash)
+    for (const { index } of currentMemberships(fields, relationsByListing(fields, [])))
+      listings.add(index)
+    for (const hash of referencedFiles(fields)) files.add(hash)
   }
   const comments: string[] = []
   let posts = 0
@@ -95,42 +96,43 @@ export async function tracesOf(
     if (value !== undefined && value.erased === undefined) posts += 1
     for (const { slug } of value?.slugs ?? []) addresses.add(slug)
     for (const { index } of value?.places ?? []) listings.add(index)
-    for (const head of value?.heads ?? []) if (!isReference(head)) note(head.fields)
-    const saved = (await lookups.attempt(() => keysUnder(options, revisionBucket.type, id))) ?? []
-    revisions += saved.length
-    await eachBounded(saved, limits.storeConcurrency, async (key) => {
+    for (const head of value?.heads ?? []) if (!isReference(head)) collect(head.fields)
+    const revisionKeys =
+      (await lookups.attempt(() => keysUnder(options, revisionBucket.type, id))) ?? []
+    revisions += revisionKeys.length
+    await eachBounded(revisionKeys, limits.storeConcurrency, async (key) => {
       const revision = (await objects.read(revisionBucket, key, 'edit'))?.value
-      if (revision !== undefined) note(revision.fields)
+      if (revision !== undefined) collect(revision.fields)
     })
-    const typed = (await lookups.attempt(() => keysUnder(options, draftBucket.type, id))) ?? []
-    drafts += typed.length
-    await eachBounded(typed, limits.storeConcurrency, async (key) => {
+    const draftKeys = (await lookups.attempt(() => keysUnder(options, draftBucket.type, id))) ?? []
+    drafts += draftKeys.length
+    await eachBounded(draftKeys, limits.storeConcurrency, async (key) => {
       const draft = (await objects.read(draftBucket, key, 'edit'))?.value
       for (const { fields } of draft?.heads ?? [])
-        for (const hash of filesOf(fields)) files.add(hash)
+        for (const hash of referencedFiles(fields)) files.add(hash)
     })
-    comments.push(...((await lookups.attempt(() => writtenComments(options, id))) ?? []))
+    comments.push(...((await lookups.attempt(() => liveCommentKeys(options, id))) ?? []))
   }
   const counts = { posts, revisions, drafts, comments: comments.length }
   return { ids, counts, comments, addresses, listings, fileReferences: [...files] }
 }
 
 /** @returns hashes of the referenced files that only the posts `ids` use. */
-export async function findOwnFiles(
+export async function findOrphanedFiles(
   options: PostEraserOptions,
   references: readonly string[],
   ids: readonly string[],
 ): Promise<readonly string[]> {
   if (references.length === 0) return []
-  return ownFiles(options, references, isAmong(ids), await options.settingsText())
+  return findUnreferencedFiles(options, references, isAmong(ids), await options.settingsText())
 }
 
 /** Lists a post's unerased comments using only the indexes, because there may be 100,000. */
-async function writtenComments(core: StoreCore, postId: string): Promise<readonly string[]> {
+async function liveCommentKeys(core: StoreCore, postId: string): Promise<readonly string[]> {
   const keys = await keysUnder(core, commentBucket.type, postId)
   if (keys.length === 0) return keys
-  const marked = new Set(await markedKeys(core, commentBucket.type, queueField))
-  return keys.filter((key) => !marked.has(key))
+  const tombstoned = new Set(await tombstoneKeys(core, commentBucket.type, queueField))
+  return keys.filter((key) => !tombstoned.has(key))
 }
 
 /**
@@ -140,40 +142,40 @@ async function writtenComments(core: StoreCore, postId: string): Promise<readonl
 export async function erasePosts(
   options: PostEraserOptions,
   lookups: Lookups,
-  traces: Traces,
+  footprint: PostFootprint,
   onComment?: () => void,
 ): Promise<number> {
-  const { ids } = traces
+  const { ids } = footprint
   if (ids.length === 0) return 0
   const isErased = isAmong(ids)
   let written = 0
   try {
-    await eachBounded(ids, limits.storeConcurrency, (id) => markPost(options, id))
+    await eachBounded(ids, limits.storeConcurrency, (id) => tombstonePost(options, id))
     // Entries that are being derived from the posts are written first, so that they are removed, too.
     await options.settle()
-    written += await releaseAddresses(options, [...traces.addresses], isErased)
-    written += await leaveListings(options, [...traces.listings], isErased)
+    written += await releaseSlugs(options, [...footprint.addresses], isErased)
+    written += await removeFromListings(options, [...footprint.listings], isErased)
   } finally {
-    if (traces.counts.posts > 0) for (const id of ids) options.listeners.tell(id)
+    if (footprint.counts.posts > 0) for (const id of ids) options.listeners.tell(id)
   }
   await lookups.attempt(async () => {
     for (const id of ids) written += await options.erasedPosts.clean(id)
-    written += await eraseComments(options, traces.comments, onComment)
+    written += await eraseComments(options, footprint.comments, onComment)
     written += await emptyQuarantine(options, isErased)
   })
   return written
 }
 
-function markPost({ objects, queue, clock }: PostEraserOptions, id: string): Promise<void> {
+function tombstonePost({ objects, queue, clock }: PostEraserOptions, id: string): Promise<void> {
   return queue.run(`posts/${id}`, async () => {
     const found = await objects.read(postBucket, id, 'edit')
     if (found?.value?.erased !== undefined && isAsFound(postBucket, found.value, found)) return
     const heads = found?.value?.heads ?? []
     const seen = heads.map((head) => head.clock)
-    const clockOf = found?.value?.erased ?? nextClock(clock.nowMs(), seen)
+    const erasedClock = found?.value?.erased ?? nextClock(clock.nowMs(), seen)
     // Unreadable siblings would be copied to quarantine before they are replaced.
     const before = found && { ...found, unreadable: [] }
-    await objects.putUnion(postBucket, id, erasedPost(id, clockOf), before)
+    await objects.putUnion(postBucket, id, erasedPost(id, erasedClock), before)
   })
 }
 
@@ -189,32 +191,32 @@ export async function eraseComments(
   keys: readonly string[],
   onComment?: () => void,
 ): Promise<number> {
-  return (await markComments(core, keys, onComment)) + (await leaveThreads(core, keys))
+  return (await tombstoneComments(core, keys, onComment)) + (await removeFromThreads(core, keys))
 }
 
 /** @returns how many were written. */
-async function markComments(
+async function tombstoneComments(
   core: StoreCore,
   keys: readonly string[],
   onComment?: () => void,
 ): Promise<number> {
-  const marked = await eachBounded(keys, limits.storeConcurrency, async (key) => {
-    const isWritten = await retryWhileBusy(core.clock, () => markComment(core, key))
+  const tombstoned = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+    const isWritten = await retryWhileBusy(core.clock, () => tombstoneComment(core, key))
     onComment?.()
     return isWritten
   })
-  return marked.filter((isWritten) => isWritten).length
+  return tombstoned.filter((isWritten) => isWritten).length
 }
 
 /** Scans the full threads of the affected posts. @returns the number of objects written. */
-async function leaveThreads(
+async function removeFromThreads(
   core: StoreCore & Pick<Lists, 'threads'>,
   keys: readonly string[],
 ): Promise<number> {
   let written = 0
-  core.threads.writer.forgetCached()
-  for (const [postId, ofPost] of groupBy(keys, postOfKey)) {
-    const ids = new Set(ofPost.map(idOfKey))
+  core.threads.writer.clearCache()
+  for (const [postId, postKeys] of groupBy(keys, postOfKey)) {
+    const ids = new Set(postKeys.map(idOfKey))
     for (const name of [threadOf(postId), heldOf(postId)]) {
       const stripped = await retryWhileBusy(core.clock, () =>
         stripListing(core, threadBucket, name, (id) => ids.has(id)),
@@ -222,20 +224,24 @@ async function leaveThreads(
       written += stripped.written
     }
   }
-  core.threads.writer.forgetCached()
+  core.threads.writer.clearCache()
   return written
 }
 
 /** @returns false if the tombstone was already in place. */
-function markComment(core: StoreCore, key: string): Promise<boolean> {
+function tombstoneComment(core: StoreCore, key: string): Promise<boolean> {
   const { objects, queue, clock } = core
   return queue.run(`comments/${key}`, async () => {
     const found = await objects.read(commentBucket, key, 'edit')
     if (found === undefined && core.cluster.isSettled()) return false
     const value = found?.value
-    const of = { id: idOfKey(key), postId: postOfKey(key), createdAtMs: value?.createdAtMs ?? 0 }
+    const identity = {
+      id: idOfKey(key),
+      postId: postOfKey(key),
+      createdAtMs: value?.createdAtMs ?? 0,
+    }
     const seen = value === undefined ? [] : [commentClock(value), value.report?.clock ?? 0]
-    const next = erasedComment(of, value?.erased ?? nextClock(clock.nowMs(), seen))
+    const next = erasedComment(identity, value?.erased ?? nextClock(clock.nowMs(), seen))
     if (found !== undefined && isAsFound(commentBucket, next, found)) return false
     // Unreadable siblings would be copied to quarantine before they are replaced.
     await objects.putUnion(commentBucket, key, next, found && { ...found, unreadable: [] })
@@ -248,13 +254,13 @@ async function emptyQuarantine(core: StoreCore, isErased: IsErased): Promise<num
   const { riak, site, objects } = core
   let removed = 0
   for await (const keys of pageKeys(riak, { type: quarantineBucket.type, bucket: site })) {
-    const ours = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+    const matches = await eachBounded(keys, limits.storeConcurrency, async (key) => {
       const copy = (await objects.read(quarantineBucket, key, 'edit'))?.value
       return copy !== undefined && isErased(postOfKey(copy.key))
     })
-    const gone = keys.filter((_, at) => ours[at])
-    await removeObjects(core, quarantineBucket.type, gone)
-    removed += gone.length
+    const erasedKeys = keys.filter((_, at) => matches[at])
+    await removeObjects(core, quarantineBucket.type, erasedKeys)
+    removed += erasedKeys.length
   }
   return removed
 }
@@ -272,31 +278,31 @@ function isAmong(ids: readonly string[]): IsErased {
  *
  * @returns how many objects had to be written or deleted.
  */
-export async function eraseAgain(
+export async function purgeErasedData(
   options: PostEraserOptions,
   pace: Pace = unpaced,
 ): Promise<number> {
   const { riak, site, writer } = options
-  const posts = await markedKeys(options, postBucket.type, deskField)
-  const comments = new Set(await markedKeys(options, commentBucket.type, queueField))
+  const posts = await tombstoneKeys(options, postBucket.type, deskField)
+  const comments = new Set(await tombstoneKeys(options, commentBucket.type, queueField))
   let written = 0
   for (const id of posts) {
-    const settled = await pace(() => writer.settle(id))
+    const settled = await pace(() => writer.reconcile(id))
     if (settled !== undefined && 'isErased' in settled && settled.isWritten) written += 1
     for (const key of await keysUnder(options, commentBucket.type, id)) comments.add(key)
   }
   for (const keys of batchesOf([...comments], limits.sweepPageKeys)) {
-    written += await pace(() => markComments(options, keys))
+    written += await pace(() => tombstoneComments(options, keys))
   }
   for (const [postId, keys] of groupBy([...comments], postOfKey)) {
-    const stripped = await pace(() => leaveThreads(options, keys))
+    const stripped = await pace(() => removeFromThreads(options, keys))
     if (stripped > 0) options.listeners.tell(postId)
     written += stripped
   }
   if (posts.length === 0) return written
   const isErased = isAmong(posts)
   for await (const keys of pageKeys(riak, { type: slugBucket.type, bucket: site })) {
-    written += await pace(() => releaseAddresses(options, keys, isErased))
+    written += await pace(() => releaseSlugs(options, keys, isErased))
   }
   // A count that another server wrote during the erasure may have outlived the listing of its tag.
   const tags = await options.catalogs.reader.all(tagCatalog, 'edit').catch(ignoreUnsettled)
@@ -305,18 +311,18 @@ export async function eraseAgain(
     names.push(...keys.filter(isPostListing))
   }
   for (const batch of batchesOf([...new Set(names)], limits.sweepBatch)) {
-    written += await pace(() => leaveListings(options, batch, isErased))
+    written += await pace(() => removeFromListings(options, batch, isErased))
   }
   return written + (await pace(() => emptyQuarantine(options, isErased)))
 }
 
-async function markedKeys(
+async function tombstoneKeys(
   { riak, site }: StoreCore,
   type: string,
   field: string,
 ): Promise<readonly string[]> {
   const found = new Set<string>()
-  const of = { type, bucket: site, field, ...rangeOf(erasedShelf) }
-  for await (const keys of pageIndex(riak, of)) for (const key of keys) found.add(key)
+  const query = { type, bucket: site, field, ...rangeOf(erasedShelf) }
+  for await (const keys of pageIndex(riak, query)) for (const key of keys) found.add(key)
   return [...found]
 }

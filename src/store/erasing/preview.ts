@@ -8,7 +8,7 @@ import { subscriberObject, subscribers } from '../../../buckets/subscribers/subs
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { oneLine } from '../../kernel/text.ts'
-import type { ErasureCounts, ErasurePreview, ErasureTarget } from '../blog/erasure-verbs.ts'
+import type { ErasureCounts, ErasurePreview, ErasureTarget } from '../blog/erasure-operations.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { isFullyReachable, type EraserOptions } from './apply-erasure.ts'
 import {
@@ -21,7 +21,7 @@ import {
   isEmail,
 } from './find-person.ts'
 import { findCommentKey, Lookups } from './lookups.ts'
-import { findOwnFiles, tracesOf } from './post-eraser.ts'
+import { findOrphanedFiles, collectFootprint } from './post-eraser.ts'
 
 export interface ErasurePlan {
   readonly preview: ErasurePreview
@@ -96,8 +96,8 @@ async function inspectPost(
 }
 
 async function countPosts(options: EraserOptions, lookups: Lookups, ids: readonly string[]) {
-  const { counts, comments, fileReferences } = await tracesOf(options, lookups, ids)
-  const files = await lookups.attempt(() => findOwnFiles(options, fileReferences, ids))
+  const { counts, comments, fileReferences } = await collectFootprint(options, lookups, ids)
+  const files = await lookups.attempt(() => findOrphanedFiles(options, fileReferences, ids))
   return { comments, counts: { ...counts, files: files?.length ?? 0, accounts: 0 } }
 }
 
@@ -123,17 +123,17 @@ async function inspectPerson(
   const drafts = await findByName(findDrafts)
   const posts = await findByName(findPosts)
   const erasedPosts = withPosts ? posts : []
-  const ofPosts = await countPosts(options, lookups, erasedPosts)
+  const postTotals = await countPosts(options, lookups, erasedPosts)
   const { subscriptions, choices } = await countEmailSettings(options, identities)
   return {
     exists: accounts.length + comments.length + subscriptions + choices > 0,
     scope: { target, identities, accounts: accounts.map(accountId).filter((each) => each !== '') },
     accounts: names,
     counts: {
-      ...ofPosts.counts,
-      comments: new Set([...comments, ...ofPosts.comments]).size,
+      ...postTotals.counts,
+      comments: new Set([...comments, ...postTotals.comments]).size,
       drafts:
-        ofPosts.counts.drafts +
+        postTotals.counts.drafts +
         drafts.filter((key) => !erasedPosts.includes(postOfKey(key))).length,
       accounts: accounts.length,
       ...(subscriptions === 0 ? {} : { subscriptions }),

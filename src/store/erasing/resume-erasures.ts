@@ -8,9 +8,9 @@ import { logStoreError } from '../../kernel/errors.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
 import { ErasureAttempt, isFullyReachable, type EraserOptions } from './apply-erasure.ts'
 import { listRecords, listUnverified, updateRecord } from './erasure-log.ts'
-import { removeReturnedFiles } from './own-files.ts'
+import { removeResurrectedFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
-import { eraseAgain } from './post-eraser.ts'
+import { purgeErasedData } from './post-eraser.ts'
 
 const pollMs = 60_000
 /** An attempt can read every comment, so it is repeated less often while an outage lasts. */
@@ -104,7 +104,7 @@ async function resume(
     written += attempt.written
   }
   // A tombstone no longer says which slugs and listings its post had, so all of them are checked.
-  written += await eraseAgain(options, pace)
+  written += await purgeErasedData(options, pace)
   if (complete.length > 0 && (await isFullyReachable(options))) {
     written += await removeErasedFiles(options, complete, pace)
     for (const record of complete) await updateRecord(options, record, { stage: nextStage(record) })
@@ -147,5 +147,5 @@ function removeErasedFiles(
   const erasedAtMs = records
     .toReversed()
     .flatMap(({ atMs, files }) => files.map((hash) => [hash, atMs] as const))
-  return removeReturnedFiles(options, new Map(erasedAtMs), pace)
+  return removeResurrectedFiles(options, new Map(erasedAtMs), pace)
 }

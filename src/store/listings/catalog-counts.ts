@@ -19,20 +19,20 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { ListingReader } from './listing-reader.ts'
 import type { ListingWriter, WriteMode, ListingAccess } from './listing-writer.ts'
 import { monthCatalog, parseListingKey, tagCatalog } from './listings.ts'
-import type { Renewal } from './stored-listings.ts'
+import type { EntryUpdater } from './stored-listings.ts'
 
 /** Maximum number of segments read to count a listing. */
 const catalogSegmentsMax = 8
 
 /** The catalog entry that counts a listing. */
-export interface CountedAt {
+export interface CatalogLocation {
   readonly catalog: string
   /** The tag, or the month. */
   readonly id: string
   readonly month?: string
 }
 
-export function countedAt(name: string): CountedAt | undefined {
+export function locateInCatalog(name: string): CatalogLocation | undefined {
   const listing = parseListingKey(name)
   if (listing === undefined || listing.kind === 'all') return undefined
   return listing.kind === 'tag'
@@ -57,25 +57,25 @@ export class CatalogCounts {
 
   /** Counts a listing after a write. @param directory - the directory just written. */
   async update(name: string, directory: Directory<PostRow>, mode: WriteMode): Promise<void> {
-    const at = countedAt(name)
+    const at = locateInCatalog(name)
     if (at === undefined) return
     const row = await this.#count(name, directory, at)
-    const renewed = this.#renew(at, row, mode)
+    const storing = this.#storeCount(at, row, mode)
     // A batch does not wait for individual counts, because the catalogs are flushed at its end.
-    if (mode !== 'batched') await renewed
+    if (mode !== 'batched') await storing
   }
 
   /** Reads and counts a listing. @returns whether the catalog was wrong. */
   async recount(name: string): Promise<boolean> {
-    const at = countedAt(name)
+    const at = locateInCatalog(name)
     if (at === undefined) return false
     const directory = await this.#listings.directory(name, 'edit')
     const row = await this.#count(name, directory, at)
-    return (await this.#renew(at, row, 'fresh')).isWritten
+    return (await this.#storeCount(at, row, 'fresh')).isWritten
   }
 
   /** Names of listings whose count was stored by an older version, without the dates of scheduled posts. */
-  async countedByOldPrograms(): Promise<readonly string[]> {
+  async findLegacyCounts(): Promise<readonly string[]> {
     const names = [
       [tagCatalog, 'tag'],
       [monthCatalog, 'month'],
@@ -93,48 +93,48 @@ export class CatalogCounts {
 
   /** Like `recount`, but uses entries that were already read. */
   async set(name: string, entries: readonly Entry<PostRow>[]): Promise<boolean> {
-    const at = countedAt(name)
+    const at = locateInCatalog(name)
     if (at === undefined) return false
     const when = { month: at.month, nowMs: this.#clock.nowMs() }
-    const moments = momentsApart(entries.map(momentOf), when)
-    const row = { count: entries.length, moments, ...nameIn(at, entries, when.nowMs) }
-    return (await this.#renew(at, row, 'fresh')).isWritten
+    const moments = momentsApart(entries.map(toMoment), when)
+    const row = { count: entries.length, moments, ...pickTagName(at, entries, when.nowMs) }
+    return (await this.#storeCount(at, row, 'fresh')).isWritten
   }
 
-  #renew(
-    { catalog, id, month }: CountedAt,
+  #storeCount(
+    { catalog, id, month }: CatalogLocation,
     row: CatalogRow,
     mode: WriteMode,
   ): ReturnType<ListingWriter<CatalogRow>['renew']> {
-    const renewal = renewCount(id, row, { month, nowMs: this.#clock.nowMs() })
-    return this.#catalogs.writer.renew(catalog, { id, sort: id }, renewal, mode)
+    const updater = updateCount(id, row, { month, nowMs: this.#clock.nowMs() })
+    return this.#catalogs.writer.renew(catalog, { id, sort: id }, updater, mode)
   }
 
   async #count(
     name: string,
     directory: Directory<PostRow>,
-    counted: CountedAt,
+    counted: CatalogLocation,
   ): Promise<CatalogRow> {
     const at = { month: counted.month, nowMs: this.#clock.nowMs() }
-    const unsure = unsurePlaces(directory, at)
-    const refs = unsure.slice(0, catalogSegmentsMax).map(({ ref }) => ref)
+    const timeSensitive = timeSensitiveSegments(directory, at)
+    const refs = timeSensitive.slice(0, catalogSegmentsMax).map(({ ref }) => ref)
     // Ignore read errors: missing segments only make the count less precise.
     const read = await this.#listings.segments(name, refs, 'edit').catch(ignoreStoreError)
-    const moments = unsure.flatMap(({ ref, endMs }): readonly Moment[] => {
+    const moments = timeSensitive.flatMap(({ ref, endMs }): readonly Moment[] => {
       const segment = read?.get(ref.id)
       // The posts of an unread segment are all dated at the segment's end.
-      return segment === undefined ? [[endMs, ref.count]] : momentsOf(directory, segment)
+      return segment === undefined ? [[endMs, ref.count]] : listMoments(directory, segment)
     })
     return {
-      count: countOf(directory),
-      moments: momentsApart([...moments, ...momentsOf(directory, directory)], at),
-      ...nameIn(counted, directory.entries, at.nowMs),
+      count: countEntries(directory),
+      moments: momentsApart([...moments, ...listMoments(directory, directory)], at),
+      ...pickTagName(counted, directory.entries, at.nowMs),
     }
   }
 }
 
 /** Segments that may hold posts whose counting depends on the time or time zone, oldest first. */
-function unsurePlaces(
+function timeSensitiveSegments(
   { segments, floor }: Directory<unknown>,
   at: Reckoning,
 ): readonly { readonly ref: SegmentRef; readonly endMs: number }[] {
@@ -146,13 +146,13 @@ function unsurePlaces(
   })
 }
 
-function momentsOf(directory: Directory<unknown>, place: Listing<unknown>): readonly Moment[] {
-  return place.entries
-    .filter((entry) => entry.present && covers(directory, place, entry.sort))
-    .map(momentOf)
+function listMoments(directory: Directory<unknown>, segment: Listing<unknown>): readonly Moment[] {
+  return segment.entries
+    .filter((entry) => entry.present && covers(directory, segment, entry.sort))
+    .map(toMoment)
 }
 
-function momentOf({ sort }: Entry<unknown>): Moment {
+function toMoment({ sort }: Entry<unknown>): Moment {
   return [sortTime(sort), 1]
 }
 
@@ -162,21 +162,21 @@ function momentOf({ sort }: Entry<unknown>): Moment {
  *
  * @param entries - the newest ones of its listing.
  */
-function nameIn(
-  { id, month }: CountedAt,
+function pickTagName(
+  { id, month }: CatalogLocation,
   entries: readonly Entry<PostRow>[],
   nowMs: number,
 ): Pick<CatalogRow, 'name'> {
   if (month !== undefined) return {}
-  const out = entries.filter(({ sort }) => sortTime(sort) <= nowMs)
-  const rows = (out.some(({ present }) => present) ? out : entries).flatMap(
+  const published = entries.filter(({ sort }) => sortTime(sort) <= nowMs)
+  const rows = (published.some(({ present }) => present) ? published : entries).flatMap(
     ({ data }) => data ?? [],
   )
   const newest = rows.findLast((row) => tagName(row, id) !== id)
   return newest === undefined ? {} : { name: tagName(newest, id) }
 }
 
-function renewCount(id: string, row: CatalogRow, at: Reckoning): Renewal<CatalogRow> {
+function updateCount(id: string, row: CatalogRow, at: Reckoning): EntryUpdater<CatalogRow> {
   return (stored) => {
     const known = stored?.present === true ? stored.data : null
     if (isSameCount(known, row, at)) return undefined
@@ -195,7 +195,7 @@ function isSameCount(known: CatalogRow | null, row: CatalogRow, at: Reckoning): 
 }
 
 /** How many entries the listing has, by the counts in its directory. */
-export function countOf(directory: Directory<unknown>): number {
+export function countEntries(directory: Directory<unknown>): number {
   const inSegments = directory.segments.reduce((sum, ref) => sum + ref.count, 0)
   return inSegments + countOwn(directory)
 }

@@ -14,19 +14,24 @@ import { batchesOf, eachBounded } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { freshId } from '../../kernel/ids.ts'
-import type { ImportLog, ImportStep, LoggedImport, NoteSteps } from '../blog/copy-verbs.ts'
+import type {
+  ImportLog,
+  ImportStep,
+  LoggedImport,
+  RecordImportSteps,
+} from '../blog/backup-operations.ts'
 import type { ListingAccess } from './listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 
-type Logged = Entry<CatalogRow>
+type LogEntry = Entry<CatalogRow>
 
 const logKey = 'import/log'
 /** Older imports can no longer be undone. */
-const importsListed = 20
+const listedImportsMax = 20
 /** About 100 kB. */
-const stepsAtOnce = 1_000
+const stepsPerObject = 1_000
 /** The version of an entry whose import runs, or was interrupted. */
 const open = 'open'
 
@@ -42,16 +47,16 @@ export function openImportLog(
     })
   const removeSteps = async (sinceMs: number, untilMs: number): Promise<void> =>
     removeObjects(core, importSteps.type, await stepKeys(sinceMs, untilMs))
-  const newest = async (): Promise<readonly Logged[]> => {
-    const request = { order: 'descending', limit: importsListed } as const
+  const newest = async (): Promise<readonly LogEntry[]> => {
+    const request = { order: 'descending', limit: listedImportsMax } as const
     return (await reader.page(logKey, request, { r: 'quorum' }, 'expectAbsent')).page.entries
   }
-  const end = async (entry: Logged, atMs: number): Promise<void> => {
+  const end = async (entry: LogEntry, atMs: number): Promise<void> => {
     const ended = { ...entry, version: 'ended', clock: Math.max(atMs, entry.clock) }
     await writer.put(logKey, ended, 'fresh')
   }
   /** An import that is still running records its real end later. */
-  const endOpen = async (entries: readonly Logged[], atMs: number): Promise<void> => {
+  const endOpen = async (entries: readonly LogEntry[], atMs: number): Promise<void> => {
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
   return {
@@ -61,7 +66,7 @@ export function openImportLog(
       // Importing the same file resumes the interrupted entry.
       if (last?.version === open && last.data?.name === name) return () => end(last, clock.nowMs())
       await endOpen(entries, sinceMs - 1)
-      const oldest = entries[importsListed - 1]
+      const oldest = entries[listedImportsMax - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const sort = sortKey(sinceMs, id)
       const data = { count: 0, name }
@@ -77,10 +82,10 @@ export function openImportLog(
       const found = await eachBounded(keys, limits.storeConcurrency, (key) =>
         objects.read(importSteps, key, 'edit'),
       )
-      return found.flatMap((each) => each?.value?.steps ?? [])
+      return found.flatMap((object) => object?.value?.steps ?? [])
     },
 
-    list: async () => together(await newest(), clock.nowMs()),
+    list: async () => mergeOverlapping(await newest(), clock.nowMs()),
 
     close: async () => endOpen(await newest(), clock.nowMs()),
 
@@ -97,15 +102,15 @@ export function openImportLog(
 }
 
 /** Group commit: steps that arrive during a put share the next one. */
-function stepWriter({ clock, random, objects, cluster }: StoreCore): NoteSteps {
+function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImportSteps {
   let waiting: ImportStep[] = []
   let last: Promise<void> = Promise.resolve()
   const put = async (): Promise<void> => {
     const all = waiting
     waiting = []
-    const isAbsenceProof = await cluster.assertAbsent('').then(() => true, ignoreUnsettled)
-    const sure = all.filter((step) => isAbsenceProof === true || !isCreation(step))
-    for (const steps of batchesOf(sure, stepsAtOnce)) {
+    const canTrustAbsence = await cluster.assertAbsent('').then(() => true, ignoreUnsettled)
+    const reliable = all.filter((step) => canTrustAbsence === true || !isCreation(step))
+    for (const steps of batchesOf(reliable, stepsPerObject)) {
       const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`
       await objects.putUnion(importSteps, key, { schema: 1, steps }, undefined)
     }
@@ -118,7 +123,7 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): NoteSteps {
 }
 
 /** @param entries - newest first. */
-function together(entries: readonly Logged[], nowMs: number): readonly LoggedImport[] {
+function mergeOverlapping(entries: readonly LogEntry[], nowMs: number): readonly LoggedImport[] {
   const imports: LoggedImport[] = []
   for (const { id, sort, clock, version, data } of entries.toReversed()) {
     const [name, sinceMs] = [data?.name ?? '', sortTime(sort)]

@@ -50,7 +50,7 @@ export class ListingReader<D> {
   readonly #bucket: Bucket<Listing<D>>
   readonly #objects: Objects
   readonly #cluster: ClusterState
-  readonly #lost: Set<string>
+  readonly #damaged: Set<string>
 
   /** @param options.lost - collects the names of damaged listings for the sweeper to rebuild. */
   constructor(options: {
@@ -62,7 +62,7 @@ export class ListingReader<D> {
     this.#bucket = options.bucket
     this.#objects = options.objects
     this.#cluster = options.cluster
-    this.#lost = options.lost
+    this.#damaged = options.lost
   }
 
   /** @param health - collects any damage found. @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
@@ -73,11 +73,11 @@ export class ListingReader<D> {
     health: Health = newHealth(),
   ): Promise<Directory<D>> {
     const found = await this.#objects.read(this.#bucket, name, use, tuning)
-    if (found !== undefined) note(health, found)
+    if (found !== undefined) recordHealth(health, found)
     if (found === undefined && use !== 'expectAbsent') {
       await this.#cluster.assertAbsent(`the listing ${name}`)
     }
-    if (found !== undefined && found.value === undefined) this.#lost.add(name)
+    if (found !== undefined && found.value === undefined) this.#damaged.add(name)
     if (found !== undefined) assertReadable(this.#objects.at(this.#bucket.type, name), found)
     return found?.value?.kind === 'directory' ? found.value : emptyDirectory<D>()
   }
@@ -90,31 +90,39 @@ export class ListingReader<D> {
     use: 'page' | 'expectAbsent' = 'page',
   ): Promise<{ readonly page: Page<D>; readonly nextShowingMs: number | undefined }> {
     const directory = await this.directory(name, use, tuning)
-    const cut = await this.segments(name, cutByBounds(directory, request), 'page', tuning)
+    const boundarySegments = await this.segments(
+      name,
+      cutByBounds(directory, request),
+      'page',
+      tuning,
+    )
     const counted = new Map(
-      [...cut].map(([id, segment]) => [id, countWithin(directory, segment, request)]),
+      [...boundarySegments].map(([id, segment]) => [id, countWithin(directory, segment, request)]),
     )
     const plan = planPage(directory, request, counted)
-    const others = plan.segments.filter(({ id }) => !cut.has(id))
+    const others = plan.segments.filter(({ id }) => !boundarySegments.has(id))
     const read = await this.segments(name, others, 'page', tuning)
-    const page = showPage(directory, plan, new Map([...cut, ...read]))
-    return { page, nextShowingMs: nextShowingMs(directory, cut.values(), request.below) }
+    const page = showPage(directory, plan, new Map([...boundarySegments, ...read]))
+    return {
+      page,
+      nextShowingMs: nextShowingMs(directory, boundarySegments.values(), request.below),
+    }
   }
 
   /** All present entries, with as many reads as it takes. */
   async all(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
-    return newestOfEach(await this.everything(name, use))
+    return newestOfEach(await this.rawEntries(name, use))
   }
 
   /** All stored entries, including tombstones and superseded versions. */
-  async everything(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
+  async rawEntries(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
     const directory = await this.directory(name, use)
     const segments = await this.segments(name, directory.segments, use)
-    return [directory, ...segments.values()].flatMap((place) => place.entries)
+    return [directory, ...segments.values()].flatMap((object) => object.entries)
   }
 
   /** Like `rawEntries`, but reports damage and omits the entries' data, which may total gigabytes. */
-  async look(
+  async inspect(
     name: string,
     use: ReadUse,
   ): Promise<ListingHealth & { entries: readonly Entry<null>[] }> {
@@ -128,13 +136,13 @@ export class ListingReader<D> {
       if (isMiscounted || straysOf(directory, segment).length > 0) inconsistent.push(ref.from)
       return segment.entries.map(withoutData)
     })
-    const whole = read.filter((entries) => entries !== undefined)
-    const isWhole = health.isWhole && whole.length === read.length
+    const readable = read.filter((entries) => entries !== undefined)
+    const isWhole = health.isWhole && readable.length === read.length
     return {
       ...health,
       isWhole,
       inconsistent,
-      entries: [directory.entries.map(withoutData), ...whole].flat(),
+      entries: [directory.entries.map(withoutData), ...readable].flat(),
     }
   }
 
@@ -149,12 +157,12 @@ export class ListingReader<D> {
     const read = await eachBounded(refs, limits.storeConcurrency, async (ref) => {
       const key = segmentKey(name, ref.id)
       const found = await this.#objects.read(this.#bucket, key, use, tuning)
-      if (found !== undefined) note(health, found)
+      if (found !== undefined) recordHealth(health, found)
       if (found?.value?.kind === 'segment') return [[ref.id, found.value] as const]
       // The directory names this segment, so it exists.
       if (found === undefined) await this.#cluster.assertAbsent(`segment ${key}`)
       // It was damaged, or deleted by hand: the rest of the listing can still be shown.
-      this.#lost.add(name)
+      this.#damaged.add(name)
       return []
     })
     return new Map(read.flat())
@@ -169,7 +177,7 @@ function newHealth(): Health {
   return { isWhole: true, split: [] }
 }
 
-function note(health: Health, found: MergedObject<Listing<unknown>>): void {
+function recordHealth(health: Health, found: MergedObject<Listing<unknown>>): void {
   const isDamaged = found.unreadable.length > 0 || found.tombstones > 0
   const ids = (found.value?.entries ?? []).map(({ id }) => id)
   if (isDamaged || (!found.isUniform && ids.length === 0)) health.isWhole = false
@@ -179,11 +187,11 @@ function note(health: Health, found: MergedObject<Listing<unknown>>): void {
 /** @param boundarySegments - the segments that `below` falls within. */
 function nextShowingMs(
   directory: Directory<unknown>,
-  cut: Iterable<Segment<unknown>>,
+  boundarySegments: Iterable<Segment<unknown>>,
   below: string | undefined,
 ): number | undefined {
   if (below === undefined) return undefined
-  const entries = [directory, ...cut].flatMap((place) => place.entries)
+  const entries = [directory, ...boundarySegments].flatMap((object) => object.entries)
   const hidden = [
     ...newestOfEach(entries.filter((entry) => entry.sort >= below)).map((entry) => entry.sort),
     ...directory.segments.filter((ref) => ref.from >= below).map((ref) => ref.from),

@@ -20,18 +20,18 @@ import type { ListingReader } from './listing-reader.ts'
 import {
   StoredListings,
   type EntryChange,
-  type Renewal,
+  type EntryUpdater,
   type StoredListingsOptions,
 } from './stored-listings.ts'
 
-const listingsFlushedAtOnce = 32
+const flushConcurrency = 32
 /** Pause between two writes of a listing, in which entries are collected. */
-const listingRestMs = 40
+const pauseMsMin = 40
 /** The pause is this multiple of the last write's duration, up to `pauseMsMax`. */
-const listingRestShare = 3
-const listingRestMsMax = 250
+const pauseFactor = 3
+const pauseMsMax = 250
 
-export interface Flushed {
+export interface FlushResult {
   readonly isWritten: boolean
 }
 
@@ -41,7 +41,7 @@ export interface Flushed {
  */
 export type WriteMode = 'batched' | 'cached' | 'fresh'
 
-interface Waiting<D> extends EntryChange<D> {
+interface PendingChange<D> extends EntryChange<D> {
   /** Length of the entry as JSON. */
   readonly chars: number
 }
@@ -51,9 +51,9 @@ interface Batch<D> {
   mode: WriteMode
   /** Whether to write now, because an entry is not `batched` or `flush` was called. */
   isDue: boolean
-  readonly waiting: Map<string, Waiting<D>>
-  readonly flushed: Promise<Flushed>
-  readonly resolve: (flushed: Flushed) => void
+  readonly waiting: Map<string, PendingChange<D>>
+  readonly flushed: Promise<FlushResult>
+  readonly resolve: (flushed: FlushResult) => void
   readonly reject: (error: unknown) => void
 }
 
@@ -89,15 +89,15 @@ export class ListingWriter<D> {
     name: string,
     entry: Entry<D>,
     mode: WriteMode,
-    knows = (version: string): boolean => version === entry.version,
-  ): Promise<Flushed> {
+    supersedes = (version: string): boolean => version === entry.version,
+  ): Promise<FlushResult> {
     const { id, sort } = entry
-    const renew: Renewal<D> = (stored) => {
+    const renew: EntryUpdater<D> = (stored) => {
       if (stored === undefined) return entry
       const order = compareFreshness(stored, entry)
       // A present entry wins a tie, so it must be overtaken: an older server may have listed an unlisted post.
       const wouldLose = order > 0 || (order === 0 && stored.present && !entry.present)
-      return wouldLose ? overtake(stored, entry, knows) : entry
+      return wouldLose ? overtake(stored, entry, supersedes) : entry
     }
     return this.#add(name, { id, sort }, renew, mode, JSON.stringify(entry).length)
   }
@@ -108,16 +108,16 @@ export class ListingWriter<D> {
   }
 
   /** Clears the cache after listings were modified without this writer. */
-  forgetCached(): void {
-    this.#stored.forgetCached()
+  clearCache(): void {
+    this.#stored.clearCache()
   }
 
   renew(
     name: string,
     { id, sort }: Pick<Entry<D>, 'id' | 'sort'>,
-    renew: Renewal<D>,
+    renew: EntryUpdater<D>,
     mode: WriteMode,
-  ): Promise<Flushed> {
+  ): Promise<FlushResult> {
     return this.#add(name, { id, sort }, renew, mode, 0)
   }
 
@@ -125,7 +125,7 @@ export class ListingWriter<D> {
   async flush(): Promise<void> {
     const batched = [...this.#pending].filter(([, { isDue }]) => !isDue)
     const failures: unknown[] = []
-    await eachBounded(batched, listingsFlushedAtOnce, async ([name, batch]) => {
+    await eachBounded(batched, flushConcurrency, async ([name, batch]) => {
       this.#makeDue(name, batch)
       await batch.flushed.catch((error: unknown) => {
         this.#retryLater(name, batch)
@@ -152,10 +152,10 @@ export class ListingWriter<D> {
   #add(
     name: string,
     { id, sort }: Pick<Entry<D>, 'id' | 'sort'>,
-    renew: Renewal<D>,
+    renew: EntryUpdater<D>,
     mode: WriteMode,
     chars: number,
-  ): Promise<Flushed> {
+  ): Promise<FlushResult> {
     const batch = this.#pending.get(name) ?? this.#open(name)
     if (mode === 'fresh' || batch.mode === 'batched') batch.mode = mode
     const key = entryKey({ id, sort })
@@ -176,15 +176,15 @@ export class ListingWriter<D> {
   }
 
   #open(name: string): Batch<D> {
-    let resolve: (flushed: Flushed) => void = () => undefined
+    let resolve: (flushed: FlushResult) => void = () => undefined
     let reject: (error: unknown) => void = () => undefined
-    const flushed = new Promise<Flushed>((done, failed) => {
+    const flushed = new Promise<FlushResult>((done, failed) => {
       resolve = done
       reject = failed
     })
     // Callers may have stopped waiting: a failure is logged, and the sweeper tries again.
     flushed.catch(() => undefined)
-    const waiting = new Map<string, Waiting<D>>()
+    const waiting = new Map<string, PendingChange<D>>()
     const batch: Batch<D> = { mode: 'batched', isDue: false, waiting, flushed, resolve, reject }
     this.#pending.set(name, batch)
     return batch
@@ -202,11 +202,11 @@ export class ListingWriter<D> {
   async #run(name: string): Promise<void> {
     // Wait a moment: entries that are added in the same turn of the event loop go into one write.
     await Promise.resolve()
-    let restMs: number = listingRestMs
+    let pauseMs: number = pauseMsMin
     for (let isFirst = true; ; isFirst = false) {
       if (this.#pending.get(name)?.isDue !== true) return
       // A pause between writes collects more entries under load.
-      if (!isFirst) await sleep(this.#clock, restMs)
+      if (!isFirst) await sleep(this.#clock, pauseMs)
       const batch = this.#pending.get(name)
       if (batch === undefined) return
       this.#pending.delete(name)
@@ -224,7 +224,7 @@ export class ListingWriter<D> {
         })
         batch.reject(error)
       }
-      restMs = restAfter(this.#clock.monotonicMs() - beganMs)
+      pauseMs = pauseAfter(this.#clock.monotonicMs() - beganMs)
     }
   }
 
@@ -234,8 +234,8 @@ export class ListingWriter<D> {
   ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
     let isWritten = false
     let directory = emptyDirectory<D>()
-    for (const portion of portions([...waiting.values()])) {
-      const flushed = await this.#stored.write(name, portion, mode === 'cached')
+    for (const chunk of chunkBySize([...waiting.values()])) {
+      const flushed = await this.#stored.write(name, chunk, mode === 'cached')
       directory = flushed.directory
       isWritten ||= flushed.isWritten
     }
@@ -244,27 +244,29 @@ export class ListingWriter<D> {
 }
 
 /** Every write sends the whole object: the pause grows with its time, so that a busy machine can keep up. */
-function restAfter(tookMs: number): number {
-  return Math.min(Math.max(tookMs * listingRestShare, listingRestMs), listingRestMsMax)
+function pauseAfter(tookMs: number): number {
+  return Math.min(Math.max(tookMs * pauseFactor, pauseMsMin), pauseMsMax)
 }
 
 /** Groups entries so that a segment, which is split only after it was put, never gets too large for an object. */
-function portions<D>(waiting: readonly Waiting<D>[]): readonly (readonly Waiting<D>[])[] {
-  const all: Waiting<D>[][] = []
+function chunkBySize<D>(
+  waiting: readonly PendingChange<D>[],
+): readonly (readonly PendingChange<D>[])[] {
+  const all: PendingChange<D>[][] = []
   let chars = Infinity
-  for (const each of waiting) {
-    if (chars + each.chars > limits.segmentBytesMax) {
+  for (const change of waiting) {
+    if (chars + change.chars > limits.segmentBytesMax) {
       all.push([])
       chars = 0
     }
-    all.at(-1)?.push(each)
-    chars += each.chars
+    all.at(-1)?.push(change)
+    chars += change.chars
   }
   return all
 }
 
 /** Applies the second update to the result of the first. */
-function chain<D>(first: Renewal<D>, second: Renewal<D>): Renewal<D> {
+function chain<D>(first: EntryUpdater<D>, second: EntryUpdater<D>): EntryUpdater<D> {
   return (stored) => {
     const between = first(stored)
     return second(between ?? stored) ?? between

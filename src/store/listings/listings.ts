@@ -67,15 +67,15 @@ export function openListings(options: {
       assertCursor(at.cursor)
       const olderMs = at.olderThan === undefined ? Number.NaN : Date.parse(at.olderThan)
       const cursor = Number.isNaN(olderMs) ? at.cursor : sortKey(olderMs, '')
-      const place = placeOfListing(name)
+      const range = resolveListing(name)
       const nowMs = clock.nowMs()
       const { page, nextShowingMs } = await reader.page(
-        place.key,
+        range.key,
         {
           order: 'descending',
           limit: at.limit,
-          below: sortKey(Math.min(nowMs + 1, place.untilMs), ''),
-          from: place.fromMs === undefined ? undefined : sortKey(place.fromMs, ''),
+          below: sortKey(Math.min(nowMs + 1, range.untilMs), ''),
+          from: range.fromMs === undefined ? undefined : sortKey(range.fromMs, ''),
           cursor,
           page: at.page,
         },
@@ -85,12 +85,12 @@ export function openListings(options: {
       )
       return {
         entries: page.entries
-          .flatMap(showEntry)
+          .flatMap(toPostEntry)
           .filter(({ carries }) => at.isHomeOnly !== true || carries === undefined),
         next: page.next,
         total: page.total,
         // A post after the end of this month belongs to another listing.
-        nextPublicationMs: (nextShowingMs ?? Infinity) < place.untilMs ? nextShowingMs : undefined,
+        nextPublicationMs: (nextShowingMs ?? Infinity) < range.untilMs ? nextShowingMs : undefined,
       }
     },
 
@@ -125,13 +125,13 @@ export function openListings(options: {
 }
 
 /** The stored listing to read, and the range of time. Months of a zone other than UTC are read from all posts. */
-function placeOfListing(name: AnyListing): {
+function resolveListing(name: AnyListing): {
   readonly key: string
   readonly fromMs?: number
   readonly untilMs: number
 } {
-  const isElsewhere = name.kind === 'month' && (name.timeZone ?? 'UTC') !== 'UTC'
-  if (!isElsewhere) return { key: listingKey(name), untilMs: Infinity }
+  const isZonedMonth = name.kind === 'month' && (name.timeZone ?? 'UTC') !== 'UTC'
+  if (!isZonedMonth) return { key: listingKey(name), untilMs: Infinity }
   return { key: 'all', ...boundsIn(name.timeZone ?? 'UTC', name.month) }
 }
 
@@ -139,7 +139,7 @@ function byTag(a: { readonly tag: string }, b: { readonly tag: string }): number
   return compareText(a.tag, b.tag)
 }
 
-function showEntry(entry: Entry<PostRow>): readonly PostEntry[] {
+function toPostEntry(entry: Entry<PostRow>): readonly PostEntry[] {
   if (entry.data === null) return []
   return [{ ...entry.data, id: entry.id, revision: entry.version }]
 }

@@ -17,12 +17,12 @@ import { placesOf } from '../../../mapreduce/rows.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** Maximum number of parts listed on a series page. */
-const partsShown = 100
+const seriesPartsMax = 100
 
 type PostRowEntry = Entry<PostRow>
 
 /** Several neighbours are read, because some may not be published yet. */
-const besideMax = 5
+const neighboursMax = 5
 
 export function openRelations(options: {
   readonly reader: ListingReader<PostRow>
@@ -46,14 +46,14 @@ export function openRelations(options: {
   }
 
   /** Reads the same pages for every target and merges them. */
-  const ofAll = async (
+  const readMergedPages = async (
     targets: readonly string[],
     requests: readonly PageRequest[],
   ): Promise<readonly { readonly entries: readonly PostRowEntry[]; readonly total: number }[]> => {
     const read = await Promise.all(targets.map((target) => pages(target, requests)))
     return requests.map(({ order, limit }, at) => {
-      const found = read.flatMap((ofTarget) => ofTarget[at] ?? [])
-      const entries = unite(found.flatMap((page) => page.entries).filter(isPublic))
+      const found = read.flatMap((targetPages) => targetPages[at] ?? [])
+      const entries = dedupeByPost(found.flatMap((page) => page.entries).filter(isPublic))
       if (order === 'descending') entries.reverse()
       const total = found.reduce((sum, page) => sum + page.total, 0)
       return { entries: entries.slice(0, limit), total }
@@ -66,52 +66,52 @@ export function openRelations(options: {
   return {
     async namesOf({ id, slug, formerSlugs = [] }) {
       const former = await Promise.all(
-        formerSlugs.map(async (each) => {
-          const holder = await posts.holder({ slug: each }).catch(ignoreStoreError)
-          return holder === id ? [each] : []
+        formerSlugs.map(async (formerSlug) => {
+          const holder = await posts.holder({ slug: formerSlug }).catch(ignoreStoreError)
+          return holder === id ? [formerSlug] : []
         }),
       )
       return [...new Set([slug, id.toLowerCase(), ...former.flat()])].map((name) => `post:${name}`)
     },
 
     async to(targets, limit) {
-      const [ordered, others] = await ofAll(targets, [
-        { order: 'ascending', limit: partsShown, from: sortKey(languagesMs, '') },
+      const [ordered, others] = await readMergedPages(targets, [
+        { order: 'ascending', limit: seriesPartsMax, from: sortKey(languagesMs, '') },
         { order: 'descending', limit, below: sortKey(clock.nowMs() + 1, '') },
       ])
       const isPart = ({ sort }: PostRowEntry): boolean => sortTime(sort) >= partsMs
       const all = ordered?.entries ?? []
       return {
-        translations: all.filter((entry) => !isPart(entry)).flatMap(showRelated),
-        parts: all.filter(isPart).flatMap(showRelated),
-        others: (others?.entries ?? []).flatMap(showRelated),
+        translations: all.filter((entry) => !isPart(entry)).flatMap(toRelatedEntry),
+        parts: all.filter(isPart).flatMap(toRelatedEntry),
+        others: (others?.entries ?? []).flatMap(toRelatedEntry),
         total: others?.total ?? 0,
       }
     },
 
     async beside(targets, { id, publishedAt, relations }) {
-      const here = sortKey(placeMs(relations, Date.parse(publishedAt ?? '')), id)
+      const position = sortKey(relationSortMs(relations, Date.parse(publishedAt ?? '')), id)
       const from = sortKey(partsMs, '')
-      const [before, after] = await ofAll(targets, [
-        { order: 'descending', limit: besideMax, from, below: here },
-        { order: 'ascending', limit: besideMax, from, cursor: `${here}\u0000` },
+      const [before, after] = await readMergedPages(targets, [
+        { order: 'descending', limit: neighboursMax, from, below: position },
+        { order: 'ascending', limit: neighboursMax, from, cursor: `${position}\u0000` },
       ])
-      const [last] = (before?.entries ?? []).flatMap(showRelated)
-      const [next] = (after?.entries ?? []).flatMap(showRelated)
+      const [last] = (before?.entries ?? []).flatMap(toRelatedEntry)
+      const [next] = (after?.entries ?? []).flatMap(toRelatedEntry)
       return { ...(last ? { before: last } : {}), ...(next ? { after: next } : {}) }
     },
 
     async page(target, at) {
       assertCursor(at.cursor)
       const [page] = await pages(target, [{ order: 'descending', ...at }])
-      const entries = (page?.entries ?? []).filter(isPublic).flatMap(showRelated)
+      const entries = (page?.entries ?? []).filter(isPublic).flatMap(toRelatedEntry)
       return { entries, next: page?.next ?? null }
     },
   }
 }
 
 /** Deduplicates posts that refer to the target by several names, and orders them by sort key. */
-function unite(found: readonly PostRowEntry[]): PostRowEntry[] {
+function dedupeByPost(found: readonly PostRowEntry[]): PostRowEntry[] {
   const byId = new Map<string, PostRowEntry>()
   for (const entry of found) {
     const other = byId.get(entry.id)
@@ -120,7 +120,7 @@ function unite(found: readonly PostRowEntry[]): PostRowEntry[] {
   return [...byId.values()].sort((a, b) => compareText(a.sort, b.sort))
 }
 
-function showRelated({ id, version, data }: PostRowEntry): readonly RelatedEntry[] {
+function toRelatedEntry({ id, version, data }: PostRowEntry): readonly RelatedEntry[] {
   if (data === null) return []
   return [{ ...data, id, revision: version, relations: data.relations ?? [] }]
 }
@@ -139,7 +139,7 @@ function showRelated({ id, version, data }: PostRowEntry): readonly RelatedEntry
 export const languagesMs = 260_000_000_000_000
 export const partsMs = 270_000_000_000_000
 /** Parts without a position come last, in publication order. */
-const unplacedMs = 300_000_000_000_000
+const unnumberedMs = 300_000_000_000_000
 
 const prefix = 'in/'
 
@@ -171,30 +171,35 @@ export function relationsByListing(
   recorded: readonly ListingMembership[],
   ownHost?: string,
 ): RelationsByListing {
-  const isOut = fields.status === 'published' && fields.unlisted !== true
-  if (!isOut || fields.publishedAt === null) return new Map()
+  const isListed = fields.status === 'published' && fields.unlisted !== true
+  if (!isListed || fields.publishedAt === null) return new Map()
   const known = new Set(recorded.map(({ index }) => index))
-  const isOwn = (host: string, slug: string): boolean =>
+  const isInternal = (host: string, slug: string): boolean =>
     host === ownHost || known.has(listingOfTarget(`post:${slug}`))
-  return groupBy(relationsOf(fields, isOwn), ({ to }) => listingOfTarget(to))
+  return groupBy(relationsOf(fields, isInternal), ({ to }) => listingOfTarget(to))
 }
 
 /** All listings that a post is in now. */
-export function allPlacesOf(
+export function currentMemberships(
   fields: PostFields,
-  said: RelationsByListing,
+  byListing: RelationsByListing,
 ): readonly ListingMembership[] {
   const atMs = Date.parse(fields.publishedAt ?? '')
-  const related = [...said].map(([index, relations]) => ({ index, atMs: placeMs(relations, atMs) }))
+  const related = [...byListing].map(([index, relations]) => ({
+    index,
+    atMs: relationSortMs(relations, atMs),
+  }))
   return [...placesOf(fields), ...related]
 }
 
 /** The post's sort position in a target's listing. @param relations - its relations to that target. */
-export function placeMs(relations: readonly Relation[], publishedMs: number): number {
+export function relationSortMs(relations: readonly Relation[], publishedMs: number): number {
   const part = relations.find(({ type }) => type === partOf)
   if (part !== undefined) {
-    const place = part.properties?.['place']
-    return typeof place === 'number' ? partsMs + place : unplacedMs + Math.floor(publishedMs / 1000)
+    const position = part.properties?.['place']
+    return typeof position === 'number'
+      ? partsMs + position
+      : unnumberedMs + Math.floor(publishedMs / 1000)
   }
   return relations.some(({ type }) => type === translationOf) ? languagesMs : publishedMs
 }

@@ -47,17 +47,17 @@ import type { Objects } from '../objects/read-merge-write.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Size and TTL of the cache of recently written objects, each up to 64 KiB. */
-const warmPlaces = 128
-const warmMs = 5_000
+const cacheSize = 128
+const cacheTtlMs = 5_000
 
 /** Computes the new entry from the stored one, or returns undefined to leave it unchanged. */
-export type Renewal<D> = (stored: Entry<D> | undefined) => Entry<D> | undefined
+export type EntryUpdater<D> = (stored: Entry<D> | undefined) => Entry<D> | undefined
 
 export interface EntryChange<D> {
   /** The key of the entry (`entryKey`). */
   readonly key: string
   readonly sort: string
-  readonly renew: Renewal<D>
+  readonly renew: EntryUpdater<D>
 }
 
 /** The directory or a segment, as it was read for writing. */
@@ -72,7 +72,7 @@ interface ListingObject<D, L extends Listing<D>> {
 const relocationsMax = 8
 
 /** A directory or segment as this server last put it. */
-interface Warm<D> {
+interface CachedObject<D> {
   readonly place: ListingObject<D, Listing<D>>
   readonly untilMs: number
 }
@@ -87,24 +87,24 @@ export class StoredListings<D> {
   readonly #bucket: Bucket<Listing<D>>
   readonly #objects: Objects
   readonly #clock: Clock
-  readonly #lost: Set<string>
-  readonly #warm = latestEntries<Warm<D>>(warmPlaces)
+  readonly #damaged: Set<string>
+  readonly #cache = latestEntries<CachedObject<D>>(cacheSize)
 
   constructor(options: StoredListingsOptions<D>) {
     this.#bucket = options.bucket
     this.#objects = options.objects
     this.#clock = options.clock
-    this.#lost = options.lost
+    this.#damaged = options.lost
   }
 
   /** Marks a listing as new, so that its first write skips the read. */
   begin(name: string): void {
     const value = emptyDirectory<D>()
-    this.#warmUp({ key: name, value, byteLength: 0, found: undefined })
+    this.#addToCache({ key: name, value, byteLength: 0, found: undefined })
   }
 
-  forgetCached(): void {
-    this.#warm.clear()
+  clearCache(): void {
+    this.#cache.clear()
   }
 
   /** Writes the changed entries of one listing. @returns the resulting directory. */
@@ -115,11 +115,11 @@ export class StoredListings<D> {
   ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
     const read = await this.#readDirectory(name, isCached)
     const bySegment = new Map<string, EntryChange<D>[]>()
-    const own: EntryChange<D>[] = []
-    for (const each of changes) {
-      const ref = segmentFor(read.value, each.sort)
-      if (ref === undefined) own.push(each)
-      else bySegment.set(ref.from, [...(bySegment.get(ref.from) ?? []), each])
+    const directoryChanges: EntryChange<D>[] = []
+    for (const change of changes) {
+      const ref = segmentFor(read.value, change.sort)
+      if (ref === undefined) directoryChanges.push(change)
+      else bySegment.set(ref.from, [...(bySegment.get(ref.from) ?? []), change])
     }
     const segments = await eachBounded([...bySegment], limits.storeConcurrency, ([from, group]) =>
       this.#putInSegment(name, from, group, isCached),
@@ -127,8 +127,8 @@ export class StoredListings<D> {
     const counts = new Map(
       segments.map(({ value }) => [value.from, countPresent(read.value, value)]),
     )
-    const next = this.#noteCounts(this.#renewed(read.value, own), counts)
-    let directory = await this.#putPlace(read, next)
+    const next = this.#withCounts(this.#applyChanges(read.value, directoryChanges), counts)
+    let directory = await this.#putObject(read, next)
     let isWritten = directory.isWritten || segments.some((segment) => segment.isWritten)
     if (!directory.isWritten && segments.some((segment) => segment.isWritten)) {
       directory = { ...(await this.#readDirectory(name)), isWritten: false }
@@ -144,11 +144,11 @@ export class StoredListings<D> {
     group: readonly EntryChange<D>[],
     isCached: boolean,
   ): Promise<ListingObject<D, Segment<D>> & { readonly isWritten: boolean }> {
-    const place = await this.#readSegment(name, from, isCached)
-    return this.#putPlace(place, this.#renewed(place.value, group))
+    const object = await this.#readSegment(name, from, isCached)
+    return this.#putObject(object, this.#applyChanges(object.value, group))
   }
 
-  #renewed<L extends Listing<D>>(value: L, waiting: readonly EntryChange<D>[]): L {
+  #applyChanges<L extends Listing<D>>(value: L, waiting: readonly EntryChange<D>[]): L {
     const stored = new Map(value.entries.map((entry) => [entryKey(entry), entry]))
     const now = this.#clock.nowMs()
     const entries = waiting.flatMap(({ key, renew }) => {
@@ -156,28 +156,28 @@ export class StoredListings<D> {
       const entry = renew(before)
       if (entry === undefined || (before !== undefined && isSameEntry(before, entry))) return []
       // `compact` drops tombstones after 30 days, so do not rewrite expired ones.
-      const isForgotten = !entry.present && entry.clock < now - absentMsMax
-      return isForgotten && before === undefined ? [] : [entry]
+      const isExpired = !entry.present && entry.clock < now - absentMsMax
+      return isExpired && before === undefined ? [] : [entry]
     })
     return entries.length === 0 ? value : putEntries<L, D>(value, entries)
   }
 
-  async #putPlace<L extends Listing<D>>(
-    place: ListingObject<D, L>,
+  async #putObject<L extends Listing<D>>(
+    object: ListingObject<D, L>,
     next: L,
   ): Promise<ListingObject<D, L> & { readonly isWritten: boolean }> {
-    const isWhole = place.found === undefined || place.found.isUniform
+    const isResolved = object.found === undefined || object.found.isUniform
     // Identity comparison suffices, because each earlier step returns the same object if it changed nothing.
-    if (isWhole && next === place.value) return { ...place, isWritten: false }
-    this.#warm.delete(place.key)
+    if (isResolved && next === object.value) return { ...object, isWritten: false }
+    this.#cache.delete(object.key)
     const found = await this.#objects.putUnion<Listing<D>>(
       this.#bucket,
-      place.key,
+      object.key,
       compact(next, this.#clock.nowMs()),
-      place.found,
+      object.found,
     )
-    const stored = { ...place, value: found.value as L, byteLength: found.byteLength, found }
-    this.#warmUp(stored)
+    const stored = { ...object, value: found.value as L, byteLength: found.byteLength, found }
+    this.#addToCache(stored)
     return { ...stored, isWritten: true }
   }
 
@@ -195,22 +195,22 @@ export class StoredListings<D> {
         const isLarge = byteLength > limits.segmentBytesMax
         return isLarge || straysOf(directory, value).length > 0
       })
-      .map(({ value }) => fromOf(value))
+      .map(({ value }) => segmentStart(value))
     let isWritten = false
     for (let round = 0; next.length > 0 && round < relocationsMax + touched.length; round++) {
       const from = next.shift()
-      const place: Listing<D> =
+      const object: Listing<D> =
         from === undefined ? directory : (await this.#readSegment(name, from)).value
-      const plan = planRelocation(directory, place)
+      const plan = planRelocation(directory, object)
       if (plan === undefined) continue
-      directory = await this.#carryOut(name, from, plan)
+      directory = await this.#applyRelocation(name, from, plan)
       isWritten = true
-      next.push(...placesToCheck(directory, place, plan))
+      next.push(...placesToCheck(directory, object, plan))
     }
     return { directory, isWritten }
   }
 
-  async #carryOut(
+  async #applyRelocation(
     name: string,
     from: string | undefined,
     plan: Relocation<D>,
@@ -226,34 +226,34 @@ export class StoredListings<D> {
       from === undefined
         ? relocated<Directory<D>, D>(fresh.value, plan)
         : mergeDirectories(fresh.value, plan.directory)
-    const { value } = await this.#putPlace(fresh, this.#noteCounts(laidOut, counts))
+    const { value } = await this.#putObject(fresh, this.#withCounts(laidOut, counts))
     if (from === undefined) return value
-    const place = await this.#readSegment(name, from)
-    const cut = await this.#putPlace(place, relocated<Segment<D>, D>(place.value, plan))
-    const left = new Map([[from, countPresent(value, cut.value)]])
+    const object = await this.#readSegment(name, from)
+    const trimmed = await this.#putObject(object, relocated<Segment<D>, D>(object.value, plan))
+    const left = new Map([[from, countPresent(value, trimmed.value)]])
     const last = await this.#readDirectory(name)
-    return (await this.#putPlace(last, this.#noteCounts(last.value, left))).value
+    return (await this.#putObject(last, this.#withCounts(last.value, left))).value
   }
 
-  #warmUp(place: ListingObject<D, Listing<D>>): void {
-    this.#warm.set(place.key, { place, untilMs: this.#clock.monotonicMs() + warmMs })
+  #addToCache(object: ListingObject<D, Listing<D>>): void {
+    this.#cache.set(object.key, { place: object, untilMs: this.#clock.monotonicMs() + cacheTtlMs })
   }
 
-  #noteCounts(directory: Directory<D>, counts: ReadonlyMap<string, number>): Directory<D> {
-    let noted = directory
+  #withCounts(directory: Directory<D>, counts: ReadonlyMap<string, number>): Directory<D> {
+    let updated = directory
     for (const [from, count] of counts) {
-      noted = noteCount(noted, from, count, this.#clock.nowMs())
+      updated = noteCount(updated, from, count, this.#clock.nowMs())
     }
-    return noted
+    return updated
   }
 
   async #readDirectory(name: string, isCached = false): Promise<ListingObject<D, Directory<D>>> {
-    const place = await this.#read(name, isCached)
-    const { found, value } = place
+    const object = await this.#read(name, isCached)
+    const { found, value } = object
     if (found !== undefined && (found.tombstones > 0 || found.unreadable.length > 0)) {
-      this.#lost.add(name)
+      this.#damaged.add(name)
     }
-    return { ...place, value: value?.kind === 'directory' ? value : emptyDirectory<D>() }
+    return { ...object, value: value?.kind === 'directory' ? value : emptyDirectory<D>() }
   }
 
   async #readSegment(
@@ -261,9 +261,9 @@ export class StoredListings<D> {
     from: string,
     isCached = false,
   ): Promise<ListingObject<D, Segment<D>>> {
-    const place = await this.#read(segmentKey(name, segmentId(from)), isCached)
-    const { value } = place
-    return { ...place, value: value?.kind === 'segment' ? value : emptySegment<D>(from) }
+    const object = await this.#read(segmentKey(name, segmentId(from)), isCached)
+    const { value } = object
+    return { ...object, value: value?.kind === 'segment' ? value : emptySegment<D>(from) }
   }
 
   async #read(
@@ -272,15 +272,15 @@ export class StoredListings<D> {
   ): Promise<
     Omit<ListingObject<D, Listing<D>>, 'value'> & { readonly value: Listing<D> | undefined }
   > {
-    const warm = isCached ? this.#warm.get(key) : undefined
-    if (warm !== undefined && warm.untilMs > this.#clock.monotonicMs()) return warm.place
+    const cached = isCached ? this.#cache.get(key) : undefined
+    if (cached !== undefined && cached.untilMs > this.#clock.monotonicMs()) return cached.place
     const found = await this.#objects.read(this.#bucket, key, 'merge')
     return { key, value: found?.value, byteLength: found?.byteLength ?? 0, found }
   }
 }
 
 /** @returns undefined for the directory. */
-function fromOf(value: Listing<unknown>): string | undefined {
+function segmentStart(value: Listing<unknown>): string | undefined {
   return value.kind === 'segment' ? value.from : undefined
 }
 

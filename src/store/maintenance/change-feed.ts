@@ -11,23 +11,23 @@
 import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Blog, ChangeFeed, PostNews, StoreChange } from '../blog/blog.ts'
+import type { Blog, ChangeFeed, PostUpdate, StoreChange } from '../blog/blog.ts'
 import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
-import { postNews, type PostSource } from '../posts/post-source.ts'
+import { toPostUpdate, type PostSource } from '../posts/post-source.ts'
 import { ChangeWindow } from './change-window.ts'
 
 /** At this interval, nine in ten changes are reported within a second. */
-const lookEveryMs = 800
+const pollIntervalMs = 800
 /** The feed is current for this long after a poll starts. */
 const currentMs = 3_000
-const followedMs = 60_000
+const keepAliveMs = 60_000
 /** Cached reads expire after this long, in case the feed missed a change. */
-const trustedMs = 30_000
+const cacheTtlMs = 30_000
 /** Above this many changed posts, invalidating all pages is cheaper than reading each post. */
-const toldOneByOneMax = 50
+const individualEventsMax = 50
 
 export interface ChangeFeedOptions extends StoreCore {
   readonly source: PostSource
@@ -35,7 +35,7 @@ export interface ChangeFeedOptions extends StoreCore {
   readonly emit: (change: StoreChange) => void
   readonly onChange: Blog['onChange']
   readonly onErased: (listener: () => void) => unknown
-  readonly notifySearch: (news: PostNews) => void
+  readonly notifySearch: (update: PostUpdate) => void
   /** Emits its own event if the settings changed. */
   readonly readSettings: () => Promise<unknown>
 }
@@ -44,8 +44,8 @@ export function openChangeFeed(
   options: ChangeFeedOptions,
 ): ChangeFeed & Pick<Recurring, 'stop'> & { readonly invalidateAll: () => void } {
   const { clock, cluster, log, source, emit, notifySearch, readSettings } = options
-  const many = new Listeners()
-  const looked = new Listeners()
+  const bulkListeners = new Listeners()
+  const pollListeners = new Listeners()
   const windows = {
     posts: new ChangeWindow(options, 'posts'),
     comments: new ChangeWindow(options, 'comments'),
@@ -54,9 +54,9 @@ export function openChangeFeed(
   const startedMs = clock.nowMs()
   let restoredMs: number | undefined
   /** Monotonic start time of the last successful poll. */
-  let lookedAtMs = -Infinity
+  let polledAtMs = -Infinity
   let currentUntilMs = -Infinity
-  let followedUntilMs = -Infinity
+  let activeUntilMs = -Infinity
   let isStopped = false
   const changedAtMs = { post: -Infinity, comment: -Infinity, settings: -Infinity }
   options.onChange(({ kind }) => (changedAtMs[kind] = clock.monotonicMs()))
@@ -66,19 +66,19 @@ export function openChangeFeed(
     windows[type].ignore(name.slice(type.length + 1), changedMs)
   })
   options.onErased(allChanged)
-  many.add(allChanged)
+  bulkListeners.add(allChanged)
 
-  async function tellPost(id: string): Promise<void> {
+  async function emitPostChange(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
     // A tombstone does not record which pages showed the post, so invalidate all of them.
-    if (merged === undefined) many.tell()
+    if (merged === undefined) bulkListeners.tell()
     else {
       emit(postChange(merged))
-      notifySearch(postNews(merged))
+      notifySearch(toPostUpdate(merged))
     }
   }
 
-  async function look(): Promise<void> {
+  async function scanChanges(): Promise<void> {
     const begunAtMs = clock.monotonicMs()
     const [posts, comments, restoredAtMs] = await Promise.all([
       windows.posts.scan(),
@@ -86,66 +86,66 @@ export function openChangeFeed(
       restored.read('expectAbsent'),
       readSettings(),
     ])
-    const areMany = posts.keys.length > toldOneByOneMax
-    if (areMany || restoredAtMs > (restoredMs ?? startedMs - 1)) many.tell()
+    const isBulk = posts.keys.length > individualEventsMax
+    if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) bulkListeners.tell()
     restoredMs = Math.max(restoredMs ?? 0, restoredAtMs)
-    if (!areMany) await eachBounded(posts.keys, limits.storeConcurrency, tellPost)
+    if (!isBulk) await eachBounded(posts.keys, limits.storeConcurrency, emitPostChange)
     for (const postId of new Set(comments.keys.map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }
     posts.commit()
     comments.commit()
-    lookedAtMs = begunAtMs
+    polledAtMs = begunAtMs
     currentUntilMs = cluster.isSettled() ? begunAtMs + currentMs : -Infinity
   }
 
   let inFlight: Promise<void> | undefined
   const pollOnce = (): Promise<void> =>
-    (inFlight ??= look()
+    (inFlight ??= scanChanges()
       .catch((error: unknown) => {
         logStoreError(log, 'debug', 'the change feed could not be polled', error)
       })
       .finally(() => {
         inFlight = undefined
-        looked.tell()
+        pollListeners.tell()
       }))
 
-  const looks = recurring(
+  const pollTask = recurring(
     clock,
-    () => lookEveryMs,
+    () => pollIntervalMs,
     async () => {
-      if (clock.monotonicMs() <= followedUntilMs) await pollOnce()
+      if (clock.monotonicMs() <= activeUntilMs) await pollOnce()
     },
   )
 
   /** Keeps polling for another minute. */
-  function follow(nowMs: number): void {
-    if (nowMs > followedUntilMs && !isStopped) {
-      looks.start(0)
-      looks.hurry()
+  function keepAlive(nowMs: number): void {
+    if (nowMs > activeUntilMs && !isStopped) {
+      pollTask.start(0)
+      pollTask.hurry()
     }
-    followedUntilMs = nowMs + followedMs
+    activeUntilMs = nowMs + keepAliveMs
   }
 
   return {
     async stop() {
       isStopped = true
-      await looks.stop()
+      await pollTask.stop()
     },
 
     isCurrent(isForReader = true) {
       const nowMs = clock.monotonicMs()
-      if (isForReader) follow(nowMs)
+      if (isForReader) keepAlive(nowMs)
       return nowMs < currentUntilMs
     },
 
     async caughtUp() {
       const nowMs = clock.monotonicMs()
-      follow(nowMs)
-      if (nowMs < lookedAtMs + lookEveryMs || isStopped) return
+      keepAlive(nowMs)
+      if (nowMs < polledAtMs + pollIntervalMs || isStopped) return
       await new Promise<void>((resolve) => {
-        const forget = looked.add(() => {
-          forget()
+        const unsubscribe = pollListeners.add(() => {
+          unsubscribe()
           resolve()
         })
       })
@@ -158,12 +158,12 @@ export function openChangeFeed(
 
     unchangedSinceMs(kind) {
       const nowMs = clock.monotonicMs()
-      const oldestMs = nowMs - (nowMs < currentUntilMs ? trustedMs : limits.pageFreshMs)
+      const oldestMs = nowMs - (nowMs < currentUntilMs ? cacheTtlMs : limits.pageFreshMs)
       // Listings lag slightly behind a write, so reads just after it may be stale.
       return Math.max(oldestMs + 1, changedAtMs[kind] + limits.pageUnrestMs)
     },
 
-    onMany: many.add,
-    invalidateAll: many.tell,
+    onMany: bulkListeners.add,
+    invalidateAll: bulkListeners.tell,
   }
 }

@@ -16,7 +16,7 @@ import { showLocation } from '../../kernel/location.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
-import { allPlacesOf, isTargetListing, relationsByListing } from '../listings/relations.ts'
+import { currentMemberships, isTargetListing, relationsByListing } from '../listings/relations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -53,7 +53,7 @@ export interface SourceReader extends StoreCore {
   readonly commentSource: CommentSource
 }
 
-export function noExpectations(): Expectations {
+export function emptyExpectations(): Expectations {
   return {
     listings: new Map(),
     threads: new Map(),
@@ -76,7 +76,7 @@ export async function collectExpectations(
   pace: Pace = unpaced,
   visit?: (type: SourceType, keys: readonly string[]) => Promise<void>,
 ): Promise<Expectations> {
-  const expected = noExpectations()
+  const expected = emptyExpectations()
   let done = 0
   for (const type of ['posts', 'comments'] as const) {
     for await (const keys of pageKeys(reader.riak, { type, bucket: reader.site })) {
@@ -140,8 +140,8 @@ export async function expectPost(
     expected.unresolved.add(id)
     return
   }
-  const now = allPlacesOf(view.fields, relationsByListing(view.fields, value.places))
-  for (const row of postRows({ ...value, fields: view.fields, clock: view.clock }, now)) {
+  const memberships = currentMemberships(view.fields, relationsByListing(view.fields, value.places))
+  for (const row of postRows({ ...value, fields: view.fields, clock: view.clock }, memberships)) {
     expectRow(expected, 'listings', row)
   }
   for (const row of claimRows(read.merged)) expectClaim(expected, row)

@@ -15,21 +15,21 @@ import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { IndexDifference } from '../blog/blog.ts'
-import { countedAt } from '../listings/catalog-counts.ts'
+import { locateInCatalog } from '../listings/catalog-counts.ts'
 import { tagCatalog } from '../listings/listings.ts'
-import { fillLibrary } from '../media/media-library.ts'
+import { backfillLibraryIndex } from '../media/media-library.ts'
 import { postOfKey } from '../objects/keys.ts'
-import { collectExpectations, expectSource, noExpectations } from './expectations.ts'
+import { collectExpectations, expectSource, emptyExpectations } from './expectations.ts'
 import type { Expectations } from './expectations.ts'
 import {
   catalogDifferences,
   claimDifferences,
-  lookAtListings,
+  inspectListings,
   derivedNames,
   type IndexJobsOptions,
-  type Names,
-} from './index-look.ts'
-import type { ListingLook } from './index-look.ts'
+  type DerivedNames,
+} from './index-compare.ts'
+import type { ListingInspection } from './index-compare.ts'
 import type { SourceType } from './rederiver.ts'
 import { unindexedSources } from './unindexed.ts'
 
@@ -48,46 +48,47 @@ export async function rebuildIndexes(
   const expected = await collectExpectations(options, progress, pace, rederive)
   const names = await pace(() => derivedNames(options, expected))
   // Rebuild a missing listing even while nodes are down.
-  const how = { pace, mayBeUnsettled: true }
-  const lookAt = (kind: keyof Names) =>
-    lookAtListings(options, expected, { kind, names: names[kind] }, how)
-  const listings = await lookAt('listings')
-  const threads = await lookAt('threads')
+  const mode = { pace, mayBeUnsettled: true }
+  const inspect = (kind: keyof DerivedNames) =>
+    inspectListings(options, expected, { kind, names: names[kind] }, mode)
+  const listings = await inspect('listings')
+  const threads = await inspect('threads')
   const claims = await claimDifferences(options, expected, 'rows', pace)
-  const doubtful = doubtfulSources(expected, [...listings, ...threads], claims)
+  const suspects = findSuspectSources(expected, [...listings, ...threads], claims)
   for (const type of ['posts', 'comments'] as const) {
     const unindexed = await unindexedSources(options, type, pace)
-    await rederive(type, [...new Set([...doubtful[type], ...unindexed])])
+    await rederive(type, [...new Set([...suspects[type], ...unindexed])])
   }
-  for (const look of [...listings, ...threads]) {
-    if (look.extras.size > 0) written += await pace(() => takeOut(options, look))
-    if (look.differences.length > 0) written += await pace(() => raiseOutranked(options, look))
-    for (const sort of look.inconsistent) {
+  for (const inspection of [...listings, ...threads]) {
+    if (inspection.extras.size > 0) written += await pace(() => removeOrphans(options, inspection))
+    if (inspection.differences.length > 0)
+      written += await pace(() => raiseOutranked(options, inspection))
+    for (const sort of inspection.inconsistent) {
       // A write without changes still recounts the segment and moves its misplaced entries.
-      const { writer } = options[look.kind]
-      const touch = () => writer.renew(look.name, { id: '', sort }, () => undefined, 'fresh')
+      const { writer } = options[inspection.kind]
+      const touch = () => writer.renew(inspection.name, { id: '', sort }, () => undefined, 'fresh')
       if ((await pace(touch)).isWritten) written++
     }
   }
   written += await pace(() => recount(options, listings))
-  written += await fillLibrary(options, pace)
+  written += await backfillLibraryIndex(options, pace)
   return { posts: expected.posts, written }
 }
 
 /** The sources of all differences, and all sources of damaged listings. */
-function doubtfulSources(
+function findSuspectSources(
   expected: Expectations,
-  looks: readonly ListingLook[],
+  inspections: readonly ListingInspection[],
   claims: readonly IndexDifference[],
 ): { readonly posts: ReadonlySet<string>; readonly comments: ReadonlySet<string> } {
   const posts = new Set<string>()
   const comments = new Set<string>()
-  for (const { kind, name, differences, isWhole, split } of looks) {
+  for (const { kind, name, differences, isWhole, split } of inspections) {
     const wanted = expected[kind].get(name)
     const known = new Set([...(wanted?.values() ?? [])].map(({ id }) => id))
     // Writing one entry of an object with siblings is enough to merge them.
-    const ofEach = split.map((ids) => ids.find((id) => known.has(id)))
-    const differing = [...differences.map(({ id }) => id), ...ofEach]
+    const representatives = split.map((ids) => ids.find((id) => known.has(id)))
+    const differing = [...differences.map(({ id }) => id), ...representatives]
     for (const id of isWhole ? differing : known) {
       if (id === undefined || !known.has(id)) continue
       if (kind === 'listings') posts.add(id)
@@ -95,26 +96,26 @@ function doubtfulSources(
     }
   }
   for (const { id } of claims) posts.add(id)
-  for (const ofKey of expected.claims.values()) {
+  for (const slugClaims of expected.claims.values()) {
     // If two posts claim the same slug, rederiving them gives the loser a new one.
-    const rivals = losers({ schema: 1, claims: ofKey })
-    if (rivals.length > 0) for (const { postId } of ofKey) posts.add(postId)
+    const losingClaims = losers({ schema: 1, claims: slugClaims })
+    if (losingClaims.length > 0) for (const { postId } of slugClaims) posts.add(postId)
   }
   return { posts, comments }
 }
 
 /** Removes entries without a matching source, such as those of erased or corrupt posts. */
-async function takeOut(
+async function removeOrphans(
   options: IndexJobsOptions,
-  { kind, name, extras }: ListingLook,
+  { kind, name, extras }: ListingInspection,
 ): Promise<number> {
   const { reader, writer } = options[kind]
-  const stored = await unlessUnreadable<Entry<unknown>>(() => reader.everything(name, 'edit'))
-  const doubtful = [...newestByKey(stored)].filter(
+  const stored = await unlessUnreadable<Entry<unknown>>(() => reader.rawEntries(name, 'edit'))
+  const suspects = [...newestByKey(stored)].filter(
     ([key, { present }]) => present && extras.has(key),
   )
   const written = await eachBounded(
-    doubtful,
+    suspects,
     limits.storeConcurrency,
     async ([key, entry]): Promise<number> => {
       if ((await readSourceState(options, kind, name, entry.id, key)) !== 'unknown key') return 0
@@ -122,10 +123,10 @@ async function takeOut(
       const { isWritten } = await writer.renew(
         name,
         entry,
-        <D>(now: Entry<D> | undefined) => {
+        <D>(current: Entry<D> | undefined) => {
           // Skip an entry that was rewritten in the meantime.
-          if (now?.present !== true || now.clock !== entry.clock) return undefined
-          return { ...now, clock: now.clock + 1, present: false, data: null }
+          if (current?.present !== true || current.clock !== entry.clock) return undefined
+          return { ...current, clock: current.clock + 1, present: false, data: null }
         },
         'fresh',
       )
@@ -138,10 +139,10 @@ async function takeOut(
 /** Raises the clock of listed entries above the tombstones under their other sort keys, which can hide them. */
 async function raiseOutranked(
   options: IndexJobsOptions,
-  { kind, name }: ListingLook,
+  { kind, name }: ListingInspection,
 ): Promise<number> {
   const { reader, writer } = options[kind]
-  const stored = await reader.look(name, 'edit').catch(ignoreStoreError)
+  const stored = await reader.inspect(name, 'edit').catch(ignoreStoreError)
   const byId = groupBy([...newestByKey(stored?.entries ?? []).values()], ({ id }) => id)
   const outranked = [...byId.values()].flatMap((entries) => {
     const newest = entries.reduce((a, b) => (compareFreshness(a, b) < 0 ? b : a))
@@ -155,8 +156,10 @@ async function raiseOutranked(
     async ({ entry, clock }) => {
       if ((await readSourceState(options, kind, name, entry.id, entryKey(entry))) !== 'listed')
         return false
-      const raise = <D>(now: Entry<D> | undefined) =>
-        now?.present === true && compareFreshness(now, entry) === 0 ? { ...now, clock } : undefined
+      const raise = <D>(current: Entry<D> | undefined) =>
+        current?.present === true && compareFreshness(current, entry) === 0
+          ? { ...current, clock }
+          : undefined
       return (await writer.renew(name, entry, raise, 'fresh')).isWritten
     },
   )
@@ -171,13 +174,14 @@ async function readSourceState(
   id: string,
   key: string,
 ): Promise<'listed' | 'removed' | 'unknown key' | 'unavailable'> {
-  const again = noExpectations()
-  if (kind === 'listings') await expectSource(options, again, 'posts', id)
-  else await expectSource(options, again, 'comments', `${postOfKey(name)}/${id}`)
-  const isSilent = again[kind].size === 0 && again.unresolved.size === 0
+  const reread = emptyExpectations()
+  if (kind === 'listings') await expectSource(options, reread, 'posts', id)
+  else await expectSource(options, reread, 'comments', `${postOfKey(name)}/${id}`)
+  const isNotFound = reread[kind].size === 0 && reread.unresolved.size === 0
   // While nodes are down, a source that is not found may still exist.
-  if ((isSilent && !options.cluster.isSettled()) || again.unresolved.has(id)) return 'unavailable'
-  const expected = again[kind].get(name)?.get(key)
+  if ((isNotFound && !options.cluster.isSettled()) || reread.unresolved.has(id))
+    return 'unavailable'
+  const expected = reread[kind].get(name)?.get(key)
   if (expected === undefined) return 'unknown key'
   return expected.present ? 'listed' : 'removed'
 }
@@ -201,26 +205,31 @@ async function isAhead(
 }
 
 /** Corrects the counts of tags and months. */
-async function recount(options: IndexJobsOptions, looks: readonly ListingLook[]): Promise<number> {
+async function recount(
+  options: IndexJobsOptions,
+  inspections: readonly ListingInspection[],
+): Promise<number> {
   const { listings, counts } = options
-  const known = new Map(looks.map(({ name, count }) => [name, count]))
+  const known = new Map(inspections.map(({ name, count }) => [name, count]))
   // These were counted before the repair, so their counts may have changed.
-  const doubtful = looks.filter(({ isWhole, differences }) => !isWhole || differences.length > 0)
-  const unsure = await catalogDoubts(options, known)
+  const suspects = inspections.filter(
+    ({ isWhole, differences }) => !isWhole || differences.length > 0,
+  )
+  const miscounted = await findMiscounted(options, known)
   let written = 0
-  for (const name of new Set([...doubtful.map(({ name }) => name), ...unsure])) {
-    if (countedAt(name) === undefined) continue
+  for (const name of new Set([...suspects.map(({ name }) => name), ...miscounted])) {
+    if (locateInCatalog(name) === undefined) continue
     const entries = await unlessUnreadable(() => listings.reader.all(name, 'edit'))
     if (await counts.set(name, entries)) written++
   }
-  for (const name of await unlessUnreadable(() => counts.countedByOldPrograms())) {
+  for (const name of await unlessUnreadable(() => counts.findLegacyCounts())) {
     if (await counts.recount(name)) written++
   }
   return written
 }
 
 /** Names of the listings with a wrong catalog count, or all of them if the catalog is unreadable. */
-async function catalogDoubts(
+async function findMiscounted(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
 ): Promise<readonly string[]> {

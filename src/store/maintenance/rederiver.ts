@@ -35,10 +35,10 @@ export function openRederiver(options: {
 }): Rederiver {
   const { posts, comments, clock, log } = options
 
-  const one = async (type: SourceType, key: string): Promise<Rederived> => {
+  const rederiveOne = async (type: SourceType, key: string): Promise<Rederived> => {
     try {
-      const done = await (type === 'posts' ? posts.rederive(key) : comments.rederive(key))
-      return { key, isWritten: done?.isWritten }
+      const result = await (type === 'posts' ? posts.rederive(key) : comments.rederive(key))
+      return { key, isWritten: result?.isWritten }
     } catch (error) {
       logStoreError(log, 'warn', 'failed to rederive a post or comment', error, { type, key })
       return { key, isWritten: undefined }
@@ -51,11 +51,13 @@ export function openRederiver(options: {
       for (let at = 0; at < keys.length && !shouldStop(); at += limits.sweepBatch) {
         const startedMs = clock.monotonicMs()
         const batch = keys.slice(at, at + limits.sweepBatch)
-        results.push(...(await eachBounded(batch, limits.sweepBatch, (key) => one(type, key))))
+        results.push(
+          ...(await eachBounded(batch, limits.sweepBatch, (key) => rederiveOne(type, key))),
+        )
         // Limit the duty cycle to 50% to keep pages fast.
-        const restMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
+        const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
         const isLast = at + limits.sweepBatch >= keys.length
-        if (!isLast && restMs >= 1) await sleep(clock, restMs)
+        if (!isLast && pauseMs >= 1) await sleep(clock, pauseMs)
       }
       return results
     },

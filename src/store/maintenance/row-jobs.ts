@@ -62,7 +62,7 @@ export class RowJobs {
   readonly #clock: Clock
   readonly #log: Log
   /** Until when a language is not tried, monotonic ms. */
-  readonly #refusedMs = new Map<JobLanguage, number>()
+  readonly #disabledUntilMs = new Map<JobLanguage, number>()
   #keysMax: number = limits.sweepPageKeys
   #failures = 0
 
@@ -85,54 +85,54 @@ export class RowJobs {
         continue
       }
       try {
-        const answer = job.parse(await this.#ask(job, language, part))
-        const [stranger] = answer.unknown
-        if (stranger !== undefined) throw strange(stranger)
-        for (const row of answer.rows) rows.push(row)
-        for (const [, , , key] of answer.unresolved) unread.push(key)
-        this.#worked()
+        const result = job.parse(await this.#submit(job, language, part))
+        const [unknownRow] = result.unknown
+        if (unknownRow !== undefined) throw unknownRowError(unknownRow)
+        for (const row of result.rows) rows.push(row)
+        for (const [, , , key] of result.unresolved) unread.push(key)
+        this.#recordSuccess()
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         if (error instanceof JobRefusedError && error.reason !== 'failed') {
-          this.#giveUp(language, error)
+          this.#disable(language, error)
           waiting.unshift(part)
         } else if (part.length > jobKeysMin) {
           this.#keysMax = Math.max(jobKeysMin, Math.ceil(part.length / 2))
           waiting.unshift(...batchesOf(part, this.#keysMax))
         } else {
           unread.push(...part)
-          this.#failed(language, error)
+          this.#recordFailure(language, error)
         }
       }
     }
     return { rows, unread }
   }
 
-  #ask(
+  #submit(
     { type, map }: RowJob<unknown>,
     language: JobLanguage,
     keys: readonly string[],
   ): Promise<readonly JsonValue[]> {
-    const of = { type, bucket: this.#site }
+    const location = { type, bucket: this.#site }
     return this.#riak.mapReduce({
-      inputs: jobInputs(of, keys),
-      query: jobPhases(language, map, of),
+      inputs: jobInputs(location, keys),
+      query: jobPhases(language, map, location),
     })
   }
 
   #language(): JobLanguage | undefined {
     const now = this.#clock.monotonicMs()
-    return languages.find((language) => (this.#refusedMs.get(language) ?? -1) < now)
+    return languages.find((language) => (this.#disabledUntilMs.get(language) ?? -1) < now)
   }
 
-  #worked(): void {
+  #recordSuccess(): void {
     this.#failures = 0
     this.#keysMax = Math.min(limits.sweepPageKeys, this.#keysMax * 2)
   }
 
-  #failed(language: JobLanguage, error: StoreError): void {
+  #recordFailure(language: JobLanguage, error: StoreError): void {
     this.#failures++
-    if (this.#failures >= failuresMax) this.#giveUp(language, error)
+    if (this.#failures >= failuresMax) this.#disable(language, error)
     else {
       this.#log.write('warn', 'a MapReduce job failed: its objects are read one by one', {
         language,
@@ -141,11 +141,11 @@ export class RowJobs {
     }
   }
 
-  #giveUp(language: JobLanguage, error: StoreError): void {
+  #disable(language: JobLanguage, error: StoreError): void {
     this.#failures = 0
-    this.#refusedMs.set(language, this.#clock.monotonicMs() + limits.jobRefusalMs)
-    const isRefused = error instanceof JobRefusedError && error.reason !== 'failed'
-    const event = isRefused
+    this.#disabledUntilMs.set(language, this.#clock.monotonicMs() + limits.jobRefusalMs)
+    const isUnsupported = error instanceof JobRefusedError && error.reason !== 'failed'
+    const event = isUnsupported
       ? 'the cluster does not support index jobs in this language'
       : 'the index jobs keep failing in this language'
     const next = this.#language() ?? 'objects are read one by one'
@@ -154,7 +154,7 @@ export class RowJobs {
 }
 
 /** An unknown row format means that the cluster has a different or newer module with this name. */
-function strange(row: string): JobRefusedError {
+function unknownRowError(row: string): JobRefusedError {
   return new JobRefusedError('unknown-function', `unexpected row from an index job: ${row}`)
 }
 

@@ -28,7 +28,7 @@ import type { IndexJobs, Sweeper } from '../blog/blog.ts'
 import type { CatalogCounts } from '../listings/catalog-counts.ts'
 import { batchesOf, eachBounded, jittered, recurring, sleep } from '../../kernel/async.ts'
 import { HighMark } from '../objects/high-mark.ts'
-import { wholeMark, relatedMark } from '../backups/import-runs.ts'
+import { fullyDerivedKey, listingBackfillKey } from '../backups/import-runs.ts'
 import type { SourceType, Rederiver } from './rederiver.ts'
 import { pageChanges, pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -41,7 +41,7 @@ export const sweepWindowMs = 3_600_000
 const deepSweepEveryMs = 3_600_000
 const deepSweepWindowMs = 86_400_000
 
-export interface SweeperOptions extends RelateOptions {
+export interface SweeperOptions extends BackfillOptions {
   /** `<type>/<key>` → the `changed_int` that this server has derived. */
   readonly derived: LRUCache<string, number>
   /** Names of damaged listings: rebuilt after the sweep. */
@@ -54,7 +54,7 @@ export interface SweeperOptions extends RelateOptions {
   readonly lateSinceMs: () => number | undefined
 }
 
-interface Swept {
+interface SweepResult {
   readonly seen: number
   readonly healed: number
   readonly failed: number
@@ -71,20 +71,20 @@ const sources: readonly SourceType[] = ['posts', 'comments']
 
 export function openSweeper(options: SweeperOptions): Sweeper {
   const { clock, random, log, objects, cluster, lost, jobs, mark, lateSinceMs } = options
-  const whole = new HighMark(objects, wholeMark)
-  let markMs: number | undefined
+  const fullyDerived = new HighMark(objects, fullyDerivedKey)
+  let watermarkMs: number | undefined
   /** Read once: it can only change while no server runs. */
-  let wholeMs: number | undefined
+  let fullyDerivedMs: number | undefined
   let deepAtMs = clock.monotonicMs() + deepSweepEveryMs
   let isStopping = false
   let background: StoppablePace | undefined
   let isIndexed = false
-  let healedSince = 0
+  let repairedCount = 0
 
   const run: SweepRun = {
     shouldStop: () => isStopping,
     onHealed: () => {
-      healedSince++
+      repairedCount++
     },
   }
 
@@ -92,16 +92,16 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     const startMs = clock.nowMs()
     if (!isIndexed) {
       background = restingPace(clock)
-      await indexOlder(options, run, background.pace)
+      await backfillIndexes(options, run, background.pace)
       isIndexed = !isStopping
     }
-    markMs ??= trusted(await mark.read(), startMs)
-    wholeMs ??= trusted(await whole.read(), startMs)
+    watermarkMs ??= sanitiseWatermark(await mark.read(), startMs)
+    fullyDerivedMs ??= sanitiseWatermark(await fullyDerived.read(), startMs)
     const isDeep = clock.monotonicMs() >= deepAtMs
     const windowMs = isDeep ? deepSweepWindowMs : sweepWindowMs
     const lateMs = lateSinceMs() ?? Infinity
-    const sinceMs = Math.min(startMs - windowMs, markMs - limits.sweepOverlapMs, lateMs)
-    const swept = await sweep(options, run, Math.max(sinceMs, wholeMs + 1), isDeep)
+    const sinceMs = Math.min(startMs - windowMs, watermarkMs - limits.sweepOverlapMs, lateMs)
+    const swept = await sweep(options, run, Math.max(sinceMs, fullyDerivedMs + 1), isDeep)
     if (isDeep) deepAtMs = clock.monotonicMs() + deepSweepEveryMs
     if (swept.healed > 0) {
       log.write('info', 'the sweep repaired derived objects', {
@@ -110,9 +110,9 @@ export function openSweeper(options: SweeperOptions): Sweeper {
       })
     }
     const reachedMs = Math.min(swept.newestMs, startMs)
-    if (swept.failed === 0 && cluster.isSettled() && reachedMs > markMs) {
+    if (swept.failed === 0 && cluster.isSettled() && reachedMs > watermarkMs) {
       await mark.raise(reachedMs)
-      markMs = reachedMs
+      watermarkMs = reachedMs
     }
     const damaged = lost.flatMap((listings) => [...listings])
     if (damaged.length > 0 && !isStopping) {
@@ -122,8 +122,8 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     }
   }
 
-  const every = (): number => jittered(random, sweepEveryMs)
-  const passes = recurring(clock, every, () =>
+  const nextInterval = (): number => jittered(random, sweepEveryMs)
+  const passes = recurring(clock, nextInterval, () =>
     pass().catch((error: unknown) => {
       if (error instanceof PaceStopped) return
       logStoreError(log, 'warn', 'a sweep failed and will be retried', error)
@@ -147,7 +147,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
       return { seen, healed }
     },
 
-    healed: () => healedSince,
+    healed: () => repairedCount,
   }
 }
 
@@ -159,7 +159,7 @@ async function sweep(
   { shouldStop, onHealed }: SweepRun,
   sinceMs: number,
   isDeep: boolean,
-): Promise<Swept> {
+): Promise<SweepResult> {
   let seen = 0
   let healed = 0
   let failed = 0
@@ -190,13 +190,13 @@ async function sweep(
 }
 
 /** Backfills index entries at startup. Without them, older posts are missing from the admin post list. */
-async function indexOlder(
+async function backfillIndexes(
   options: SweeperOptions,
   { shouldStop }: SweepRun,
   pace: Pace,
 ): Promise<void> {
   const { rederiver, counts } = options
-  await relateOlder(options, shouldStop)
+  await backfillListings(options, shouldStop)
   for (const type of sources) {
     const unindexed = await unindexedSources(options, type, pace)
     for (const page of batchesOf(unindexed, limits.sweepPageKeys)) {
@@ -205,7 +205,7 @@ async function indexOlder(
     }
   }
   // A blog without tags has no tag catalog, but that cannot be confirmed while nodes are down.
-  const counted = await counts.countedByOldPrograms().catch(ignoreUnsettled)
+  const counted = await counts.findLegacyCounts().catch(ignoreUnsettled)
   for (const batch of batchesOf(counted ?? [], limits.sweepBatch)) {
     if (shouldStop()) return
     await eachBounded(batch, limits.storeConcurrency, (name) => counts.recount(name))
@@ -213,30 +213,33 @@ async function indexOlder(
 }
 
 /** A watermark in the future comes from a wrong clock, so sweep the last day instead. */
-function trusted(markMs: number, nowMs: number): number {
-  return markMs > nowMs + limits.sweepOverlapMs ? nowMs - deepSweepWindowMs : markMs
+function sanitiseWatermark(watermarkMs: number, nowMs: number): number {
+  return watermarkMs > nowMs + limits.sweepOverlapMs ? nowMs - deepSweepWindowMs : watermarkMs
 }
 
 // A one-time migration. Posts written by older versions are missing from author and relation listings. Every post is
 // read, and those that lack a listing are rederived.
 
-export interface RelateOptions extends StoreCore {
+export interface BackfillOptions extends StoreCore {
   readonly source: PostSource
   readonly rederiver: Rederiver
 }
 
-async function relateOlder(options: RelateOptions, shouldStop: () => boolean): Promise<void> {
+async function backfillListings(
+  options: BackfillOptions,
+  shouldStop: () => boolean,
+): Promise<void> {
   const { objects, riak, site, clock, source, rederiver } = options
-  const mark = new HighMark(objects, relatedMark)
+  const mark = new HighMark(objects, listingBackfillKey)
   if ((await mark.read()) > 0) return
-  let isWhole = true
+  let isComplete = true
   const isDue = async (id: string): Promise<boolean> => {
     try {
       const read = await source.read(id, 'page')
       return read?.merged !== undefined && !source.isComplete(read.merged)
     } catch (error) {
       ignoreStoreError(error)
-      isWhole = false
+      isComplete = false
       return false
     }
   }
@@ -249,12 +252,12 @@ async function relateOlder(options: RelateOptions, shouldStop: () => boolean): P
         'posts',
         keys.filter((_, at) => due[at]),
       )
-      isWhole &&= done.every(({ isWritten }) => isWritten !== undefined)
+      isComplete &&= done.every(({ isWritten }) => isWritten !== undefined)
       // Limit the duty cycle to 50%, as sweeps do.
-      const restMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
-      if (restMs >= 1) await sleep(clock, restMs)
+      const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
+      if (pauseMs >= 1) await sleep(clock, pauseMs)
     }
   }
   // After any failure, the migration runs again at the next startup.
-  if (isWhole) await mark.raise(clock.nowMs())
+  if (isComplete) await mark.raise(clock.nowMs())
 }

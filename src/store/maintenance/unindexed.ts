@@ -52,7 +52,7 @@ export async function unindexedDifferences(
     const from = source === 'posts' ? reader.source : reader.commentSource
     const keys = await unindexedSources(reader, source, pace)
     await eachPaced(pace, keys, async (key) => {
-      if (!(await from.isThere(key))) return
+      if (!(await from.exists(key))) return
       const object = showLocation({ type, bucket: reader.site, key })
       found.push({ kind: 'missing', object, id: idOfKey(key), detail })
     })

@@ -23,11 +23,11 @@ import { isAsFound } from '../objects/merged-object.ts'
 
 export async function readLibrary(
   options: StoreCore,
-  show: (value: MediaValue) => MediaFile,
+  toFile: (value: MediaValue) => MediaFile,
   { limit, cursor, find = '' }: Parameters<Media['page']>[0],
 ): ReturnType<Media['page']> {
   const { riak, site, clock, objects, cluster } = options
-  const words = wordsOf(find)
+  const terms = wordsOf(find)
   const { found, next, unread } = await walkPlaces<MediaFile>({
     riak,
     clock,
@@ -35,14 +35,14 @@ export async function readLibrary(
     shelf: libraryShelf,
     limit,
     cursor,
-    isSearch: words.length > 0,
+    isSearch: terms.length > 0,
     read: async ({ key, term }) => {
       const value = await readPlaced(cluster, async () => {
         return (await objects.readSource(mediaBucket, key, 'edit'))?.value
       })
       if (typeof value === 'string') return value
-      const isHere = libraryPlace(value) === term && containsAll(value.names, words)
-      return isHere ? show(value) : 'nothing'
+      const matches = libraryPlace(value) === term && containsAll(value.names, terms)
+      return matches ? toFile(value) : 'nothing'
     },
   })
   return { files: found, next, unread }
@@ -51,10 +51,10 @@ export async function readLibrary(
 type Library = Pick<StoreCore, 'riak' | 'site' | 'objects'>
 
 /** Finds files without an index entry. Keys with a slash are chunks. */
-function unlisted({ riak, site }: Library, pace: Pace): Promise<readonly string[]> {
-  const of = { type: mediaBucket.type, bucket: site }
+function findUnindexed({ riak, site }: Library, pace: Pace): Promise<readonly string[]> {
+  const location = { type: mediaBucket.type, bucket: site }
   const listed = { field: libraryField, ...rangeOf(libraryShelf) }
-  return unindexedKeys(riak, of, [listed], { isWanted: (key) => !key.includes('/'), pace })
+  return unindexedKeys(riak, location, [listed], { isWanted: (key) => !key.includes('/'), pace })
 }
 
 /** Reports unindexed files for `index verify`. */
@@ -62,7 +62,7 @@ export async function libraryDifferences(
   library: Library,
   pace: Pace,
 ): Promise<readonly IndexDifference[]> {
-  const hashes = await unlisted(library, pace)
+  const hashes = await findUnindexed(library, pace)
   return hashes.map((hash) => ({
     kind: 'missing',
     object: showLocation({ type: mediaBucket.type, bucket: library.site, key: hash }),
@@ -72,10 +72,10 @@ export async function libraryDifferences(
 }
 
 /** Rewrites unindexed files with their index entries. @returns how many were written. */
-export async function fillLibrary(library: Library, pace: Pace): Promise<number> {
+export async function backfillLibraryIndex(library: Library, pace: Pace): Promise<number> {
   const { objects } = library
   let written = 0
-  for (const hash of await unlisted(library, pace)) {
+  for (const hash of await findUnindexed(library, pace)) {
     const found = await pace(() => objects.read(mediaBucket, hash, 'edit'))
     if (found?.value === undefined || isAsFound(mediaBucket, found.value, found)) continue
     await objects.putUnion(mediaBucket, hash, found.value, found)

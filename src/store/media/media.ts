@@ -36,13 +36,13 @@ import { equalBytes } from '../../kernel/bytes.ts'
 import { Sha256, isHash } from '../../kernel/ids.ts'
 
 /** Size of the cache of files whose hash has been verified and need not be checked again. */
-const mediaProvenRemembered = 10_000
+const verifiedCacheSize = 10_000
 /** Size of the cache from short ids to hashes. */
-const shortNamesRemembered = 10_000
+const shortIdCacheSize = 10_000
 
 const contentTypePattern = /^[\w.+-]+\/[\w.+-]+(?:\s*;\s*[\w-]+=[\w.+-]+)*$/
 
-type About = Pick<MediaValue, 'contentType' | 'names' | 'added' | 'pixels'>
+type FileMetadata = Pick<MediaValue, 'contentType' | 'names' | 'added' | 'pixels'>
 
 interface Stored {
   readonly value: MediaValue
@@ -53,20 +53,20 @@ interface Stored {
 /** Extends `Media` for export and restore. */
 export interface StoredMedia extends Media {
   /** Stores an exported file, skipping the validation in `put`. */
-  bring(bytes: Uint8Array, value: MediaValue): Promise<Stored>
+  restore(bytes: Uint8Array, value: MediaValue): Promise<Stored>
   /** Yields the chunks in order. @throws OperationError `BLOG_UNSETTLED` if one is not found. */
   chunks(value: MediaValue): AsyncIterable<Uint8Array>
 }
 
 export function openMedia(options: StoreCore): StoredMedia {
   const { objects, cluster, clock } = options
-  const proven = latestEntries<true>(mediaProvenRemembered)
-  const hashes = latestEntries<string>(shortNamesRemembered)
+  const verified = latestEntries<true>(verifiedCacheSize)
+  const hashes = latestEntries<string>(shortIdCacheSize)
 
-  const findHash = async (mark: string): Promise<string | undefined> => {
-    const hash = hashes.get(mark) ?? (await hashOfMark(options, mark, 'page'))
-    if (hash === undefined) await cluster.assertAbsent(`media ${mark}`)
-    else if (hash !== mark) hashes.set(mark, hash)
+  const findHash = async (fileId: string): Promise<string | undefined> => {
+    const hash = hashes.get(fileId) ?? (await resolveFileHash(options, fileId, 'page'))
+    if (hash === undefined) await cluster.assertAbsent(`media ${fileId}`)
+    else if (hash !== fileId) hashes.set(fileId, hash)
     return hash
   }
 
@@ -75,14 +75,14 @@ export function openMedia(options: StoreCore): StoredMedia {
     const found = await objects.fetch(objects.at(mediaBucket.type, key), 'page')
     const last = value.byteLength - value.chunkBytes * (value.chunkCount - 1)
     const byteLength = chunk === value.chunkCount - 1 ? last : value.chunkBytes
-    const sibling = found?.siblings.find((each) => each.value.length === byteLength)
+    const sibling = found?.siblings.find((candidate) => candidate.value.length === byteLength)
     // The manifest was found, so the chunk exists.
     if (sibling === undefined) throw unsettled(`chunk ${key}`)
     return sibling.value
   }
 
-  const readValue = async (mark: string): Promise<MediaValue | undefined> => {
-    const hash = await findHash(mark)
+  const readValue = async (fileId: string): Promise<MediaValue | undefined> => {
+    const hash = await findHash(fileId)
     if (hash === undefined) return undefined
     const found = await objects.readSource(mediaBucket, hash, 'page')
     if (found === undefined) await cluster.assertAbsent(`media ${hash}`)
@@ -92,16 +92,16 @@ export function openMedia(options: StoreCore): StoredMedia {
   /** @param shorten - called if the file has no short name yet. */
   const store = async (
     bytes: Uint8Array,
-    about: About,
+    metadata: FileMetadata,
     shorten: (hash: string) => Promise<string | undefined>,
   ): Promise<Stored> => {
-    const hash = await hashOf(bytes, clock)
+    const hash = await hashIncrementally(bytes, clock)
     const known = (await objects.read(mediaBucket, hash, 'edit'))?.value
-    const usual = limits.mediaChunkBytesMax
+    const defaultChunkBytes = limits.mediaChunkBytesMax
     const byteLength = bytes.length
     const { chunkCount, chunkBytes } = known ?? {
-      chunkCount: Math.max(1, Math.ceil(byteLength / usual)),
-      chunkBytes: usual,
+      chunkCount: Math.max(1, Math.ceil(byteLength / defaultChunkBytes)),
+      chunkBytes: defaultChunkBytes,
     }
     if (known === undefined) {
       const chunks = Array.from({ length: chunkCount }, (_, chunk) => chunk)
@@ -110,7 +110,7 @@ export function openMedia(options: StoreCore): StoredMedia {
         return putChunk(objects, `${hash}/${chunk}`, part)
       })
     }
-    const { contentType, names, added, pixels } = about
+    const { contentType, names, added, pixels } = metadata
     const shortName = known?.shortName ?? (await shorten(hash))
     const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
       schema: 1,
@@ -128,21 +128,21 @@ export function openMedia(options: StoreCore): StoredMedia {
   }
 
   /** Adds redirects from a file's former paths. Idempotent. */
-  const lead = async (hash: string, paths: readonly string[]): Promise<void> => {
+  const addRedirects = async (hash: string, paths: readonly string[]): Promise<void> => {
     const value = (await objects.read(mediaBucket, hash, 'edit'))?.value
-    const fresh = paths.filter((path) => value?.formerly?.includes(path) !== true)
-    if (value === undefined || fresh.length === 0) return
-    await eachBounded(fresh, limits.storeConcurrency, (path) =>
+    const newPaths = paths.filter((path) => value?.formerly?.includes(path) !== true)
+    if (value === undefined || newPaths.length === 0) return
+    await eachBounded(newPaths, limits.storeConcurrency, (path) =>
       objects.mergeInto(shortNames, shortNameKey(digitsOfPath(path)), {
         schema: 1,
         hashes: [hash],
       }),
     )
-    await objects.mergeInto(mediaBucket, hash, { ...value, formerly: fresh })
+    await objects.mergeInto(mediaBucket, hash, { ...value, formerly: newPaths })
   }
 
-  async function* whole(value: MediaValue): AsyncGenerator<Uint8Array> {
-    const hasher = proven.get(value.hash) === undefined ? new Sha256() : undefined
+  async function* streamVerified(value: MediaValue): AsyncGenerator<Uint8Array> {
+    const hasher = verified.get(value.hash) === undefined ? new Sha256() : undefined
     for (let chunk = 0; chunk < value.chunkCount; chunk++) {
       const bytes = await readChunk(value, chunk)
       hasher?.update(bytes)
@@ -151,7 +151,7 @@ export function openMedia(options: StoreCore): StoredMedia {
           const message = `media ${value.hash}: the content does not match its hash`
           throw new OperationError('BLOG_UNREADABLE_VALUE', message)
         }
-        proven.set(value.hash, true)
+        verified.set(value.hash, true)
       }
       yield bytes
     }
@@ -170,35 +170,35 @@ export function openMedia(options: StoreCore): StoredMedia {
     async put(input) {
       checkMedia(input)
       const { name, contentType, by, size } = input
-      const about: About = {
+      const metadata: FileMetadata = {
         contentType,
         names: [name],
         added: { atMs: clock.nowMs(), by },
         pixels: size && [size.width, size.height],
       }
-      const { value, isNew } = await store(input.bytes, about, (hash) =>
-        takeShortName(options, { hash, name }),
+      const { value, isNew } = await store(input.bytes, metadata, (hash) =>
+        claimShortName(options, { hash, name }),
       )
-      return { file: showMedia(value), isNew }
+      return { file: toMediaFile(value), isNew }
     },
 
-    async bring(bytes, value) {
+    async restore(bytes, value) {
       const stored = await store(bytes, value, async (hash) => {
         const { shortName, names } = value
         if (shortName === undefined) return undefined
-        const taken = await takeShortName(options, { hash, name: names[0] ?? '' })
+        const taken = await claimShortName(options, { hash, name: names[0] ?? '' })
         return taken && shortName
       })
-      await lead(value.hash, value.formerly ?? [])
+      await addRedirects(value.hash, value.formerly ?? [])
       return stored
     },
 
-    lead,
+    lead: addRedirects,
 
     async formerlyAt(path) {
-      for (const each of new Set([path, originalOf(path)])) {
-        const value = await readValue(digitsOfPath(each))
-        if (value !== undefined) return showMedia(value)
+      for (const candidate of new Set([path, originalOf(path)])) {
+        const value = await readValue(digitsOfPath(candidate))
+        if (value !== undefined) return toMediaFile(value)
       }
       return undefined
     },
@@ -207,37 +207,37 @@ export function openMedia(options: StoreCore): StoredMedia {
       for (let chunk = 0; chunk < value.chunkCount; chunk++) yield await readChunk(value, chunk)
     },
 
-    async beginning(mark) {
-      const value = await readValue(mark)
+    async beginning(fileId) {
+      const value = await readValue(fileId)
       return value && readChunk(value, 0)
     },
 
-    async open(mark) {
-      const value = await readValue(mark)
+    async open(fileId) {
+      const value = await readValue(fileId)
       if (value === undefined) return undefined
       const { byteLength } = value
       return {
-        ...showMedia(value),
+        ...toMediaFile(value),
         bytes: (start = 0, end = byteLength) =>
-          start === 0 && end === byteLength ? whole(value) : part(value, start, end),
+          start === 0 && end === byteLength ? streamVerified(value) : part(value, start, end),
       }
     },
 
-    async smaller(mark, width) {
-      const hash = await findHash(mark)
+    async smaller(fileId, width) {
+      const hash = await findHash(fileId)
       if (hash === undefined) return undefined
       const found = await objects.fetch(
-        objects.at(mediaBucket.type, smallerKey(hash, width)),
+        objects.at(mediaBucket.type, resizedKey(hash, width)),
         'page',
       )
       return found?.siblings.find(({ value }) => value.length > 0)?.value
     },
 
-    async keepSmaller(mark, width, bytes) {
+    async keepSmaller(fileId, width, bytes) {
       if (bytes.length === 0 || bytes.length > limits.mediaChunkBytesMax) return
-      const hash = await findHash(mark)
+      const hash = await findHash(fileId)
       if (hash === undefined) return
-      const key = smallerKey(hash, width)
+      const key = resizedKey(hash, width)
       await putBytes(objects, key, bytes)
       // An erasure deletes the manifest and then all keys under it. If the manifest still exists, the erasure will see
       // this key.
@@ -245,12 +245,12 @@ export function openMedia(options: StoreCore): StoredMedia {
       await removeObjects(options, mediaBucket.type, [key])
     },
 
-    page: (request) => readLibrary(options, showMedia, request),
+    page: (request) => readLibrary(options, toMediaFile, request),
   }
 }
 
 /** Stored under the hash like chunks, so that listing skips it and erasure finds it. */
-const smallerKey = (hash: string, width: number): string => `${hash}/w${width}`
+const resizedKey = (hash: string, width: number): string => `${hash}/w${width}`
 
 async function putBytes(objects: Objects, key: string, bytes: Uint8Array): Promise<void> {
   const at = objects.at(mediaBucket.type, key)
@@ -274,7 +274,7 @@ async function putChunk(objects: Objects, key: string, bytes: Uint8Array): Promi
 }
 
 /** Hashes one chunk per event loop turn, because the largest file would block requests for half a second. */
-async function hashOf(bytes: Uint8Array, clock: Clock): Promise<string> {
+async function hashIncrementally(bytes: Uint8Array, clock: Clock): Promise<string> {
   const hasher = new Sha256()
   for (let at = 0; at < bytes.length; at += limits.mediaChunkBytesMax) {
     if (at > 0) {
@@ -285,7 +285,7 @@ async function hashOf(bytes: Uint8Array, clock: Clock): Promise<string> {
   return hasher.digest()
 }
 
-function showMedia(value: MediaValue): MediaFile {
+function toMediaFile(value: MediaValue): MediaFile {
   const { hash, names, shortName, byteLength, contentType, added, pixels } = value
   return {
     hash,
@@ -317,19 +317,19 @@ function checkMedia(input: MediaInput): void {
  * @param fileId - a hash prefix from a URL, or a full hash, which is returned unchanged.
  * @returns undefined if no file was found. Confirm absence with `ClusterState.assertAbsent`.
  */
-export async function hashOfMark(
+export async function resolveFileHash(
   { objects }: Pick<StoreCore, 'objects'>,
-  mark: string,
+  fileId: string,
   use: 'page' | 'edit',
 ): Promise<string | undefined> {
-  if (isHash(mark)) return mark
-  if (!isMark(mark)) return undefined
+  if (isHash(fileId)) return fileId
+  if (!isMark(fileId)) return undefined
   // On a prefix collision, every server picks the same file.
-  return (await objects.readSource(shortNames, shortNameKey(mark), use))?.value?.hashes[0]
+  return (await objects.readSource(shortNames, shortNameKey(fileId), use))?.value?.hashes[0]
 }
 
 /** @returns the file's short name, or undefined if another file owns the prefix. */
-async function takeShortName(
+async function claimShortName(
   { objects }: Pick<StoreCore, 'objects'>,
   file: { readonly hash: string; readonly name: string },
 ): Promise<string | undefined> {

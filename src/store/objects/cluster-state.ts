@@ -8,7 +8,7 @@
  *
  *     connections     a node of RIAK_NODES was lost, or has come back
  *     answers         a quorum was not met; for a moment also: a vnode did not answer
- *     the ring        a primary replica is away, also on a node that we do not connect to (`../ring/ring-watch.ts`)
+ *     the ring        a primary replica is away, also on a node that we do not connect to (`../ring/ring-monitor.ts`)
  *     other servers   the time of trouble that they stored, for servers that start later
  *
  * Invariant: not settled until the first look at the ring has ended.
@@ -124,7 +124,7 @@ export class ClusterState {
     this.#doubtMs = this.#clock.monotonicMs()
   }
 
-  /** Call it with whether a node lacks data that it had stored (`../ring/disk-marks.ts`). */
+  /** Call it with whether a node lacks data that it had stored (`../ring/disk-canaries.ts`). */
   noteIncompleteNodes(areThere: boolean): void {
     this.#hasIncompleteNodes = areThere
   }

@@ -11,10 +11,10 @@ import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
 import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { SharedWork } from '../blog/blog.ts'
+import type { LeasedJob } from '../blog/blog.ts'
 import type { Objects } from './read-merge-write.ts'
 
-export class Lease implements SharedWork {
+export class Lease implements LeasedJob {
   readonly #objects: Objects
   readonly #clock: Clock
   /** An id of this server. */

@@ -15,16 +15,16 @@ import { lineMap } from '../../../buckets/text/merge-text.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import type { CameIn, ConflictSide, ConflictView, RevisionView } from '../blog/blog.ts'
+import type { IncomingSave, ConflictSide, ConflictView, RevisionView } from '../blog/blog.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './post-source.ts'
 
 /** Maximum number of merges traversed to find a change's author. */
 const mergesMax = 20
 /** Maximum number of other authors' saves reported after a save. */
-const cameInMax = 20
+const incomingSavesMax = 20
 
-export function showRevision(revision: Revision): RevisionView {
+export function toRevisionView(revision: Revision): RevisionView {
   const { id, parents, author, savedAtMs, fields, conflicts } = revision
   return {
     id,
@@ -36,48 +36,50 @@ export function showRevision(revision: Revision): RevisionView {
   }
 }
 
-export function showConflicts(
+export function readConflictViews(
   history: History,
   merged: MergedPost,
 ): Promise<readonly ConflictView[]> {
-  const lines = new Lines(merged.view.fields.body)
+  const lines = new LineCache(merged.view.fields.body)
   return eachBounded(merged.view.conflicts, limits.storeConcurrency, (conflict) =>
-    showConflict(history, merged, conflict, lines),
+    readConflictView(history, merged, conflict, lines),
   )
 }
 
 /** Memoises line splitting and diffs against the current body across all conflicts. */
-class Lines {
-  readonly #now: string
-  readonly #cut = new Map<string, readonly string[]>()
+class LineCache {
+  readonly #currentBody: string
+  readonly #lines = new Map<string, readonly string[]>()
   readonly #maps = new Map<string, ReturnType<typeof lineMap>>()
 
-  constructor(now: string) {
-    this.#now = now
+  constructor(currentBody: string) {
+    this.#currentBody = currentBody
   }
 
-  of(text: string, range: Range): string {
-    const lines = this.#cut.get(text) ?? splitLines(text)
-    this.#cut.set(text, lines)
+  slice(text: string, range: Range): string {
+    const lines = this.#lines.get(text) ?? splitLines(text)
+    this.#lines.set(text, lines)
     return lines.slice(...range).join('')
   }
 
   /** Maps a revision's line range to the current body. @returns undefined if those lines have changed. */
-  placeNow(saved: string, range: Range): Range | undefined {
-    if (!this.#maps.has(saved)) this.#maps.set(saved, lineMap(saved, this.#now))
+  mapToCurrent(saved: string, range: Range): Range | undefined {
+    if (!this.#maps.has(saved)) this.#maps.set(saved, lineMap(saved, this.#currentBody))
     const at = this.#maps.get(saved)?.(range)
-    return at !== undefined && this.of(this.#now, at) === this.of(saved, range) ? at : undefined
+    return at !== undefined && this.slice(this.#currentBody, at) === this.slice(saved, range)
+      ? at
+      : undefined
   }
 }
 
-async function showConflict(
+async function readConflictView(
   history: History,
   { value, view }: MergedPost,
   conflict: OpenConflict,
-  lines: Lines,
+  lines: LineCache,
 ): Promise<ConflictView> {
   const { id, field, part, range } = conflict
-  const place = part ?? field
+  const fieldPath = part ?? field
   const read = (revision: string): Promise<Revision | undefined> =>
     history.snapshot(value, revision)
   const [base, hidden, shown] = await Promise.all([
@@ -91,11 +93,11 @@ async function showConflict(
     at: Range | undefined,
   ): Promise<ConflictSide> => {
     if (found === undefined) return { revision, by: '', savedAt: '', text: '', isUnreadable: true }
-    const whole = textAt(found.fields, place)
-    const text = at === undefined ? whole : lines.of(whole, at)
-    const holds = ({ fields }: Revision): boolean =>
-      field === 'body' ? fields.body.includes(text) : textAt(fields, place) === text
-    const { author, savedAtMs } = await writerOf(history, value, found, holds)
+    const fullText = textAt(found.fields, fieldPath)
+    const text = at === undefined ? fullText : lines.slice(fullText, at)
+    const containsText = ({ fields }: Revision): boolean =>
+      field === 'body' ? fields.body.includes(text) : textAt(fields, fieldPath) === text
+    const { author, savedAtMs } = await findOriginalSave(history, value, found, containsText)
     const data = found.fields.data?.[nameInData(part) ?? '']
     return {
       revision,
@@ -106,7 +108,7 @@ async function showConflict(
       ...(data === undefined ? {} : { value: data }),
     }
   }
-  const at = range && shown && lines.placeNow(shown.fields.body, range.shown)
+  const at = range && shown && lines.mapToCurrent(shown.fields.body, range.shown)
   return {
     id,
     field,
@@ -123,17 +125,17 @@ async function showConflict(
 }
 
 /** Follows automatic merges back to the user's save that introduced the text. */
-async function writerOf(
+async function findOriginalSave(
   history: History,
   value: PostValue,
   merged: Revision,
-  holds: (revision: Revision) => boolean,
+  containsText: (revision: Revision) => boolean,
 ): Promise<Revision> {
   let found = merged
   for (let steps = 0; found.author === ownNames.merge && steps < mergesMax; steps++) {
     const parents = await Promise.all(found.parents.map((id) => history.snapshot(value, id)))
     const [next] = parents
-      .flatMap((parent) => (parent !== undefined && holds(parent) ? [parent] : []))
+      .flatMap((parent) => (parent !== undefined && containsText(parent) ? [parent] : []))
       .sort(newestFirst)
     if (next === undefined) return found
     found = next
@@ -141,8 +143,8 @@ async function writerOf(
   return found
 }
 
-function textAt(fields: PostFields, place: string): string {
-  const value = valueIn(fields, place) ?? ''
+function textAt(fields: PostFields, fieldPath: string): string {
+  const value = valueIn(fields, fieldPath) ?? ''
   if (typeof value === 'boolean') return value ? 'yes' : 'no'
   return [value].flat().map(String).join('\n')
 }
@@ -152,17 +154,17 @@ function textAt(fields: PostFields, place: string): string {
  *
  * @param seen - revisions that the author knows.
  */
-export async function cameIn(
+export async function listIncomingSaves(
   history: History,
   value: PostValue,
   seen: readonly string[],
-): Promise<readonly CameIn[]> {
+): Promise<readonly IncomingSave[]> {
   const graph = graphOf(value, new Map())
   const known = reach(graph, seen)
   const others = [...graph.known.values()].filter(({ id }) => !known.has(id)).sort(newestFirst)
   // Twice as many, because every other one may be a merge.
   const read = await eachBounded(
-    others.slice(0, 2 * cameInMax),
+    others.slice(0, 2 * incomingSavesMax),
     limits.storeConcurrency,
     async ({ id }) => {
       const revision = await history.snapshot(value, id)
@@ -172,12 +174,12 @@ export async function cameIn(
         revision.parents.map((parent) => history.snapshot(value, parent)),
       )
       const known = parents.flatMap((parent) => (parent === undefined ? [] : [parent.fields]))
-      const isWhole = known.length === parents.length
-      const fields = isWhole ? changedFields(known, revision.fields) : []
+      const hasAllParents = known.length === parents.length
+      const fields = hasAllParents ? changedFields(known, revision.fields) : []
       return [{ revision: id, by, savedAt: isoTime(savedAtMs), fields }]
     },
   )
-  return read.flat().slice(0, cameInMax)
+  return read.flat().slice(0, incomingSavesMax)
 }
 
 function isoTime(ms: number): string {

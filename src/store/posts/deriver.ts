@@ -25,30 +25,30 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { ListingName, StoreChange, PostNews } from '../blog/blog.ts'
+import type { ListingName, StoreChange, PostUpdate } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
-import { allPlacesOf, relationsByListing, slugOfListing } from '../listings/relations.ts'
+import { currentMemberships, relationsByListing, slugOfListing } from '../listings/relations.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
-import { postNews, type PostSource, type MergedPost } from './post-source.ts'
-import type { PostWriter, Written } from './post-writer.ts'
-import { ownSlug, type Slugs } from './slugs.ts'
+import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
+import type { PostWriter, PostWriteResult } from './post-writer.ts'
+import { uniqueSlug, type Slugs } from './slugs.ts'
 
-export interface Derived {
+export interface DeriveResult {
   readonly merged: MergedPost
   readonly isWritten: boolean
 }
 
 /** A post whose listings are written by the next `flush`. */
-interface Batched {
+interface BatchedPost {
   readonly id: string
   readonly clock: number
   readonly change: StoreChange
 }
 
 /** Numbered slugs tried per save. An attempt fails only if another post claims the same number concurrently. */
-const lossesMax = 5
+const slugRetriesMax = 5
 
 export class PostDeriver {
   readonly #slugs: Slugs
@@ -61,12 +61,12 @@ export class PostDeriver {
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
   /** Called with every post that is derived. */
-  readonly #notifySearch: (news: PostNews) => void
+  readonly #notifySearch: (update: PostUpdate) => void
   /** Posts for which something could not be written. The next `flush` or the sweeper tries again. */
-  readonly #left = new Set<string>()
+  readonly #failed = new Set<string>()
   /** Derivations in progress. */
   readonly #running = new Set<Promise<unknown>>()
-  #batched: Batched[] = []
+  #batched: BatchedPost[] = []
 
   constructor(options: {
     slugs: Slugs
@@ -77,7 +77,7 @@ export class PostDeriver {
     emit: (change: StoreChange) => void
     log: Log
     derived: LRUCache<string, number>
-    notifySearch: (news: PostNews) => void
+    notifySearch: (update: PostUpdate) => void
   }) {
     this.#slugs = options.slugs
     this.#writer = options.writer
@@ -87,7 +87,7 @@ export class PostDeriver {
     this.#emit = options.emit
     this.#log = options.log
     this.#derived = options.derived
-    this.#tellSearch = options.notifySearch
+    this.#notifySearch = options.notifySearch
   }
 
   /**
@@ -101,14 +101,14 @@ export class PostDeriver {
     isFresh: boolean,
     mode: WriteMode = 'cached',
     onSlugClaimed?: (merged: MergedPost) => void,
-  ): Promise<Derived> {
+  ): Promise<DeriveResult> {
     const running = this.#derive(merged, isFresh, mode, onSlugClaimed)
     const { id } = merged.value
     this.#running.add(running)
-    const end = (isLeft: boolean): void => {
+    const end = (hasFailed: boolean): void => {
       this.#running.delete(running)
-      if (isLeft && this.#left.size < limits.sweepRemembered) this.#left.add(id)
-      else this.#left.delete(id)
+      if (hasFailed && this.#failed.size < limits.sweepRemembered) this.#failed.add(id)
+      else this.#failed.delete(id)
     }
     running.then(
       () => end(false),
@@ -121,8 +121,8 @@ export class PostDeriver {
   async rederive(
     id: string,
     mode: WriteMode = 'fresh',
-  ): Promise<Pick<Derived, 'isWritten'> | undefined> {
-    const written = await this.#writer.settle(id)
+  ): Promise<Pick<DeriveResult, 'isWritten'> | undefined> {
+    const written = await this.#writer.reconcile(id)
     if (written === undefined || 'isErased' in written) return written
     if (written.changed) this.#emit(postChange(written.merged))
     const derived = await this.derive(written.merged, false, mode)
@@ -141,7 +141,7 @@ export class PostDeriver {
 
   /** The next `flush` derives this post again, if it is stored. */
   rederiveAtFlush(id: string): void {
-    this.#left.add(id)
+    this.#failed.add(id)
   }
 
   /**
@@ -154,9 +154,9 @@ export class PostDeriver {
     this.#batched = []
     try {
       await Promise.all([this.#threads.flush(), this.#listings.flush()])
-      await eachBounded([...this.#left], limits.sweepBatch, async (id) => {
+      await eachBounded([...this.#failed], limits.sweepBatch, async (id) => {
         await this.rederive(id)
-        this.#left.delete(id)
+        this.#failed.delete(id)
       })
     } catch (error) {
       this.#batched = [...batched, ...this.#batched]
@@ -177,33 +177,33 @@ export class PostDeriver {
     isFresh: boolean,
     mode: WriteMode,
     onSlugClaimed?: (merged: MergedPost) => void,
-  ): Promise<Derived> {
+  ): Promise<DeriveResult> {
     if (merged.view.isPending)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
-    const addressed = await this.#claim(merged, isFresh && mode === 'batched', mode !== 'fresh')
-    onSlugClaimed?.(addressed.merged)
-    const { value, view } = addressed.merged
+    const claimResult = await this.#claim(merged, isFresh && mode === 'batched', mode !== 'fresh')
+    onSlugClaimed?.(claimResult.merged)
+    const { value, view } = claimResult.merged
     const { id } = value
     const clock = postClock(value)
-    this.#tellSearch(postNews(addressed.merged))
+    this.#notifySearch(toPostUpdate(claimResult.merged))
     const isPublished = view.fields.status === 'published'
-    const puts = postEntries(addressed.merged).map(([listing, entry]) =>
+    const puts = postEntries(claimResult.merged).map(([listing, entry]) =>
       this.#listings.put(listing, entry, mode, containedIn(value)),
     )
     if (mode === 'batched') {
       if (isPublished && isFresh) this.#threads.openLater(id)
       else if (isPublished) await this.#threads.open(id, false)
-      this.#batched.push({ id, clock, change: postChange(addressed.merged) })
-      return addressed
+      this.#batched.push({ id, clock, change: postChange(claimResult.merged) })
+      return claimResult
     }
     const [isOpened, ...flushed] = await Promise.all([
       isPublished ? this.#threads.open(id, isFresh) : false,
       ...puts,
     ])
     this.#derived.set(`posts/${id}`, clock)
-    const isWritten = addressed.isWritten || flushed.some((each) => each.isWritten)
-    if (isWritten) this.#emit(postChange(addressed.merged))
-    return { merged: addressed.merged, isWritten: isWritten || isOpened }
+    const isWritten = claimResult.isWritten || flushed.some((result) => result.isWritten)
+    if (isWritten) this.#emit(postChange(claimResult.merged))
+    return { merged: claimResult.merged, isWritten: isWritten || isOpened }
   }
 
   /** A pending view lacks some changes, so a save derives nothing from it but its retractions. */
@@ -217,28 +217,28 @@ export class PostDeriver {
           this.#listings.put(listing, entry, 'cached', containedIn(merged.value)),
         ),
     )
-    const isWritten = flushed.some((each) => each.isWritten)
+    const isWritten = flushed.some((result) => result.isWritten)
     if (isWritten) this.#emit(postChange(merged))
     return isWritten
   }
 
-  async #claim(start: MergedPost, isBlind: boolean, isSave: boolean): Promise<Derived> {
+  async #claim(start: MergedPost, isBlind: boolean, isSave: boolean): Promise<DeriveResult> {
     const wanted = start.view.fields.slug
     let merged = start
     let isWritten = false
-    for (let losses = 0; ; losses++) {
+    for (let retries = 0; ; retries++) {
       const claimed = await this.#slugs.claimAll(merged, this.#source, {
-        isBlind: isBlind && losses === 0,
-        isSave: isSave || losses > 0,
+        isBlind: isBlind && retries === 0,
+        isSave: isSave || retries > 0,
       })
       isWritten ||= claimed.isWritten
       for (const loser of claimed.losers) this.#rederiveLater(loser)
-      if (!claimed.isLost || losses > lossesMax) return { merged, isWritten }
+      if (!claimed.isLost || retries > slugRetriesMax) return { merged, isWritten }
       const slug =
-        losses === lossesMax
-          ? ownSlug(wanted, merged.value.id)
+        retries === slugRetriesMax
+          ? uniqueSlug(wanted, merged.value.id)
           : await this.#slugs.numbered(wanted, merged.value.id)
-      const written = await this.#readdress(merged, slug)
+      const written = await this.#changeSlug(merged, slug)
       if (written === undefined || written.merged.view.isPending) return { merged, isWritten }
       merged = written.merged
       isWritten = true
@@ -246,7 +246,7 @@ export class PostDeriver {
   }
 
   /** Saves a new slug for a post that lost its claim. */
-  async #readdress(merged: MergedPost, slug: string): Promise<Written | undefined> {
+  async #changeSlug(merged: MergedPost, slug: string): Promise<PostWriteResult | undefined> {
     const { id } = merged.value
     const lost = merged.view.fields.slug
     return this.#writer.update(id, async (current, nowMs): Promise<SavePlan> => {
@@ -290,19 +290,19 @@ export function postEntries(
   merged: MergedPost,
 ): readonly (readonly [listing: string, entry: Entry<ShownPost>])[] {
   const { value, view } = merged
-  const shown = showRow(merged)
-  const said = relationsByListing(view.fields, value.places)
-  const now = allPlacesOf(view.fields, said)
-  const rows = postRows({ ...value, fields: view.fields, clock: view.clock }, now)
+  const row = toPostRow(merged)
+  const byListing = relationsByListing(view.fields, value.places)
+  const memberships = currentMemberships(view.fields, byListing)
+  const rows = postRows({ ...value, fields: view.fields, clock: view.clock }, memberships)
   return rows.map(([listing, sort, id, clock, version, present]) => {
-    const relations = said.get(listing)
-    const data = relations === undefined ? shown : { ...shown, relations }
+    const relations = byListing.get(listing)
+    const data = relations === undefined ? row : { ...row, relations }
     const entry = { id, sort, clock, version, present: present === 1 }
     return [listing, { ...entry, data: present === 1 ? data : null }]
   })
 }
 
-function showRow(merged: MergedPost): ShownPost {
+function toPostRow(merged: MergedPost): ShownPost {
   const { fields } = merged.view
   return {
     slug: fields.slug,
@@ -330,7 +330,7 @@ export function postChange(merged: MergedPost): StoreChange {
   return {
     kind: 'post',
     id: merged.value.id,
-    slugs: [...new Set(merged.value.slugs.map((held) => held.slug))],
+    slugs: [...new Set(merged.value.slugs.map((claim) => claim.slug))],
     listings: [...names.values()],
     related: [...related],
   }

@@ -30,7 +30,7 @@ import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
 import type { DraftSave, DraftVersion, DraftView, Drafts } from '../blog/blog.ts'
-import { checkUnsaved } from '../blog/post-input.ts'
+import { checkAutosave } from '../blog/post-input.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { walkPlaces } from '../objects/place-walk.ts'
 import { isAsFound } from '../objects/merged-object.ts'
@@ -40,7 +40,7 @@ const versionsNamedMax = 100
 /** Maximum number of concurrent authors listed for a post. */
 const draftAuthorsMax = 100
 
-interface Now {
+interface WriteTime {
   readonly clock: number
   readonly savedAtMs: number
 }
@@ -53,14 +53,14 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   const write = (
     postId: string,
     author: string,
-    make: (before: DraftValue | undefined, now: Now) => DraftValue,
+    transform: (before: DraftValue | undefined, now: WriteTime) => DraftValue,
   ): Promise<DraftValue> => {
     const key = `${postId}/${author}`
     return queue.run(`drafts/${key}`, async () => {
       const found = await objects.read(draftBucket, key, 'edit')
       const savedAtMs = clock.nowMs()
       const clocks = found?.value?.heads.map((head) => head.clock) ?? []
-      const next = make(found?.value, { savedAtMs, clock: nextClock(savedAtMs, clocks) })
+      const next = transform(found?.value, { savedAtMs, clock: nextClock(savedAtMs, clocks) })
       if (found !== undefined && isAsFound(draftBucket, next, found)) return next
       return (await objects.putUnion(draftBucket, key, next, found)).value
     })
@@ -73,7 +73,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   }
   const read = async (key: string): Promise<DraftView | undefined> => {
     const value = await readValue(key)
-    return value && showDraft(value)
+    return value && toDraftView(value)
   }
 
   return {
@@ -84,11 +84,11 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       if (isErased(post)) throw new ErasedPostError(postId)
       const fields = { ...withoutMetadata(post?.merged?.view.fields ?? defaultFields), ...checked }
       const { id, basedOn, replaces, keeps = [], mark } = save
-      const of = { postId, author }
+      const owner = { postId, author }
       const value = await write(postId, author, (before, now) =>
-        autosave(of, before, { id, fields, basedOn, replaces, keeps, mark, ...now }),
+        autosave(owner, before, { id, fields, basedOn, replaces, keeps, mark, ...now }),
       )
-      return showDraft(value) ?? { ...of, versions: [] }
+      return toDraftView(value) ?? { ...owner, versions: [] }
     },
 
     read: (postId, author) => read(`${postId}/${author}`),
@@ -125,7 +125,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
 
     async older(postId, author) {
       const value = await readValue(`${postId}/${author}`)
-      return value === undefined ? [] : olderTexts(value).map(showVersion)
+      return value === undefined ? [] : olderTexts(value).map(toDraftVersion)
     },
 
     async others(postId, author) {
@@ -149,7 +149,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   }
 }
 
-function showVersion({ id, fields, basedOn, savedAtMs, mark }: StoredVersion): DraftVersion {
+function toDraftVersion({ id, fields, basedOn, savedAtMs, mark }: StoredVersion): DraftVersion {
   return {
     id,
     fields,
@@ -159,8 +159,8 @@ function showVersion({ id, fields, basedOn, savedAtMs, mark }: StoredVersion): D
   }
 }
 
-function showDraft(value: DraftValue): DraftView | undefined {
-  const versions = unsavedTexts(value).map(showVersion)
+function toDraftView(value: DraftValue): DraftView | undefined {
+  const versions = unsavedTexts(value).map(toDraftVersion)
   const { postId, author } = value
   return versions.length === 0 ? undefined : { postId, author, versions }
 }
@@ -174,7 +174,7 @@ function checkSave(postId: string, save: DraftSave): Partial<TypedFields> {
   checkHashes(issues, 'basedOn', basedOn)
   checkHashes(issues, 'replaces', replaces)
   checkHashes(issues, 'keeps', keeps)
-  const checked = checkUnsaved(issues, fields)
+  const checked = checkAutosave(issues, fields)
   issues.throwIfAny()
   return checked
 }

@@ -20,7 +20,7 @@ export class EmptyThreads {
   /** Posts that are known to have a thread. */
   readonly #known = latestEntries<true>(limits.acknowledgedRemembered)
   /** New posts whose thread is written by the next `flush`. */
-  readonly #later = new Set<string>()
+  readonly #deferred = new Set<string>()
   readonly #opening = new Map<string, Promise<unknown>>()
 
   constructor(objects: Objects) {
@@ -34,21 +34,21 @@ export class EmptyThreads {
     if (this.#known.get(postId) === true) return false
     const key = threadOf(postId)
     // A corrupt thread counts as existing. Reading it triggers a rebuild.
-    const isThere =
+    const exists =
       !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
-    if (!isThere) await this.#objects.putUnseen(threads, key, emptyDirectory(), undefined)
+    if (!exists) await this.#objects.putUnseen(threads, key, emptyDirectory(), undefined)
     this.#known.set(postId, true)
-    return !isThere
+    return !exists
   }
 
   /** @param postId - a post created by this request: the next `flush` writes its thread. */
   openLater(postId: string): void {
-    this.#later.add(postId)
+    this.#deferred.add(postId)
   }
 
   /** Called before comments are written to a thread. @returns whether the post is new, without thread or comments. */
   async takeNew(postId: string): Promise<boolean> {
-    if (this.#later.delete(postId)) return true
+    if (this.#deferred.delete(postId)) return true
     // Wait for a write in progress, because concurrent puts would create siblings.
     await this.#opening.get(postId)
     return false
@@ -56,14 +56,14 @@ export class EmptyThreads {
 
   /** @throws StoreError: threads that were not written are tried again by the next `flush`. */
   async flush(): Promise<void> {
-    await eachBounded([...this.#later], limits.storeConcurrency, async (postId) => {
-      if (!this.#later.delete(postId)) return
+    await eachBounded([...this.#deferred], limits.storeConcurrency, async (postId) => {
+      if (!this.#deferred.delete(postId)) return
       const opening = this.open(postId, true)
       this.#opening.set(postId, opening.catch(ignoreStoreError))
       try {
         await opening
       } catch (error) {
-        this.#later.add(postId)
+        this.#deferred.add(postId)
         throw error
       } finally {
         this.#opening.delete(postId)

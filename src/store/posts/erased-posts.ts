@@ -16,19 +16,19 @@ import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { History } from './history.ts'
 
-const anyStored = { r: 1, notFoundOk: false, head: true, deletedContext: false } as const
+const existenceCheck = { r: 1, notFoundOk: false, head: true, deletedContext: false } as const
 
 export class ErasedPosts {
   readonly #core: StoreCore
   readonly #history: History
-  readonly #tellErased: (postId: string) => void
+  readonly #notifyErased: (postId: string) => void
   /** Erased posts for which this server has already invalidated its pages. */
   readonly #known = latestEntries<true>(limits.acknowledgedRemembered)
 
-  constructor(core: StoreCore, history: History, tellErased: (postId: string) => void) {
+  constructor(core: StoreCore, history: History, notifyErased: (postId: string) => void) {
     this.#core = core
     this.#history = history
-    this.#tellErased = tellErased
+    this.#notifyErased = notifyErased
   }
 
   /** Whether this server has seen the post's tombstone. */
@@ -39,12 +39,12 @@ export class ErasedPosts {
   /** @returns whether anything had to be written or deleted. */
   async settle(id: string, found: MergedObject<PostValue>): Promise<boolean> {
     const { value } = found
-    const isWhole = value === undefined || isAsFound(postBucket, value, found)
+    const isClean = value === undefined || isAsFound(postBucket, value, found)
     // Omit unreadable siblings, which would otherwise be copied to quarantine.
-    if (!isWhole)
+    if (!isClean)
       await this.#core.objects.putUnion(postBucket, id, value, { ...found, unreadable: [] })
     const removed = await this.clean(id)
-    return !isWhole || removed > 0
+    return !isClean || removed > 0
   }
 
   /** Deletes the post's dependent objects. @returns how many there were. */
@@ -66,7 +66,7 @@ export class ErasedPosts {
     if ((await this.#countStored(sentMentions.type, mentions)) > 0) {
       await removeObjects(this.#core, sentMentions.type, mentions)
     }
-    if (removed > 0 || this.#known.get(id) !== true) this.#tellErased(id)
+    if (removed > 0 || this.#known.get(id) !== true) this.#notifyErased(id)
     this.#known.set(id, true)
     return removed
   }
@@ -75,7 +75,7 @@ export class ErasedPosts {
   async #countStored(type: string, keys: readonly string[]): Promise<number> {
     const { riak, site } = this.#core
     const stored = await eachBounded(keys, limits.storeConcurrency, (key) =>
-      riak.get({ type, bucket: site, key }, anyStored),
+      riak.get({ type, bucket: site, key }, existenceCheck),
     )
     return stored.filter((found) => found !== undefined).length
   }

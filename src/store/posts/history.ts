@@ -37,18 +37,18 @@ import type { Objects } from '../objects/read-merge-write.ts'
 /** Maximum number of revisions read to find a merge base. */
 const baseReadsMax = 2_000
 /** Maximum number of ancestors tried as a substitute for a lost revision. */
-const textsBeforeMax = 16
-const snapshotsRemembered = 256
+const substituteDepthMax = 16
+const snapshotCacheSize = 256
 
 /** Longer bodies are not cached, because each would evict many short ones. */
-const rememberedCharsMax = 65_536
+const cachedCharsMax = 65_536
 
 export class History {
   readonly #objects: Objects
   readonly #log: Log
   readonly #cluster: ClusterState
   readonly #acknowledged = latestEntries<true>(limits.acknowledgedRemembered)
-  readonly #snapshots = latestEntries<Revision>(snapshotsRemembered)
+  readonly #snapshots = latestEntries<Revision>(snapshotCacheSize)
 
   constructor(objects: Objects, log: Log, cluster: ClusterState) {
     this.#objects = objects
@@ -63,7 +63,7 @@ export class History {
     if (known !== undefined) return known
     const revision = (await this.#objects.read(revisionBucket, key, 'page'))?.value
     if (revision?.id !== id) return undefined
-    this.#remember(key, revision)
+    this.#cache(key, revision)
     return revision
   }
 
@@ -74,15 +74,15 @@ export class History {
 
   /** Like `snapshot`, but propagates read errors. @throws StoreError */
   async find(value: PostValue, id: string): Promise<Revision | undefined> {
-    const head = value.heads.find((each) => each.id === id)
+    const head = value.heads.find((version) => version.id === id)
     if (head !== undefined && !isReference(head)) return head
     return this.revision(value.id, id)
   }
 
   /** The post's view at these heads. @returns undefined if they cannot be merged yet. */
   async viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
-    const then = { ...value, heads }
-    const shown = view(then, await this.bases(then))
+    const pastValue = { ...value, heads }
+    const shown = view(pastValue, await this.bases(pastValue))
     return shown?.isPending === true && heads.length > 1 ? undefined : shown
   }
 
@@ -103,11 +103,11 @@ export class History {
       : await this.#objects.read(revisionBucket, key, 'edit').catch(ignoreStoreError)
     await this.#objects.putUnseen(revisionBucket, key, revision, before, options.tuning)
     this.#acknowledged.set(key, true)
-    this.#remember(key, revision)
+    this.#cache(key, revision)
   }
 
   /** Stores a revision from an export. @returns whether it was new. */
-  async bring(postId: string, revision: Revision): Promise<boolean> {
+  async restore(postId: string, revision: Revision): Promise<boolean> {
     const key = `${postId}/${revision.id}`
     const { isWritten } = await this.#objects.mergeInto(revisionBucket, key, revision)
     this.#acknowledged.set(key, true)
@@ -134,17 +134,17 @@ export class History {
       if (tried.size > baseReadsMax) return bases
       if (missing.length === 0) {
         const gone = needed.filter((id) => absent.delete(id))
-        if (gone.length === 0 || !(await this.isAbsenceProof())) return bases
+        if (gone.length === 0 || !(await this.canTrustAbsence())) return bases
         for (const id of gone) {
-          const instead = await this.#instead(value, id)
-          if (instead !== undefined) bases.set(id, instead)
+          const substitute = await this.#substitute(value, id)
+          if (substitute !== undefined) bases.set(id, substitute)
         }
         continue
       }
       for (const id of missing) tried.add(id)
       const read = await eachBounded(missing, limits.storeConcurrency, (id) =>
         this.revision(value.id, id).catch((error: unknown) => {
-          this.#unread(value.id, id, error)
+          this.#logReadFailure(value.id, id, error)
           return 'unread' as const
         }),
       )
@@ -158,7 +158,7 @@ export class History {
   }
 
   /** Whether "not found" currently proves that a revision is lost. */
-  async isAbsenceProof(): Promise<boolean> {
+  async canTrustAbsence(): Promise<boolean> {
     const proof = this.#cluster.assertAbsent('a revision').then(() => true)
     return (await proof.catch(ignoreStoreError)) === true
   }
@@ -167,12 +167,14 @@ export class History {
    * Builds a substitute for a lost revision. @returns undefined for a head with no readable ancestor, to avoid showing
    * an empty post.
    */
-  async #instead(value: PostValue, id: string): Promise<Revision | undefined> {
-    const versions = new Map([...value.ancestors, ...value.heads].map((each) => [each.id, each]))
+  async #substitute(value: PostValue, id: string): Promise<Revision | undefined> {
+    const versions = new Map(
+      [...value.ancestors, ...value.heads].map((version) => [version.id, version]),
+    )
     const lost = versions.get(id)
     let before: Revision | undefined
     let parents = lost?.parents ?? []
-    for (let step = 0; step < textsBeforeMax && before === undefined; step++) {
+    for (let step = 0; step < substituteDepthMax && before === undefined; step++) {
       const [parent] = parents
       if (parent === undefined) break
       before = await this.snapshot(value, parent)
@@ -191,9 +193,9 @@ export class History {
   }
 
   /** Caches a post's heads, so that a save based on them works even if nodes go down first. */
-  know(value: PostValue): void {
+  cacheHeads(value: PostValue): void {
     for (const head of value.heads) {
-      if (!isReference(head)) this.#remember(`${value.id}/${head.id}`, head)
+      if (!isReference(head)) this.#cache(`${value.id}/${head.id}`, head)
     }
   }
 
@@ -204,13 +206,13 @@ export class History {
     }
   }
 
-  #remember(key: string, revision: Revision): void {
+  #cache(key: string, revision: Revision): void {
     // Keep the earlier clock, as the store does: the clocks of replayed saves depend on it.
     if ((this.#snapshots.get(key)?.clock ?? Infinity) < revision.clock) return
-    if (revision.fields.body.length <= rememberedCharsMax) this.#snapshots.set(key, revision)
+    if (revision.fields.body.length <= cachedCharsMax) this.#snapshots.set(key, revision)
   }
 
-  #unread(postId: string, id: string, error: unknown): void {
+  #logReadFailure(postId: string, id: string, error: unknown): void {
     ignoreStoreError(error)
     this.#log.write('warn', 'a base revision cannot be read', { postId, id, error: String(error) })
   }
@@ -222,7 +224,7 @@ export class History {
 // Parents have smaller clocks than their children, so a revision is listed after all of its children, and only once.
 
 /** Maximum number of revisions in a cursor. */
-const edgeMax = 1_000
+const frontierMax = 1_000
 
 /** @throws OperationError `BLOG_UNSETTLED` if an unavailable revision would truncate the history. */
 export async function listRevisions(
@@ -232,33 +234,33 @@ export async function listRevisions(
 ): Promise<{ readonly revisions: readonly RevisionSummary[]; readonly next: string | null }> {
   const start =
     page.cursor === undefined ? value.heads.map((head) => head.id) : parseCursor(page.cursor)
-  const edge = new Map<string, Listed>()
+  const frontier = new Map<string, HistoryNode>()
   const load = async (ids: readonly string[]): Promise<void> => {
-    const unknown = ids.filter((id) => !edge.has(id))
+    const unknown = ids.filter((id) => !frontier.has(id))
     const read = await eachBounded(unknown, limits.storeConcurrency, (id) =>
       readOne(history, cluster, value, id),
     )
-    for (const listed of read) if (listed !== undefined) edge.set(listed.id, listed)
+    for (const listed of read) if (listed !== undefined) frontier.set(listed.id, listed)
   }
   await load(start)
   const listed: RevisionSummary[] = []
   while (listed.length < page.limit) {
-    const newest = [...edge.values()].sort(byClock).at(-1)
+    const newest = [...frontier.values()].sort(byClock).at(-1)
     if (newest === undefined) break
-    edge.delete(newest.id)
+    frontier.delete(newest.id)
     await load(newest.parents)
     listed.push(
-      summaryOf(
+      summarise(
         newest,
-        newest.parents.map((id) => edge.get(id)?.revision),
+        newest.parents.map((id) => frontier.get(id)?.revision),
       ),
     )
   }
-  const next = edge.size === 0 ? null : [...edge.keys()].sort().join('.')
+  const next = frontier.size === 0 ? null : [...frontier.keys()].sort().join('.')
   return { revisions: listed, next }
 }
 
-interface Listed {
+interface HistoryNode {
   readonly id: string
   readonly parents: readonly string[]
   readonly clock: number
@@ -266,8 +268,8 @@ interface Listed {
   readonly revision: Revision | undefined
 }
 
-function summaryOf(
-  { id, parents, clock, revision }: Listed,
+function summarise(
+  { id, parents, clock, revision }: HistoryNode,
   before: readonly (Revision | undefined)[],
 ): RevisionSummary {
   if (revision === undefined) {
@@ -278,7 +280,7 @@ function summaryOf(
   const { author, savedAtMs, fields, conflicts } = revision
   const others = revision.together?.writers.filter((name) => name !== author) ?? []
   const known = before.filter((parent) => parent !== undefined)
-  const isWhole = known.length === parents.length
+  const hasAllParents = known.length === parents.length
   const parentFields = known.map((parent) => parent.fields)
   const ids = new Set(conflicts.map((conflict) => conflict.id))
   const old = new Set(known.flatMap((parent) => parent.conflicts.map((conflict) => conflict.id)))
@@ -290,11 +292,11 @@ function summaryOf(
     savedAt: new Date(savedAtMs).toISOString(),
     title: fields.title,
     slug: fields.slug,
-    changed: isWhole ? changedFields(parentFields, fields) : [],
-    ...(isWhole && hasNewRelations(parentFields, fields) ? { isRelated: true } : {}),
-    ...(isWhole && hasNewData(parentFields, fields) ? { hasNewData: true } : {}),
-    opened: isWhole ? [...ids].filter((each) => !old.has(each)).length : 0,
-    settled: [...old].filter((each) => !ids.has(each)).length,
+    changed: hasAllParents ? changedFields(parentFields, fields) : [],
+    ...(hasAllParents && hasNewRelations(parentFields, fields) ? { isRelated: true } : {}),
+    ...(hasAllParents && hasNewData(parentFields, fields) ? { hasNewData: true } : {}),
+    opened: hasAllParents ? [...ids].filter((version) => !old.has(version)).length : 0,
+    settled: [...old].filter((version) => !ids.has(version)).length,
   }
 }
 
@@ -304,10 +306,10 @@ async function readOne(
   cluster: ClusterState,
   value: PostValue,
   id: string,
-): Promise<Listed | undefined> {
-  const head = value.heads.find((each) => each.id === id)
+): Promise<HistoryNode | undefined> {
+  const head = value.heads.find((version) => version.id === id)
   if (head !== undefined && !isReference(head)) return { ...lineage(head), revision: head }
-  const known = head ?? value.ancestors.find((each) => each.id === id)
+  const known = head ?? value.ancestors.find((version) => version.id === id)
   const reading = history.revision(value.id, id)
   const revision = await (known === undefined ? reading : reading.catch(ignoreStoreError))
   if (revision !== undefined) return { ...lineage(revision), revision }
@@ -321,11 +323,15 @@ async function readOne(
 
 function parseCursor(cursor: string): readonly string[] {
   const ids = cursor.split('.')
-  const isOurs = ids.length <= edgeMax && ids.every(isHash)
-  if (isOurs) return ids
+  const isValid = ids.length <= frontierMax && ids.every(isHash)
+  if (isValid) return ids
   throw unknownCursor(cursor)
 }
 
-function lineage({ id, parents, clock }: Omit<Listed, 'revision'>): Omit<Listed, 'revision'> {
+function lineage({
+  id,
+  parents,
+  clock,
+}: Omit<HistoryNode, 'revision'>): Omit<HistoryNode, 'revision'> {
   return { id, parents, clock }
 }

@@ -13,11 +13,11 @@ import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
-import type { OwnTuning, Posts, ReadTuning, SlugAnswer } from '../blog/blog.ts'
+import type { AuthorReadTuning, Posts, ReadTuning, SlugResolution } from '../blog/blog.ts'
 import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { showConflicts, showRevision } from './conflict-views.ts'
+import { readConflictViews, toRevisionView } from './conflict-views.ts'
 import { listRevisions, type History } from './history.ts'
 import { type PostAbsence, isErased, type PostSource, type MergedPost } from './post-source.ts'
 import { chooseOwner, type Slugs } from './slugs.ts'
@@ -44,28 +44,28 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     return undefined
   }
 
-  const readOwn = async (
+  const readAsAuthor = async (
     id: string,
-    { seen: known = [], ...tuning }: OwnTuning = {},
-  ): Promise<OwnRead | undefined> => {
+    { seen: known = [], ...tuning }: AuthorReadTuning = {},
+  ): Promise<AuthorRead | undefined> => {
     if (!isId(id)) return undefined
     if (known.length > 0) {
       const first = await source.read(id, 'edit', tuning)
       if (isErased(first)) return undefined
-      const own = await withOwnWrites(options, id, first?.merged, known)
-      if (own !== undefined) return own
+      const result = await withOwnWrites(options, id, first?.merged, known)
+      if (result !== undefined) return result
     }
     const merged = await read(id, tuning)
     return merged && { merged, isSpreading: false }
   }
 
-  const revisionOf = async (id: string, revision: string): Promise<Revision | undefined> => {
+  const findRevision = async (id: string, revision: string): Promise<Revision | undefined> => {
     if (!isId(id) || !isHash(revision)) return undefined
     const found = await history.revision(id, revision)
     // An erased post's revision may survive on a recovered node or in this server's cache.
     if (found !== undefined) return (await source.isErased(id)) ? undefined : found
     const merged = await read(id)
-    const head = merged?.value.heads.find((each) => each.id === revision)
+    const head = merged?.value.heads.find((candidate) => candidate.id === revision)
     if (head !== undefined && !isReference(head)) return head
     if (merged !== undefined && knows(merged.value, revision) !== undefined) {
       throw unsettled(`revision ${revision}`)
@@ -76,52 +76,52 @@ export function openPostReads(options: PostReadsOptions): PostReads {
 
   return {
     async read(id, options) {
-      const own = await readOwn(id, options)
-      if (own === undefined) return undefined
+      const result = await readAsAuthor(id, options)
+      if (result === undefined) return undefined
       // Only authors name the revisions that they have seen.
-      const post = options?.seen === undefined ? own.merged.post : own.merged.forAuthors
-      if (post.isUnconfirmed === true || own.merged.isBlank) throw unsettled(`post ${id}`)
-      return own.isSpreading ? { ...post, isSpreading: true } : post
+      const post = options?.seen === undefined ? result.merged.post : result.merged.forAuthors
+      if (post.isUnconfirmed === true || result.merged.isBlank) throw unsettled(`post ${id}`)
+      return result.isSpreading ? { ...post, isSpreading: true } : post
     },
 
-    bySlug: (slug, tuning) => answerAddress(options, slug.normalize('NFC'), slug, tuning),
+    bySlug: (slug, tuning) => resolveSlug(options, slug.normalize('NFC'), slug, tuning),
 
-    holder: async (address) => {
+    holder: async (locator) => {
       const key =
-        'slug' in address ? address.slug.normalize('NFC') : aliasKey(aliasPath(address.alias))
-      return (await claimOf(options, key, undefined))?.postId
+        'slug' in locator ? locator.slug.normalize('NFC') : aliasKey(aliasPath(locator.alias))
+      return (await findOwner(options, key, undefined))?.postId
     },
 
-    byAlias: (path) => answerAddress(options, aliasKey(aliasPath(path)), undefined, undefined),
+    byAlias: (path) => resolveSlug(options, aliasKey(aliasPath(path)), undefined, undefined),
 
     async revisions(id, page) {
       const { seen = [] } = page
-      const own = await readOwn(id, { seen })
-      return own && listRevisions({ history, cluster }, own.merged.value, page)
+      const result = await readAsAuthor(id, { seen })
+      return result && listRevisions({ history, cluster }, result.merged.value, page)
     },
 
     async revision(id, revision) {
-      const found = await revisionOf(id, revision)
+      const found = await findRevision(id, revision)
       return found && withoutMetadata(found.fields)
     },
 
     async revisionAt(id, revision) {
-      const found = await revisionOf(id, revision)
-      return found && showRevision(found)
+      const found = await findRevision(id, revision)
+      return found && toRevisionView(found)
     },
 
     async conflicts(id, options) {
-      const own = await readOwn(id, options)
-      return own && showConflicts(history, own.merged)
+      const result = await readAsAuthor(id, options)
+      return result && readConflictViews(history, result.merged)
     },
   }
 }
 
 /** Maximum number of claims on an alias that are checked for a post that is not deleted. */
-const aliasClaimsRead = 8
+const aliasClaimsMax = 8
 
 /** Finds the current or most recent owner of a slug or alias. */
-async function claimOf(
+async function findOwner(
   { slugs, cluster, source }: PostReadsOptions,
   key: string,
   tuning: ReadTuning | undefined,
@@ -131,7 +131,7 @@ async function claimOf(
   if (claims !== undefined) {
     // An undone import and a later one may both claim the same alias.
     const isShared = key.startsWith(aliasKey('')) && claims.claims.length > 1
-    for (const claim of isShared ? claims.claims.slice(0, aliasClaimsRead) : []) {
+    for (const claim of isShared ? claims.claims.slice(0, aliasClaimsMax) : []) {
       const post = (await source.read(claim.postId, 'page', tuning))?.merged?.post
       if (post !== undefined && post.status !== 'deleted') return claim
     }
@@ -148,13 +148,13 @@ async function claimOf(
  *
  * @param slug - undefined for an alias, which always redirects.
  */
-async function answerAddress(
+async function resolveSlug(
   options: PostReadsOptions,
   key: string,
   slug: string | undefined,
   tuning: ReadTuning | undefined,
-): Promise<SlugAnswer> {
-  const claim = await claimOf(options, key, tuning)
+): Promise<SlugResolution> {
+  const claim = await findOwner(options, key, tuning)
   if (claim === undefined) return { kind: 'none' }
   const { source, clock } = options
   const found = await source.read(claim.postId, 'page', tuning)
@@ -180,7 +180,7 @@ async function answerAddress(
 /** Maximum number of a post's revisions taken from the author's cookie. */
 const ownWritesMax = 4
 
-export interface OwnRead {
+export interface AuthorRead {
   readonly merged: MergedPost
   /** The author's save has not reached these replicas yet. */
   readonly isSpreading: boolean
@@ -196,25 +196,27 @@ async function withOwnWrites(
   id: string,
   first: MergedPost | undefined,
   revisions: readonly string[],
-): Promise<OwnRead | undefined> {
-  const asked = revisions.filter(isHash).slice(0, ownWritesMax)
-  const missingOf = (merged: MergedPost | undefined): readonly string[] =>
-    asked.filter((each) => merged === undefined || knows(merged.value, each) === undefined)
-  if (missingOf(first).length === 0) return first && { merged: first, isSpreading: false }
-  const again = (await source.read(id, 'edit').catch(ignoreStoreError))?.merged ?? first
-  const missing = missingOf(again)
-  if (missing.length === 0) return again && { merged: again, isSpreading: false }
+): Promise<AuthorRead | undefined> {
+  const required = revisions.filter(isHash).slice(0, ownWritesMax)
+  const findMissing = (merged: MergedPost | undefined): readonly string[] =>
+    required.filter(
+      (candidate) => merged === undefined || knows(merged.value, candidate) === undefined,
+    )
+  if (findMissing(first).length === 0) return first && { merged: first, isSpreading: false }
+  const reread = (await source.read(id, 'edit').catch(ignoreStoreError))?.merged ?? first
+  const missing = findMissing(reread)
+  if (missing.length === 0) return reread && { merged: reread, isSpreading: false }
   const read = await Promise.all(
-    missing.map((each) => history.revision(id, each).catch(ignoreStoreError)),
+    missing.map((candidate) => history.revision(id, candidate).catch(ignoreStoreError)),
   )
   const value = read
     .filter((revision) => revision !== undefined)
     .reduce<PostValue | undefined>(
       (known, revision) => (known ? addRevision(known, revision) : newPost(id, revision)),
-      again?.value,
+      reread?.value,
     )
   if (value === undefined) return undefined
-  if (value === again?.value) return { merged: again, isSpreading: false }
+  if (value === reread?.value) return { merged: reread, isSpreading: false }
   const merged = await source.merged(value)
   // A revision that has aged out of the post's ancestor list is not a new save.
   const isSpreading = merged.value.heads.some((head) => missing.includes(head.id))

@@ -55,7 +55,7 @@ export interface SaveContext {
 }
 
 /** A plan plus the revisions known to the author. Any others are reported in `SaveResult.cameIn`. */
-export type AuthorsPlan = SavePlan & {
+export type AuthorSavePlan = SavePlan & {
   readonly known: readonly string[]
   /** The revision of the text as it was sent, before any merge. */
   readonly own: readonly string[]
@@ -67,7 +67,7 @@ export async function planSave(
   current: MergedPost,
   input: CheckedPost,
   options: SaveOptions,
-): Promise<AuthorsPlan> {
+): Promise<AuthorSavePlan> {
   // `*` must not replace a save that its author could not read.
   const latest = current.isBlank ? [] : current.view.heads
   const parents = options.ifMatch === '*' ? latest : textSet(options.ifMatch)
@@ -75,7 +75,7 @@ export async function planSave(
   const view = await readBase(context, current, parents)
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
-  const put = async (saved: Revision): Promise<AuthorsPlan> => {
+  const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     const planned = await planMerge(context, current, saved)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
@@ -95,7 +95,7 @@ export async function planSave(
   }
 
   const provisional = parents.length > 0 && view.provisional
-  const make = (publishedAt: string | null): Revision =>
+  const buildRevision = (publishedAt: string | null): Revision =>
     makeRevision({
       ...details,
       parents,
@@ -103,10 +103,15 @@ export async function planSave(
       conflicts,
       ...(provisional && { provisional }),
     })
-  const saved = make(fields.publishedAt)
-  const isTimeOurs =
+  const saved = buildRevision(fields.publishedAt)
+  const isServerDated =
     input.publishedAt === undefined && fields.publishedAt !== view.fields.publishedAt
-  const before = await firstTry(context, current.value, saved, isTimeOurs ? make : undefined)
+  const before = await findEarlierAttempt(
+    context,
+    current.value,
+    saved,
+    isServerDated ? buildRevision : undefined,
+  )
   if (before !== undefined) {
     return { kind: 'nothing', known: [...parents, before], own: [before] }
   }
@@ -186,7 +191,7 @@ async function readParent(
   value: PostValue,
   id: string,
 ): Promise<Revision | undefined> {
-  const head = value.heads.find((each) => each.id === id)
+  const head = value.heads.find((candidate) => candidate.id === id)
   if (head !== undefined && !isReference(head)) return head
   if (knows(value, id) !== undefined) {
     return history.revision(value.id, id).catch(ignoreStoreError)
@@ -222,19 +227,19 @@ function toEdit(
  * @param buildDated - set if the server chooses the publication date. Each candidate is then compared using its own
  *   date.
  */
-async function firstTry(
+async function findEarlierAttempt(
   { history }: SaveContext,
   value: PostValue,
   saved: Revision,
-  makeDated: ((publishedAt: string | null) => Revision) | undefined,
+  buildDated: ((publishedAt: string | null) => Revision) | undefined,
 ): Promise<string | undefined> {
   if (knows(value, saved.id) !== undefined) return saved.id
-  if (makeDated === undefined) return undefined
+  if (buildDated === undefined) return undefined
   const parents = saved.parents.join('.')
   for (const known of [...value.heads, ...value.ancestors]) {
     if (known.parents.join('.') !== parents) continue
     const revision = await history.snapshot(value, known.id)
-    if (revision !== undefined && makeDated(revision.fields.publishedAt).id === known.id) {
+    if (revision !== undefined && buildDated(revision.fields.publishedAt).id === known.id) {
       return known.id
     }
   }

@@ -30,8 +30,8 @@ import { assert, OperationError } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { ReadTuning, WriteTuning, PostView, PostNews } from '../blog/blog.ts'
-import { allPlacesOf, relationsByListing } from '../listings/relations.ts'
+import type { ReadTuning, WriteTuning, PostView, PostUpdate } from '../blog/blog.ts'
+import { currentMemberships, relationsByListing } from '../listings/relations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
@@ -79,7 +79,7 @@ export class PostSource {
     const found = await this.#objects.readSource(postBucket, id, use, tuning)
     if (found === undefined) return undefined
     if (found.value === undefined || isErased({ found })) return { found, merged: undefined }
-    this.#history.know(found.value)
+    this.#history.cacheHeads(found.value)
     return { found, merged: await this.merged(found.value) }
   }
 
@@ -90,12 +90,12 @@ export class PostSource {
   }
 
   /** Whether "not found" currently proves that a post does not exist. */
-  isAbsenceProof(): Promise<boolean> {
-    return this.#history.isAbsenceProof()
+  canTrustAbsence(): Promise<boolean> {
+    return this.#history.canTrustAbsence()
   }
 
   /** Whether a quorum finds a readable post. */
-  async isThere(id: string): Promise<boolean> {
+  async exists(id: string): Promise<boolean> {
     return (await this.#objects.read(postBucket, id, 'edit'))?.value !== undefined
   }
 
@@ -113,18 +113,18 @@ export class PostSource {
     const { value, bases } = await replayDeferred(this.#history, stored)
     const proven = provenHeads(value, bases)
     const current = proven.size === 0 ? value : dropProven(value, proven)
-    const shown = view(current, bases)
+    const mergedView = view(current, bases)
     // All heads are references, and none of their revisions can be read: the post exists without its text.
-    if (shown === undefined) throw unsettled(`the text of post ${value.id}`)
-    return new MergedPost(current, shown, bases)
+    if (mergedView === undefined) throw unsettled(`the text of post ${value.id}`)
+    return new MergedPost(current, mergedView, bases)
   }
 
   /** Builds a new, unstored post from its first revision, without reading or replaying anything. */
   begin(id: string, revision: Revision): MergedPost {
     const value = newPost(id, revision)
-    const shown = view(value, new Map())
-    assert(shown !== undefined, 'a new post contains its revision')
-    return this.complete(new MergedPost(value, shown, new Map()))
+    const mergedView = view(value, new Map())
+    assert(mergedView !== undefined, 'a new post contains its revision')
+    return this.complete(new MergedPost(value, mergedView, new Map()))
   }
 
   /** Records slugs and listing memberships in the value. Store the result before deriving from it. */
@@ -134,9 +134,12 @@ export class PostSource {
     // A deleted post releases its slug. The URL returns 410 until another post claims it.
     const slug = merged.view.fields.status === 'deleted' ? '' : merged.view.fields.slug
     const { fields } = merged.view
-    const said = relationsByListing(fields, value.places, this.#ownHost)
-    const placed = addPlaces(value, allPlacesOf(fields, said))
-    return merged.with({ ...placed, slugs: holdSlug(placed.slugs, slug, merged.view.clock) })
+    const byListing = relationsByListing(fields, value.places, this.#ownHost)
+    const withMemberships = addPlaces(value, currentMemberships(fields, byListing))
+    return merged.with({
+      ...withMemberships,
+      slugs: holdSlug(withMemberships.slugs, slug, merged.view.clock),
+    })
   }
 
   isComplete(merged: MergedPost): boolean {
@@ -164,14 +167,14 @@ export class PostSource {
     const stored = await this.#putOnce(id, next, before, options)
     const merged = await this.merged(stored.value ?? next)
     if (stored.isUniform && isSame(postBucket, merged.value, stored.value ?? next)) {
-      return { merged, hadConcurrentWrite: revisionOf(merged.value) !== revisionOf(next) }
+      return { merged, hadConcurrentWrite: joinHeadIds(merged.value) !== joinHeadIds(next) }
     }
     const union = this.complete(merged)
-    const again = await this.#putOnce(id, union.value, stored, {
+    const rewritten = await this.#putOnce(id, union.value, stored, {
       fresh: [],
       tuning: options.tuning,
     })
-    const last = again.value === undefined ? union : await this.merged(again.value)
+    const last = rewritten.value === undefined ? union : await this.merged(rewritten.value)
     return { merged: last, hadConcurrentWrite: true }
   }
 
@@ -182,8 +185,8 @@ export class PostSource {
     options: { readonly fresh: readonly Revision[]; readonly tuning?: WriteTuning | undefined },
   ): Promise<MergedObject<PostValue>> {
     const fitted = isSmall(next) ? { value: next, referenced: [] } : fitHeads(next)
-    const kept = new Set(fitted.value.heads.map((head) => head.id))
-    const isDropped = (revision: Revision): boolean => !kept.has(revision.id)
+    const retainedIds = new Set(fitted.value.heads.map((head) => head.id))
+    const isDropped = (revision: Revision): boolean => !retainedIds.has(revision.id)
     await Promise.all([
       this.#history.acknowledgeAll(id, [
         ...(before?.value === undefined ? [] : droppedHeads([before.value], fitted.value)),
@@ -191,23 +194,25 @@ export class PostSource {
       ]),
       ...options.fresh
         .filter(isDropped)
-        .map((revision) => this.#keep(id, revision, options.tuning)),
+        .map((revision) => this.#storeRevision(id, revision, options.tuning)),
     ])
     const [stored] = await Promise.all([
       this.#objects.put(postBucket, id, fitted.value, before, options.tuning),
       ...options.fresh
         .filter((revision) => !isDropped(revision))
         // The post also holds this revision, so after a failure the next save can store it.
-        .map((revision) => this.#keep(id, revision, undefined).catch(this.#keepLater(id))),
+        .map((revision) =>
+          this.#storeRevision(id, revision, undefined).catch(this.#logRevisionFailure(id)),
+        ),
     ])
     return stored
   }
 
-  #keep(id: string, revision: Revision, tuning: WriteTuning | undefined): Promise<void> {
+  #storeRevision(id: string, revision: Revision, tuning: WriteTuning | undefined): Promise<void> {
     return this.#history.acknowledge(id, revision, { isNew: true, tuning })
   }
 
-  #keepLater(postId: string): (error: unknown) => undefined {
+  #logRevisionFailure(postId: string): (error: unknown) => undefined {
     return (error) => {
       this.#log.write(
         'warn',
@@ -231,7 +236,7 @@ function isSmall(value: PostValue): boolean {
   return chars * 6 < limits.postBytesMax / 4 && value.heads.length < 10
 }
 
-function revisionOf(value: PostValue): string {
+function joinHeadIds(value: PostValue): string {
   return value.heads
     .map((head) => head.id)
     .sort()
@@ -239,7 +244,7 @@ function revisionOf(value: PostValue): string {
 }
 
 /** Number of former slugs under which incoming relations are looked up. */
-const formerSlugsRead = 2
+const formerSlugsMax = 2
 
 /** A stored post together with the merged view of its heads. */
 export class MergedPost {
@@ -267,7 +272,7 @@ export class MergedPost {
 
   /** Includes a deferred save that readers must not see yet. */
   get forAuthors(): PostView {
-    return this.view.provisional === undefined ? this.post : postOf(this.value, this.view)
+    return this.view.provisional === undefined ? this.post : toPostView(this.value, this.view)
   }
 
   /** Only partial saves are readable, so not even authors are shown the post. */
@@ -276,16 +281,16 @@ export class MergedPost {
   }
 
   #forReaders(): PostView {
-    const shown =
+    const mergedView =
       this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
-    const post = postOf(this.value, shown ?? this.view)
-    return shown !== undefined || isRetracted(this.view.fields, 'unpublished')
+    const post = toPostView(this.value, mergedView ?? this.view)
+    return mergedView !== undefined || isRetracted(this.view.fields, 'unpublished')
       ? post
       : { ...post, isUnconfirmed: true }
   }
 }
 
-function postOf(value: PostValue, view: View): PostView {
+function toPostView(value: PostValue, view: View): PostView {
   const { fields, conflicts, heads, updatedAtMs, isPending } = view
   const { startedBy } = value
   return {
@@ -295,19 +300,19 @@ function postOf(value: PostValue, view: View): PostView {
     updatedAt: changedAt(view),
     savedAt: new Date(updatedAtMs).toISOString(),
     ...(isDatedBySave(value, fields.publishedAt) ? { isDatedBySave: true } : {}),
-    ...formerSlugsOf(value),
+    ...listFormerSlugs(value),
     revision: heads.join('.'),
     conflicts,
     isPending,
   }
 }
 
-function formerSlugsOf({ slugs }: PostValue): Pick<PostView, 'formerSlugs'> {
+function listFormerSlugs({ slugs }: PostValue): Pick<PostView, 'formerSlugs'> {
   const open = new Set(slugs.flatMap(({ slug, untilMs }) => (untilMs === undefined ? [slug] : [])))
   const ended = slugs
     .filter(({ slug }) => !open.has(slug))
     .sort((a, b) => (b.untilMs ?? 0) - (a.untilMs ?? 0))
-  const formerSlugs = [...new Set(ended.map(({ slug }) => slug))].slice(0, formerSlugsRead)
+  const formerSlugs = [...new Set(ended.map(({ slug }) => slug))].slice(0, formerSlugsMax)
   return formerSlugs.length === 0 ? {} : { formerSlugs }
 }
 
@@ -319,8 +324,8 @@ function isDatedBySave({ heads, ancestors }: PostValue, publishedAt: string | nu
   const atMs = Date.parse(publishedAt ?? '')
   if (Number.isNaN(atMs) || atMs % 1_000 === 0) return false
   const clock = nextClock(atMs, [])
-  const isThen = (version: Lineage): boolean => version.clock === clock
-  return heads.some(isThen) || ancestors.some(isThen)
+  const hasSameClock = (version: Lineage): boolean => version.clock === clock
+  return heads.some(hasSameClock) || ancestors.some(hasSameClock)
 }
 
 /* Confirms that a post does not exist, by checking that it has no revisions either. */
@@ -330,7 +335,7 @@ const absenceQueriesMax = 4
 
 export class PostAbsence {
   readonly #core: StoreCore
-  #asking = 0
+  #activeQueries = 0
 
   constructor(core: StoreCore) {
     this.#core = core
@@ -342,10 +347,10 @@ export class PostAbsence {
   async assertAbsent(postId: string): Promise<void> {
     await this.#core.cluster.assertAbsent(`post ${postId}`)
     if (!isId(postId)) return
-    if (this.#asking >= absenceQueriesMax) {
+    if (this.#activeQueries >= absenceQueriesMax) {
       throw new OperationError('BLOG_OVERLOADED', 'too many concurrent lookups of unknown ids')
     }
-    this.#asking++
+    this.#activeQueries++
     try {
       const page = await this.#core.riak.queryIndex({
         type: revisions.type,
@@ -357,12 +362,12 @@ export class PostAbsence {
       })
       if (page.entries.length > 0) throw unsettled(`post ${postId}`)
     } finally {
-      this.#asking--
+      this.#activeQueries--
     }
   }
 }
 
-export function postNews(merged: MergedPost): PostNews {
+export function toPostUpdate(merged: MergedPost): PostUpdate {
   return {
     post: merged.post,
     changedMs: postClock(merged.value),

@@ -24,14 +24,14 @@ import type { View } from '../../../buckets/posts/view.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
-import type { MergeOutcome, NoteSteps, WriteTuning } from '../blog/blog.ts'
+import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { isIndexed, isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
 
-export interface Written {
+export interface PostWriteResult {
   readonly merged: MergedPost
   readonly merge: MergeOutcome
   readonly changed: boolean
@@ -40,7 +40,7 @@ export interface Written {
 }
 
 /** The result of cleaning up an already erased post. */
-export interface ErasedAgain {
+export interface ErasedPostCleanup {
   readonly isErased: true
   /** Whether any data had reappeared and was removed. */
   readonly isWritten: boolean
@@ -84,7 +84,7 @@ export class PostWriter {
     id: string,
     plan: (current: MergedPost, nowMs: number) => Promise<SavePlan>,
     options: UpdateOptions = {},
-  ): Promise<Written | undefined> {
+  ): Promise<PostWriteResult | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {
       // A post whose heads are all unreadable references is treated as not found.
       const read = await this.#source.read(id, 'edit').catch(ignoreUnsettled)
@@ -112,7 +112,7 @@ export class PostWriter {
       readonly isOneOfMany?: boolean | undefined
       readonly tuning?: WriteTuning | undefined
     },
-  ): Promise<Written> {
+  ): Promise<PostWriteResult> {
     return this.#queue.run(`posts/${id}`, async () => {
       const revision = first(this.#clock.nowMs())
       // This read only detects retries. If it misses the post, the put is merged with it.
@@ -132,46 +132,46 @@ export class PostWriter {
   }
 
   /** Merges a post from an export into the stored one, as a sibling. @throws ErasedPostError */
-  bring(brought: PostValue, note?: NoteSteps): Promise<Written> {
-    const { id } = brought
+  restore(imported: PostValue, recordSteps?: RecordImportSteps): Promise<PostWriteResult> {
+    const { id } = imported
     return this.#queue.run(`posts/${id}`, async () => {
       const read = await this.#source.read(id, 'edit')
       if (isErased(read)) throw new ErasedPostError(id)
       const known = read?.found.value
-      const united = known === undefined ? brought : mergePosts(known, brought)
-      const earlier = headsBeforeUndone(known, brought)
-      const again = earlier && (await this.#revisionAgain(united, earlier, brought))
-      const value = again === undefined ? united : addRevision(united, again)
+      const combined = known === undefined ? imported : mergePosts(known, imported)
+      const earlier = headsBeforeUndone(known, imported)
+      const redo = earlier && (await this.#redoRevision(combined, earlier, imported))
+      const value = redo === undefined ? combined : addRevision(combined, redo)
       const next = this.#source.complete(await this.#source.merged(value))
       const { found } = read ?? {}
-      const isWhole = found?.isUniform === true && found.unreadable.length === 0
-      if (known !== undefined && isWhole && isSame(postBucket, known, next.value)) {
+      const isResolved = found?.isUniform === true && found.unreadable.length === 0
+      if (known !== undefined && isResolved && isSame(postBucket, known, next.value)) {
         return unchanged(next)
       }
       // Heads that the stored post has replaced may not be among this store's revisions yet.
-      await this.#history.acknowledgeAll(id, droppedHeads([brought], next.value))
+      await this.#history.acknowledgeAll(id, droppedHeads([imported], next.value))
       const [before, after] = [headIds(known), headIds(next.value)]
       if (before.join() !== after.join()) {
-        await note?.([{ kind: 'post', id, before: earlier ?? before, after }])
+        await recordSteps?.([{ kind: 'post', id, before: earlier ?? before, after }])
       }
-      const planned = { kind: 'put', next, fresh: again ? [again] : [], merge: 'none' } as const
+      const planned = { kind: 'put', next, fresh: redo ? [redo] : [], merge: 'none' } as const
       const written = await this.#put(id, planned, found, undefined)
       return { ...written, isFresh: known === undefined || earlier?.length === 0 }
     })
   }
 
   /** Builds the revision that reapplies an undone import, which merging alone cannot do. */
-  async #revisionAgain(
-    united: PostValue,
+  async #redoRevision(
+    combined: PostValue,
     earlier: readonly string[],
-    brought: PostValue,
+    imported: PostValue,
   ): Promise<Revision> {
-    const heads = [...new Set([...earlier, ...headIds(brought)])]
-    const { fields, conflicts } = await this.viewAt(united, heads, brought.heads)
+    const heads = [...new Set([...earlier, ...headIds(imported)])]
+    const { fields, conflicts } = await this.viewAt(combined, heads, imported.heads)
     const savedAtMs = this.#clock.nowMs()
-    const clocks = united.heads.map(({ clock }) => clock)
+    const clocks = combined.heads.map(({ clock }) => clock)
     const times = { savedAtMs, clock: nextClock(savedAtMs, clocks) }
-    const parents = headIds(united)
+    const parents = headIds(combined)
     return makeRevision({ parents, fields, conflicts, author: ownNames.importer, ...times })
   }
 
@@ -182,11 +182,12 @@ export class PostWriter {
   async viewAt(
     value: PostValue,
     ids: readonly string[],
-    atHand: readonly Head[] = [],
+    loadedHeads: readonly Head[] = [],
   ): Promise<View> {
     const read = await Promise.all(
       ids.map(
-        async (id) => atHand.find((head) => head.id === id) ?? this.#history.snapshot(value, id),
+        async (id) =>
+          loadedHeads.find((head) => head.id === id) ?? this.#history.snapshot(value, id),
       ),
     )
     const heads = read.filter((head) => head !== undefined)
@@ -199,7 +200,7 @@ export class PostWriter {
    * Merges siblings, records missing slugs and memberships, and writes any change. @returns undefined if the post is
    * not found.
    */
-  settle(id: string): Promise<Written | ErasedAgain | undefined> {
+  reconcile(id: string): Promise<PostWriteResult | ErasedPostCleanup | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {
       const read = await this.#source.read(id, 'edit')
       if (read !== undefined && isErased(read)) {
@@ -207,9 +208,9 @@ export class PostWriter {
       }
       if (read?.merged === undefined) return undefined
       const { found, merged } = read
-      const isWhole =
+      const isResolved =
         found.isUniform && found.unreadable.length === 0 && isIndexed(postBucket, found)
-      if (isWhole && headIds(merged.value).join() === headIds(found.value).join()) {
+      if (isResolved && headIds(merged.value).join() === headIds(found.value).join()) {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
       const next = this.#source.complete(merged)
@@ -222,7 +223,7 @@ export class PostWriter {
     planned: Extract<SavePlan, { kind: 'put' }>,
     found: MergedObject<PostValue> | undefined,
     tuning: WriteTuning | undefined,
-  ): Promise<Written> {
+  ): Promise<PostWriteResult> {
     const { next, fresh } = planned
     const { merged, hadConcurrentWrite } = await this.#source.put(id, next.value, found, {
       fresh,
@@ -234,7 +235,7 @@ export class PostWriter {
       throw new ErasedPostError(id)
     }
     if (found?.value === undefined) this.#notifyLocalWrite(`posts/${id}`, postClock(merged.value))
-    const merge = hadConcurrentWrite ? afterRival(planned, merged) : planned.merge
+    const merge = hadConcurrentWrite ? concurrentOutcome(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }
 
@@ -247,7 +248,7 @@ export class PostWriter {
     )
     const [value] = read
       .flatMap((revision) => (revision === undefined ? [] : [newPost(id, revision)]))
-      .reduce<PostValue[]>((merged, each) => [merged[0] ? mergePosts(merged[0], each) : each], [])
+      .reduce<PostValue[]>((merged, post) => [merged[0] ? mergePosts(merged[0], post) : post], [])
     return value === undefined ? undefined : this.#source.merged(value)
   }
 }
@@ -258,22 +259,25 @@ const headIds = (value: PostValue | undefined): readonly string[] =>
 /** @returns the pre-import heads, if the last save undid an import and `imported` contains revisions beyond them. */
 export function headsBeforeUndone(
   known: PostValue | undefined,
-  brought: PostValue,
+  imported: PostValue,
 ): readonly string[] | undefined {
   const [head, other] = known?.heads ?? []
   if (known === undefined || head === undefined || other !== undefined) return undefined
   if (isReference(head) || head.returnsTo === undefined) return undefined
-  if (knows(brought, head.id) !== undefined) return undefined
-  const had = reach(graphOf(known, new Map()), head.returnsTo)
-  return brought.heads.every(({ id }) => had.has(id)) ? undefined : head.returnsTo
+  if (knows(imported, head.id) !== undefined) return undefined
+  const ancestors = reach(graphOf(known, new Map()), head.returnsTo)
+  return imported.heads.every(({ id }) => ancestors.has(id)) ? undefined : head.returnsTo
 }
 
-function unchanged(merged: MergedPost): Written {
+function unchanged(merged: MergedPost): PostWriteResult {
   return { merged, merge: 'none', changed: false, isFresh: false }
 }
 
 /** The outcome after merging with a concurrent save. */
-function afterRival(planned: Extract<SavePlan, { kind: 'put' }>, merged: MergedPost): MergeOutcome {
+function concurrentOutcome(
+  planned: Extract<SavePlan, { kind: 'put' }>,
+  merged: MergedPost,
+): MergeOutcome {
   if (merged.view.isPending) return 'pending'
   if (planned.merge === 'conflict') return 'conflict'
   const known = new Set(planned.next.view.conflicts.map(({ id }) => id))

@@ -17,17 +17,17 @@ import { waitAtMost } from '../../kernel/async.ts'
 import { InvalidInputError, OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
-import type { CreateOptions, Posts, SaveOptions, Saved, StoreChange } from '../blog/blog.ts'
+import type { CreateOptions, Posts, SaveOptions, SaveResult, StoreChange } from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
-import { cameIn } from './conflict-views.ts'
+import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './post-source.ts'
-import type { PostWriter, Written } from './post-writer.ts'
+import type { PostWriter, PostWriteResult } from './post-writer.ts'
 
 /** A save waits longer for the slug claim, because the response contains the slug. */
-const addressInlineMsMax = 5_000
+const slugClaimWaitMs = 5_000
 
 export interface PostsOptions extends PostReadsOptions {
   readonly writer: PostWriter
@@ -44,18 +44,18 @@ export function openPosts(options: PostsOptions): Posts {
 
     async create(input, create) {
       const checked = checkPostInput(input, 'whole')
-      const { id, isNewId } = idFor(options, create)
-      let own = ''
+      const { id, isNewId } = chooseId(options, create)
+      let submitted = ''
       const first = (nowMs: number): Revision => {
         const revision = firstRevision(id, checked, create.by, nowMs)
-        own = revision.id
+        submitted = revision.id
         return revision
       }
       const written = await writer
         .create(id, first, {
           isNewId,
           assertRetry: async (current, revision) => {
-            own = await findFirstTry(options, current.value, revision)
+            submitted = await findEarlierAttempt(options, current.value, revision)
           },
           beforeNew: create.beforeNew,
           isOneOfMany: create.isOneOfMany,
@@ -66,8 +66,8 @@ export function openPosts(options: PostsOptions): Posts {
           if (create.isOneOfMany === true) deriver.rederiveAtFlush(id)
           throw error
         })
-      const followed = create.isOneOfMany === true ? followBatched : follow
-      return { ...(await followed(options, written)), own: [own], cameIn: [] }
+      const finish = create.isOneOfMany === true ? afterBatchedWrite : afterWrite
+      return { ...(await finish(options, written)), own: [submitted], cameIn: [] }
     },
 
     listMany: options.listMany,
@@ -81,7 +81,7 @@ export function openPosts(options: PostsOptions): Posts {
       const checked = slug === undefined || slug === slugOfId(id) ? others : { ...others, slug }
       if (!isId(id)) return undefined
       let slugBefore: string | undefined
-      let own: readonly string[] = []
+      let submitted: readonly string[] = []
       let known: readonly string[] = []
       const written = await writer.update(
         id,
@@ -90,7 +90,7 @@ export function openPosts(options: PostsOptions): Posts {
           slugBefore = current.view.fields.slug
           const planned = await planSave(context, current, checked, save)
           known = planned.known
-          own = planned.own
+          submitted = planned.own
           return planned
         },
         {
@@ -99,11 +99,11 @@ export function openPosts(options: PostsOptions): Posts {
         },
       )
       if (written !== undefined) {
-        const [saved, news] = await Promise.all([
-          follow(options, written, slugBefore),
-          cameIn(history, written.merged.value, known),
+        const [saved, incoming] = await Promise.all([
+          afterWrite(options, written, slugBefore),
+          listIncomingSaves(history, written.merged.value, known),
         ])
-        return { ...saved, own, cameIn: news }
+        return { ...saved, own: submitted, cameIn: incoming }
       }
       return saveUnseen(options, id, checked, save)
     },
@@ -116,24 +116,24 @@ export function openPosts(options: PostsOptions): Posts {
   }
 }
 
-type Followed = Omit<Saved, 'own' | 'cameIn'>
+type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
 
 /**
  * Emits the change, derives slugs and listings, and returns the resulting post.
  *
  * @param slugBefore - the slug before this save. If it changed, the response waits for the new claim.
  */
-async function follow(
+async function afterWrite(
   { clock, log, deriver, emit }: PostsOptions,
-  written: Written,
+  written: PostWriteResult,
   slugBefore?: string,
-): Promise<Followed> {
+): Promise<SaveOutcome> {
   const { merged, merge, changed } = written
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   emit(postChange(merged))
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined
-  const addressed = new Promise<MergedPost>((resolve) => {
+  const slugClaimed = new Promise<MergedPost>((resolve) => {
     onSlugClaimed = resolve
   })
   const deriving = deriver.derive(merged, written.isFresh, 'cached', onSlugClaimed)
@@ -146,24 +146,24 @@ async function follow(
   if (derived.kind === 'done') {
     return { ...saved, post: derived.value.merged.forAuthors, isTrailing: false }
   }
-  const isKnown = slugBefore === merged.view.fields.slug
-  const now = await waitAtMost(
+  const isSameSlug = slugBefore === merged.view.fields.slug
+  const claim = await waitAtMost(
     clock,
-    isKnown ? 0 : addressInlineMsMax,
-    Promise.race([addressed, deriving.then((done) => done.merged)]),
+    isSameSlug ? 0 : slugClaimWaitMs,
+    Promise.race([slugClaimed, deriving.then((done) => done.merged)]),
     () => undefined,
   )
-  const post = (now.kind === 'done' ? now.value : merged).forAuthors
+  const post = (claim.kind === 'done' ? claim.value : merged).forAuthors
   // Another post may win this slug, so respond with the id-based slug, which always resolves.
-  const slug = isKnown || now.kind === 'done' ? post.slug : slugOfId(post.id)
+  const slug = isSameSlug || claim.kind === 'done' ? post.slug : slugOfId(post.id)
   return { ...saved, post: { ...post, slug }, isTrailing: true }
 }
 
 /** Like `afterWrite`, for posts created with `isOneOfMany`. */
-async function followBatched(
+async function afterBatchedWrite(
   { deriver }: PostsOptions,
-  { merged, merge, changed, isFresh }: Written,
-): Promise<Followed> {
+  { merged, merge, changed, isFresh }: PostWriteResult,
+): Promise<SaveOutcome> {
   const last = changed ? await deriver.deriveBatched(merged, isFresh) : merged
   return { post: last.post, merge, changed, isTrailing: changed }
 }
@@ -176,25 +176,25 @@ async function saveUnseen(
   id: string,
   checked: CheckedPost,
   save: SaveOptions,
-): Promise<Saved | undefined> {
+): Promise<SaveResult | undefined> {
   const { clock, writer, absence } = options
   try {
     await absence.assertAbsent(id)
     return undefined
   } catch (error) {
-    const isUnsure = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    if (!isUnsure || (save.ifMatch !== '*' && !save.ifMatch.every(isHash))) throw error
+    const mayExist = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    if (!mayExist || (save.ifMatch !== '*' && !save.ifMatch.every(isHash))) throw error
     const revision = planUnseenSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {
       isNewId: true,
       assertRetry: () => Promise.resolve(),
       tuning: save,
     })
-    const followed = await follow(options, { ...written, isFresh: false })
-    const { post } = followed
+    const outcome = await afterWrite(options, { ...written, isFresh: false })
+    const { post } = outcome
     const slug = post.isPending && checked.slug === undefined ? slugOfId(id) : post.slug
     return {
-      ...followed,
+      ...outcome,
       post: { ...post, slug },
       merge: 'pending',
       own: [revision.id],
@@ -203,7 +203,7 @@ async function saveUnseen(
   }
 }
 
-function idFor(
+function chooseId(
   { site, clock, random }: PostsOptions,
   create: CreateOptions,
 ): { readonly id: string; readonly isNewId: boolean } {
@@ -244,16 +244,18 @@ function firstRevision(
  * @returns the id of that attempt's revision.
  * @throws OperationError `BLOG_KEY_REUSED`
  */
-async function findFirstTry(
+async function findEarlierAttempt(
   { history, cluster }: PostsOptions,
   value: PostValue,
   revision: Revision,
 ): Promise<string> {
   if (knows(value, revision.id) !== undefined) return revision.id
-  const roots = [...value.heads, ...value.ancestors].filter((each) => each.parents.length === 0)
+  const roots = [...value.heads, ...value.ancestors].filter(
+    (version) => version.parents.length === 0,
+  )
   let hasOtherCreate = false
   for (const root of roots) {
-    const head = value.heads.find((each) => each.id === root.id)
+    const head = value.heads.find((version) => version.id === root.id)
     const stored =
       head !== undefined && !isReference(head) ? head : await history.revision(value.id, root.id)
     if (stored === undefined) {
@@ -269,8 +271,8 @@ async function findFirstTry(
       ...revision,
       fields: { ...revision.fields, publishedAt: stored.fields.publishedAt },
     })
-    const isDatedByUs = isNow(revision.fields.publishedAt, revision.savedAtMs)
-    if (isDatedByUs && dated.id === stored.id) return stored.id
+    const isServerDated = isNow(revision.fields.publishedAt, revision.savedAtMs)
+    if (isServerDated && dated.id === stored.id) return stored.id
   }
   // The first revision is on the other side of a partition, or so old that the post no longer lists it.
   if (!hasOtherCreate) return revision.id

@@ -62,7 +62,7 @@ async function substituteSave(
   value: PostValue,
   id: string,
 ): Promise<Revision | undefined> {
-  if (!(await history.isAbsenceProof())) return undefined
+  if (!(await history.canTrustAbsence())) return undefined
   const head = (await readHeads(history, value)).find(({ provisional }) => provisional === id)
   if (head === undefined) return undefined
   const { provisional: _lost, ...save } = head
@@ -83,7 +83,7 @@ async function readBase(
     const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
     const heads = read.filter((head) => head !== undefined)
     if (heads.length < read.length) {
-      if (!(await history.isAbsenceProof())) return undefined
+      if (!(await history.canTrustAbsence())) return undefined
       const descendant = await readDescendant(history, value, edit.base)
       if (descendant !== undefined) return { ...descendant, heads: edit.base }
     } else {
@@ -93,7 +93,7 @@ async function readBase(
     }
   }
   const post = (await readHeads(history, value)).findLast((head) => !findDeferredSave(head))
-  if (post === undefined && !(await history.isAbsenceProof())) return undefined
+  if (post === undefined && !(await history.canTrustAbsence())) return undefined
   return blankBase(save, (post ?? save).fields)
 }
 

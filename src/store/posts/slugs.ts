@@ -32,7 +32,7 @@ export interface KeyedClaim {
   readonly claim: Claim
 }
 
-export interface Claimed {
+export interface ClaimResult {
   readonly isWritten: boolean
   /** The post's current slug belongs to another post. */
   readonly isLost: boolean
@@ -77,7 +77,7 @@ export class Slugs {
     merged: MergedPost,
     source: PostSource,
     { isBlind, isSave }: { readonly isBlind: boolean; readonly isSave: boolean },
-  ): Promise<Claimed> {
+  ): Promise<ClaimResult> {
     const { id, slugs } = merged.value
     const { fields, clock } = merged.view
     const isNewSlug =
@@ -90,12 +90,13 @@ export class Slugs {
       ({ key, claim }) => this.#claim(key, claim, { isBlind, yields }),
     )
     const isWritten = results.some((result) => result.isWritten)
-    const own = results.find(({ key }) => key === fields.slug)
-    if (own?.isTaken === true) return { isWritten, isLost: true, losers: [] }
-    const claimants = own === undefined ? [] : openClaims(own.value).map(({ postId }) => postId)
-    if (own === undefined || !claimants.includes(id))
+    const current = results.find(({ key }) => key === fields.slug)
+    if (current?.isTaken === true) return { isWritten, isLost: true, losers: [] }
+    const claimants =
+      current === undefined ? [] : openClaims(current.value).map(({ postId }) => postId)
+    if (current === undefined || !claimants.includes(id))
       return { isWritten, isLost: false, losers: [] }
-    const isLost = (await chooseOwner(source, own.key, own.value))?.postId !== id
+    const isLost = (await chooseOwner(source, current.key, current.value))?.postId !== id
     return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
   }
 
@@ -107,7 +108,7 @@ export class Slugs {
       // Skip even a later competing claim, because its author may already have seen the URL.
       if (value === undefined || !isTaken(value, postId)) return candidate
     }
-    return ownSlug(slug, postId)
+    return uniqueSlug(slug, postId)
   }
 
   #claim(
@@ -120,11 +121,11 @@ export class Slugs {
     readonly isWritten: boolean
     readonly isTaken: boolean
   }> {
-    const isNew = (there: SlugValue | undefined): boolean =>
-      claim.untilMs === undefined && there?.claims.some(isSame) !== true
+    const isNew = (stored: SlugValue | undefined): boolean =>
+      claim.untilMs === undefined && stored?.claims.some(isSame) !== true
     const isSame = (other: Claim): boolean =>
       other.postId === claim.postId && other.untilMs === undefined
-    const isTakenIn = (there: SlugValue): boolean => yields && isTaken(there, claim.postId)
+    const isTakenIn = (stored: SlugValue): boolean => yields && isTaken(stored, claim.postId)
     return this.#queue.run(`slugs/${key}`, async () => {
       const delta = claimed([claim])
       if (isBlind) {
@@ -135,7 +136,7 @@ export class Slugs {
         slugBucket,
         key,
         delta,
-        (there) => isNew(there) && isTakenIn(there),
+        (stored) => isNew(stored) && isTakenIn(stored),
       )
       // A concurrent claim also counts as taken, because its author may have seen the URL.
       return { key, value, isWritten, isTaken: isNew(before?.value) && isTakenIn(value) }
@@ -144,7 +145,7 @@ export class Slugs {
 }
 
 /** A slug that no other post can claim: it ends in the post's id. */
-export function ownSlug(slug: string, postId: string): string {
+export function uniqueSlug(slug: string, postId: string): string {
   return slugEndingIn(slug, postId.toLowerCase())
 }
 
@@ -170,7 +171,7 @@ export async function chooseOwner(
     limits.storeConcurrency,
     async ({ postId, sinceMs }) => {
       const read = await source.read(postId, 'edit')
-      if (read === undefined && !(await source.isAbsenceProof())) throw unsettled(`post ${postId}`)
+      if (read === undefined && !(await source.canTrustAbsence())) throw unsettled(`post ${postId}`)
       const post = read?.merged?.post
       if (post?.status !== 'published' || post.slug !== slug) return Infinity
       return Math.max(sinceMs, post.publishedAt === null ? 0 : Date.parse(post.publishedAt))

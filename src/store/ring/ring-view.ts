@@ -23,13 +23,13 @@ export class RingView {
   /** Partition → its owner. */
   readonly #owners = new Map<number, string>()
   /** Probed key → its partitions. Empty if the cluster does not support preflists. */
-  readonly #told = new Map<string, readonly number[]>()
+  readonly #partitionsByKey = new Map<string, readonly number[]>()
   /** Key → number of primaries that were down at its last probe, if any. */
   readonly #missing = new Map<string, number>()
   /** Owners of the keys whose primaries all responded in the current probe. */
   #present = new Set<string>()
-  #fresh = 0
-  #turn = 0
+  #nextCandidate = 0
+  #round = 0
 
   /** Keys for the next probe. @param explored - how many to use for discovering partitions. */
   nextKeys(explored: number): readonly string[] {
@@ -40,9 +40,9 @@ export class RingView {
   }
 
   /** @returns whether a partition has a new owner, which may not have all its data yet. */
-  noteOwners(key: string, preflist: readonly PreflistEntry[]): boolean {
+  recordOwners(key: string, preflist: readonly PreflistEntry[]): boolean {
     const partitions = preflist.map(({ partition }) => partition)
-    this.#told.set(key, partitions)
+    this.#partitionsByKey.set(key, partitions)
     let hasMoved = false
     for (const { partition, node, isPrimary } of preflist) {
       // Fallbacks are not owners.
@@ -55,8 +55,8 @@ export class RingView {
   }
 
   /** @param missing - how many of the key's primaries are down. */
-  notePresence(key: string, missing: number): void {
-    if (!this.#told.has(key)) this.#told.set(key, [])
+  recordPresence(key: string, missing: number): void {
+    if (!this.#partitionsByKey.has(key)) this.#partitionsByKey.set(key, [])
     if (missing > 0) {
       this.#missing.set(key, missing)
       return
@@ -93,46 +93,47 @@ export class RingView {
 
   /** Whether enough keys were probed to conclude that one node owns all partitions. */
   isSingleNode(): boolean {
-    return this.#told.size >= limits.ringFirstKeys && this.nodes().length === 1
+    return this.#partitionsByKey.size >= limits.ringFirstKeys && this.nodes().length === 1
   }
 
   /** A greedy set cover of the known nodes, plus the keys that lacked a primary, to detect recovery. */
   #cover(): readonly string[] {
     // Rotate the keys to reach different partitions of each node.
-    const turn = this.#turn++
-    const keys = rotated([...this.#told.keys()], turn)
+    const round = this.#round++
+    const keys = rotated([...this.#partitionsByKey.keys()], round)
     const cover = new Set(this.#missing.keys())
-    const unmet = new Set(this.nodes())
-    for (const key of cover) for (const owner of this.#ownersOf(key)) unmet.delete(owner)
-    while (unmet.size > 0) {
+    const uncovered = new Set(this.nodes())
+    for (const key of cover) for (const owner of this.#ownersOf(key)) uncovered.delete(owner)
+    while (uncovered.size > 0) {
       let best: { readonly key: string; readonly met: readonly string[] } | undefined
       for (const key of keys) {
-        const met = this.#ownersOf(key).filter((owner) => unmet.has(owner))
+        const met = this.#ownersOf(key).filter((owner) => uncovered.has(owner))
         if (met.length > (best?.met.length ?? 0)) best = { key, met }
       }
       if (best === undefined) break
       cover.add(best.key)
-      for (const owner of best.met) unmet.delete(owner)
+      for (const owner of best.met) uncovered.delete(owner)
     }
     const max = limits.ringKeysMax - limits.ringExploredKeys
-    return cover.size <= max ? [...cover] : rotated([...cover], turn * max).slice(0, max)
+    return cover.size <= max ? [...cover] : rotated([...cover], round * max).slice(0, max)
   }
 
   #ownersOf(key: string): readonly string[] {
-    const partitions = this.#told.get(key) ?? []
+    const partitions = this.#partitionsByKey.get(key) ?? []
     const owners = partitions.flatMap((partition) => this.#owners.get(partition) ?? [])
     return [...new Set(owners)]
   }
 
   /** Returns a new key until all partitions are known, then cycles through the known keys. */
   #exploringKey(): string {
-    const isWhole = this.#isWhole()
-    const at = this.#fresh++ % (isWhole ? this.#told.size : limits.ringCandidates)
-    return isWhole ? ([...this.#told.keys()][at] ?? candidate(at)) : candidate(at)
+    const isFullyMapped = this.#isFullyMapped()
+    const at =
+      this.#nextCandidate++ % (isFullyMapped ? this.#partitionsByKey.size : limits.ringCandidates)
+    return isFullyMapped ? ([...this.#partitionsByKey.keys()][at] ?? candidate(at)) : candidate(at)
   }
 
   /** The ring size is a power of two, with partitions numbered from 0. */
-  #isWhole(): boolean {
+  #isFullyMapped(): boolean {
     const last = Math.max(0, ...this.#owners.keys())
     return this.#owners.size > 1 && this.#owners.size === 2 ** Math.ceil(Math.log2(last + 1))
   }

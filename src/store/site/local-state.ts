@@ -10,7 +10,7 @@ import { nextClock } from '../../../buckets/lattice.ts'
 import { atATime } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { WholeFile } from '../../kernel/ports.ts'
-import type { Blog, LocalState, OtherSites, PostWalk } from '../blog/blog.ts'
+import type { Blog, LocalState, OtherSites, PostScan } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { cacheResetKey, HighMark } from '../objects/high-mark.ts'
 import { Objects } from '../objects/read-merge-write.ts'
@@ -24,7 +24,7 @@ interface LocalStateOptions extends StoreCore {
   readonly settings: StoredSite
   readonly others: OtherSites & { forget(): void }
   readonly onChange: Blog['onChange']
-  readonly onPostSeen: PostWalk['onSeen']
+  readonly onPostSeen: PostScan['onSeen']
   /** Notifies the page cache and the search index. */
   readonly invalidateAll: () => void
 }

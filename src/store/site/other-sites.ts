@@ -26,19 +26,19 @@ export function openOtherSites(
     readonly cluster: Pick<ClusterState, 'isSettled'>
   },
 ): OtherSites & { forget(): void } {
-  const { site: first, objects, queue, clock, cluster } = options
+  const { site: primarySite, objects, queue, clock, cluster } = options
   const nonce = (): string => options.random.uint32().toString(36)
   let last: OtherSitesValue = { schema: 1, sites: [] }
-  let shown: readonly OtherSite[] = []
+  let activeSites: readonly OtherSite[] = []
   /** The last value read. An unchanged object keeps its identity across reads. */
   let seen: OtherSitesValue | undefined
 
-  const learn = (value: OtherSitesValue | undefined): readonly OtherSite[] => {
-    if (value === undefined || value === seen) return shown
+  const mergeIntoCache = (value: OtherSitesValue | undefined): readonly OtherSite[] => {
+    if (value === undefined || value === seen) return activeSites
     seen = value
     last = mergeOtherSites(last, value)
-    shown = last.sites.filter(isListed).map(({ name, url }) => ({ name, url: url.value }))
-    return shown
+    activeSites = last.sites.filter(isListed).map(({ name, url }) => ({ name, url: url.value }))
+    return activeSites
   }
 
   /** Reads the registry and writes the delta that `change` returns. */
@@ -50,11 +50,11 @@ export function openOtherSites(
   ): Promise<T> =>
     queue.run(`${otherSites.type}/${key}`, async () => {
       const found = await objects.readSource(otherSites, key, 'edit')
-      const { delta, result } = change(learn(found?.value))
+      const { delta, result } = change(mergeIntoCache(found?.value))
       if (delta !== undefined) {
         // Not merged with `last`: the store may have been restored from a backup.
         const next = mergeOtherSites(found?.value ?? delta, delta)
-        learn((await objects.putUnion(otherSites, key, next, found)).value)
+        mergeIntoCache((await objects.putUnion(otherSites, key, next, found)).value)
       }
       return result
     })
@@ -62,7 +62,7 @@ export function openOtherSites(
   return {
     forget() {
       last = { schema: 1, sites: [] }
-      shown = []
+      activeSites = []
       seen = undefined
     },
 
@@ -72,15 +72,16 @@ export function openOtherSites(
       if (found === undefined && seen === undefined && !cluster.isSettled()) {
         throw unsettled('the list of sites')
       }
-      return learn(found?.value)
+      return mergeIntoCache(found?.value)
     },
 
-    add: async (asked, by, firstUrl) =>
+    add: async (input, by, firstUrl) =>
       write((listed) => {
-        const site = checkSite(asked, first, firstUrl, listed)
+        const site = checkSite(input, primarySite, firstUrl, listed)
         const { name, url } = site
-        if (listed.some((each) => each.name === name && each.url === url)) return { result: site }
-        const before = last.sites.find((each) => each.name === name)
+        if (listed.some((entry) => entry.name === name && entry.url === url))
+          return { result: site }
+        const before = last.sites.find((entry) => entry.name === name)
         const seen = [before?.url.clock ?? 0, before?.removed ?? 0]
         const added = { value: url, clock: nextClock(clock.nowMs(), seen), by }
         const register = writeRetractable(before?.url, added, nonce())
@@ -89,8 +90,8 @@ export function openOtherSites(
 
     remove: async (name, by) =>
       write((listed) => {
-        const before = last.sites.find((each) => each.name === name)
-        if (before === undefined || !listed.some((each) => each.name === name)) {
+        const before = last.sites.find((entry) => entry.name === name)
+        if (before === undefined || !listed.some((entry) => entry.name === name)) {
           return { result: false }
         }
         const removal = {
@@ -108,23 +109,23 @@ export function openOtherSites(
 
 /** @throws InvalidInputError */
 function checkSite(
-  { name: typedName, url: typedUrl }: OtherSite,
-  first: string,
+  { name: rawName, url: rawUrl }: OtherSite,
+  primarySite: string,
   firstUrl: string | undefined,
   listed: readonly OtherSite[],
 ): OtherSite {
   const issues = new Issues()
-  const name = typedName.normalize('NFC').trim()
-  const others = listed.filter((each) => each.name !== name)
+  const name = rawName.normalize('NFC').trim()
+  const others = listed.filter((entry) => entry.name !== name)
   if (!siteNamePattern.test(name)) {
     issues.add('name', reason('siteName', { count: 63 }))
-  } else if (name === first) {
+  } else if (name === primarySite) {
     issues.add('name', reason('firstSite', { name }))
   } else if (others.length >= sitesMax) {
     issues.add('name', reason('sitesMost', { count: sitesMax }))
   }
-  const url = parseUrl(typedUrl.trim())
-  const host = hostNameOf(typedUrl.trim())
+  const url = parseUrl(rawUrl.trim())
+  const host = hostNameOf(rawUrl.trim())
   const isOrigin =
     url !== undefined &&
     /^https?:$/.test(url.protocol) &&
@@ -136,7 +137,7 @@ function checkSite(
   } else if (firstUrl !== undefined && hostNameOf(firstUrl) === host) {
     issues.add('url', reason('firstSiteAt', { host }))
   } else {
-    const taken = others.find((each) => hostNameOf(each.url) === host)
+    const taken = others.find((entry) => hostNameOf(entry.url) === host)
     if (taken !== undefined) issues.add('url', reason('siteTaken', { name: taken.name, host }))
   }
   issues.throwIfAny()

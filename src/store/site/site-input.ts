@@ -44,12 +44,12 @@ const line = { charsMax: siteLineCharsMax }
 const block = { bytesMax: siteTextBytesMax }
 
 /** @param thisYear - `spamSince` may not be in the future. */
-const checksOf = (thisYear: number): Checks => ({
+const buildChecks = (thisYear: number): Checks => ({
   title: (issues, value) => issues.line('title', value, { ...line, isRequired: true }),
   tagline: (issues, value) => issues.line('tagline', value, line),
   about: (issues, value) => issues.block('about', value, block).trim(),
   colophon: (issues, value) => issues.block('colophon', value, block).trim(),
-  aboutPicture: checkPicture,
+  aboutPicture: checkImage,
   stuff: (issues, value) => checkLinks(issues, 'stuff', value),
   menu: (issues, value) => checkLinks(issues, 'menu', value),
   language: checkLanguage,
@@ -61,14 +61,14 @@ const checksOf = (thisYear: number): Checks => ({
     value === null ? null : checkCount(issues, 'commentDays', value, 1, commentDaysMax),
   views: (issues, value) => issues.choice('views', value, ['on', 'off']),
   webmentions: (issues, value) => issues.choice('webmentions', value, ['on', 'off']),
-  look: checkLook,
-  kinds: checkKinds,
+  look: checkTheme,
+  kinds: checkContentTypes,
 })
 
 /** Validates the fields that are present. @throws InvalidInputError */
 export function checkSettings(change: SettingsChange, nowMs: number): SettingsChange {
   const issues = new Issues()
-  const checked = Object.entries(checksOf(new Date(nowMs).getUTCFullYear())).flatMap(
+  const checked = Object.entries(buildChecks(new Date(nowMs).getUTCFullYear())).flatMap(
     ([name, check]) => {
       const value = change[name as keyof SettingsChange]
       return value === undefined ? [] : [[name, check(issues, value)] as const]
@@ -78,18 +78,18 @@ export function checkSettings(change: SettingsChange, nowMs: number): SettingsCh
   return Object.fromEntries(checked)
 }
 
-function checkPicture(issues: Issues, value: unknown): string {
+function checkImage(issues: Issues, value: unknown): string {
   const line = issues.line('aboutPicture', value, { charsMax: limits.urlCharsMax })
-  const address = line === '' ? '' : webOrOwnAddress(line)
+  const url = line === '' ? '' : webOrOwnAddress(line)
   // The Content-Security-Policy allows only HTTPS and same-origin images.
-  if (address === undefined || /^http:/i.test(address)) {
+  if (url === undefined || /^http:/i.test(url)) {
     issues.add('aboutPicture', reason('pictureAddress'))
   }
-  return address ?? line
+  return url ?? line
 }
 
 /** Validates a theme and drops empty fields. Errors are reported on `look`, prefixed with the field name. */
-function checkLook(issues: Issues, value: unknown): Look {
+function checkTheme(issues: Issues, value: unknown): Look {
   const parsed = lookSchema.safeParse(value)
   if (!parsed.success) {
     for (const { path, message } of parsed.error.issues) {
@@ -100,12 +100,12 @@ function checkLook(issues: Issues, value: unknown): Look {
     }
     return {}
   }
-  const look = parsed.data
+  const theme = parsed.data
   const oneOf = (
     name: 'preset' | 'fonts' | 'home' | 'punctuation',
     known: readonly string[],
   ): void => {
-    const given = look[name] ?? ''
+    const given = theme[name] ?? ''
     if (given !== '' && !known.includes(given)) {
       issues.add('look', `${name}: must be one of ${known.join(', ')}`)
     }
@@ -114,29 +114,29 @@ function checkLook(issues: Issues, value: unknown): Look {
   oneOf('fonts', [...fontNames, deviceFonts])
   oneOf('home', homeNames)
   oneOf('punctuation', ['typed'])
-  if (look.accent !== undefined && !/^(?:#[0-9a-f]{6})?$/i.test(look.accent)) {
+  if (theme.accent !== undefined && !/^(?:#[0-9a-f]{6})?$/i.test(theme.accent)) {
     issues.add('look', 'accent: must be a colour such as #8a3b12')
   }
   const title = (text = ''): string => issues.line('look', text, { charsMax: siteLineCharsMax })
-  const listed = [...(look.blocks ?? []), ...(look.menu ?? [])]
+  const listed = [...(theme.blocks ?? []), ...(theme.menu ?? [])]
   if (listed.length > siteLinksMax) {
     issues.add('look', `at most ${siteLinksMax} blocks and menu entries are allowed`)
   }
   const checked = {
-    ...look,
-    accent: look.accent?.toLowerCase(),
-    logo: checkOwnPicture(issues, 'logo', look.logo),
-    icon: checkOwnPicture(issues, 'icon', look.icon),
-    card: checkOwnPicture(issues, 'card', look.card),
-    blocks: look.blocks?.map((block) => withoutEmpty({ ...block, title: title(block.title) })),
-    css: issues.block('look', look.css ?? '', { bytesMax: siteTextBytesMax }).trim(),
+    ...theme,
+    accent: theme.accent?.toLowerCase(),
+    logo: checkLocalImage(issues, 'logo', theme.logo),
+    icon: checkLocalImage(issues, 'icon', theme.icon),
+    card: checkLocalImage(issues, 'card', theme.card),
+    blocks: theme.blocks?.map((block) => withoutEmpty({ ...block, title: title(block.title) })),
+    css: issues.block('look', theme.css ?? '', { bytesMax: siteTextBytesMax }).trim(),
   }
   return withoutEmpty(checked) as Look
 }
 
 /** Requires a local path, because the image is on every page and themes must not cause third-party requests. */
-function checkOwnPicture(issues: Issues, name: string, address: string = ''): string {
-  const line = issues.line('look', address, { charsMax: limits.urlCharsMax })
+function checkLocalImage(issues: Issues, name: string, url: string = ''): string {
+  const line = issues.line('look', url, { charsMax: limits.urlCharsMax })
   if (line !== '' && ownAddress(line) === undefined) {
     issues.add('look', `${name}: must be a local path such as /media/${name}-….png`)
   }
@@ -144,16 +144,16 @@ function checkOwnPicture(issues: Issues, name: string, address: string = ''): st
 }
 
 function withoutEmpty<T extends object>(fields: T): T {
-  const kept = Object.entries(fields).filter(
+  const entries = Object.entries(fields).filter(
     ([, value]) => value !== undefined && value !== '' && value !== false,
   )
-  return Object.fromEntries(kept) as T
+  return Object.fromEntries(entries) as T
 }
 
 function checkLinks(issues: Issues, field: 'stuff' | 'menu', value: unknown): readonly Link[] {
-  const most = field === 'menu' ? menuLinksMax : siteLinksMax
-  return issues.list(field, value, most).map((each, index) => {
-    const link = each as Partial<Link>
+  const linksMax = field === 'menu' ? menuLinksMax : siteLinksMax
+  return issues.list(field, value, linksMax).map((item, index) => {
+    const link = item as Partial<Link>
     const name = issues.line(field, link.name, { charsMax: siteLineCharsMax })
     const line = issues.line(field, link.url, { charsMax: limits.urlCharsMax })
     const url = webOrOwnAddress(line)
@@ -206,37 +206,39 @@ function checkCount(
 
 /* Content types: the subset of JSON Schema that can be rendered as a form. */
 
-const kindsMax = 50
-const kindTemplateBytesMax = 4_096
+const contentTypesMax = 50
+const templateBytesMax = 4_096
 
 const namePattern = /^[a-z][a-z0-9-]{0,39}$/
 const fieldPattern = /^[a-z][A-Za-z0-9]{0,59}$/
 
-const plainKinds: readonly string[] = ['post', 'page']
+const builtInTypes: readonly string[] = ['post', 'page']
 
 /** The supported keywords. Others are rejected, because they would not be enforced. */
-const schemaWords = ['$schema', 'type', 'title', 'properties', 'x-schema-org', 'x-template']
-const fieldWords = [
+const schemaKeywords = ['$schema', 'type', 'title', 'properties', 'x-schema-org', 'x-template']
+const fieldKeywords = [
   ...['type', 'title', 'description', 'enum', 'x-schema-org', 'format', 'items', 'minimum'],
   'maximum',
 ]
 
 /** Errors are reported on `kinds`, prefixed with their path. */
-function checkKinds(issues: Issues, value: unknown): readonly KindChange[] {
-  const kinds = issues.list('kinds', value, kindsMax).map((each) => checkKind(issues, each))
+function checkContentTypes(issues: Issues, value: unknown): readonly KindChange[] {
+  const kinds = issues
+    .list('kinds', value, contentTypesMax)
+    .map((item) => checkContentType(issues, item))
   const names = kinds.map(({ name }) => name)
-  const doubled = names.find((name, index) => names.indexOf(name) !== index)
-  if (doubled !== undefined) issues.add('kinds', `${doubled}: duplicate content type name`)
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index)
+  if (duplicate !== undefined) issues.add('kinds', `${duplicate}: duplicate content type name`)
   return kinds
 }
 
-function checkKind(issues: Issues, value: unknown): KindChange {
-  const { name: sent, schema } = (value ?? {}) as { readonly name?: unknown; schema?: unknown }
-  const name = typeof sent === 'string' ? sent : ''
+function checkContentType(issues: Issues, value: unknown): KindChange {
+  const { name: rawName, schema } = (value ?? {}) as { readonly name?: unknown; schema?: unknown }
+  const name = typeof rawName === 'string' ? rawName : ''
   if (!namePattern.test(name)) {
     issues.add('kinds', 'name: must be lower-case letters, digits and hyphens, such as recipe')
   }
-  if (plainKinds.includes(name))
+  if (builtInTypes.includes(name))
     issues.add('kinds', `${name}: this name is reserved for a built-in type`)
   if (schema === null) return { name, schema }
   const parsed = kindSchema.safeParse(schema)
@@ -249,7 +251,7 @@ function checkKind(issues: Issues, value: unknown): KindChange {
 
 function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSchema {
   const line = { charsMax: siteLineCharsMax }
-  refuseOthers(issues, kind, schema, schemaWords)
+  rejectUnknownKeywords(issues, kind, schema, schemaKeywords)
   const fields = Object.entries(schema.properties)
   if (fields.length > limits.kindFieldsMax) {
     issues.add('kinds', reason('kindFields', { kind, count: limits.kindFieldsMax }))
@@ -258,7 +260,7 @@ function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSche
     if (!fieldPattern.test(name)) {
       issues.add('kinds', `${kind}: ${name}: must be letters and digits, such as cookTime`)
     }
-    refuseOthers(issues, `${kind}: ${name}`, field, fieldWords)
+    rejectUnknownKeywords(issues, `${kind}: ${name}`, field, fieldKeywords)
     const title = issues.line('kinds', field.title ?? name, line)
     // Arrays always hold strings.
     const items = field.type === 'array' ? { items: { type: 'string' as const } } : {}
@@ -280,7 +282,7 @@ function checkTemplate(
   template: string,
   { properties }: KindSchema,
 ): Pick<KindSchema, 'x-template'> {
-  const text = issues.block('kinds', template, { bytesMax: kindTemplateBytesMax })
+  const text = issues.block('kinds', template, { bytesMax: templateBytesMax })
   const others = text.split(textLine).join('\n')
   for (const [slot, name = ''] of others.matchAll(/\{\{\s*(.*?)\s*\}\}/g)) {
     if (Object.hasOwn(properties, name)) continue
@@ -290,9 +292,14 @@ function checkTemplate(
   return text.trim() === '' ? {} : { 'x-template': text }
 }
 
-function refuseOthers(issues: Issues, place: string, of: object, known: readonly string[]): void {
-  const other = Object.keys(of).find((word) => !known.includes(word))
+function rejectUnknownKeywords(
+  issues: Issues,
+  path: string,
+  schema: object,
+  known: readonly string[],
+): void {
+  const other = Object.keys(schema).find((keyword) => !known.includes(keyword))
   if (other !== undefined) {
-    issues.add('kinds', `${place}: "${other}" is not supported; use ${known.join(', ')}`)
+    issues.add('kinds', `${path}: "${other}" is not supported; use ${known.join(', ')}`)
   }
 }

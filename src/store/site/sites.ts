@@ -24,10 +24,10 @@ import { isSameData } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { unnamedSite } from '../../kernel/site-names.ts'
-import { emptySettings, unnamedColophon, unnamedTagline, unnamedTitle } from '../blog/blog.ts'
+import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,
-  NoteSteps,
+  RecordImportSteps,
   SettingsChange,
   SettingsOptions,
   SiteSettings,
@@ -41,10 +41,12 @@ import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
 export const settingsKey = 'settings'
 
 /** A named site uses its name as the default title. */
-const defaultsOf = (site: string): SiteSettings => ({
+const defaultSettings = (site: string): SiteSettings => ({
   ...emptySettings,
-  ...(site === unnamedSite ? { title: unnamedTitle, tagline: unnamedTagline } : { title: site }),
-  colophon: unnamedColophon,
+  ...(site === unnamedSite
+    ? { title: defaultSiteTitle, tagline: defaultTagline }
+    : { title: site }),
+  colophon: defaultColophon,
 })
 
 export interface StoredSite extends Pick<
@@ -63,9 +65,9 @@ export interface StoredSite extends Pick<
    */
   initialize(): Promise<void>
   /** Merges settings from an export. @returns whether anything changed. */
-  bring(value: SiteValue, note?: NoteSteps): Promise<boolean>
+  restore(value: SiteValue, recordSteps?: RecordImportSteps): Promise<boolean>
   /** Undoes an import step. @returns the number of settings reverted. */
-  takeBack(step: SettingsStep, isDryRun: boolean): Promise<number>
+  undo(step: SettingsStep, isDryRun: boolean): Promise<number>
 }
 
 const unknownSettings: SiteValue = { schema: 1, isPartial: true }
@@ -86,16 +88,16 @@ export function openSite(
 ): StoredSite {
   const { objects, queue, clock, cluster, emit } = options
   const nonce = (): string => options.random.uint32().toString(36)
-  const defaults = defaultsOf(options.site)
+  const defaults = defaultSettings(options.site)
   let last = unknownSettings
   const isKnown = (): boolean => last.isPartial !== true
 
   /** Merges a value into the cached settings, and emits an event if they changed. */
-  const learn = (value: SiteValue | undefined): SiteSettings => {
+  const mergeIntoCache = (value: SiteValue | undefined): SiteSettings => {
     const before = last
     if (value !== undefined) last = mergeSites(last, value)
     if (before.isPartial !== true && !isSameData(before, last)) emit({ kind: 'settings' })
-    return { ...defaults, ...show(last) }
+    return { ...defaults, ...toSettings(last) }
   }
 
   const isAbsenceProven = async (): Promise<boolean> => {
@@ -104,15 +106,17 @@ export function openSite(
     return (await cluster.assertAbsent(settingsKey).then(() => true, ignoreUnsettled)) === true
   }
 
-  const learnFound = async (found: MergedObject<SiteValue> | undefined): Promise<SiteSettings> => {
+  const cacheReadResult = async (
+    found: MergedObject<SiteValue> | undefined,
+  ): Promise<SiteSettings> => {
     const isPartial = !isKnown() && !isComplete(found) && !(await isAbsenceProven())
-    return learn(markPartial(found?.value ?? unknownSettings, isPartial))
+    return mergeIntoCache(markPartial(found?.value ?? unknownSettings, isPartial))
   }
 
   const read = async (): Promise<SiteSettings> => {
-    let settings = await learnFound(await objects.read(sites, settingsKey, 'expectAbsent'))
+    let settings = await cacheReadResult(await objects.read(sites, settingsKey, 'expectAbsent'))
     // That read stops after two empty replicas; the third may have the value.
-    if (!isKnown()) settings = await learnFound(await objects.read(sites, settingsKey, 'edit'))
+    if (!isKnown()) settings = await cacheReadResult(await objects.read(sites, settingsKey, 'edit'))
     if (!isKnown()) throw unsettled('the settings object')
     return settings
   }
@@ -124,17 +128,17 @@ export function openSite(
   ): Promise<SiteSettings> => {
     const isPartial = !isComplete(found) && !(await isAbsenceProven())
     const next = markPartial(mergeSites(found?.value ?? unknownSettings, delta), isPartial)
-    return learn((await objects.putUnion(sites, settingsKey, next, found)).value)
+    return mergeIntoCache((await objects.putUnion(sites, settingsKey, next, found)).value)
   }
 
   const change = async (
-    asked: SettingsChange,
+    requested: SettingsChange,
     by: string,
     { isGuess = false }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
-    const before = await learnFound(found)
-    const wanted = isGuess ? unsaid(asked, last) : asked
+    const before = await cacheReadResult(found)
+    const wanted = isGuess ? onlyUnset(requested, last) : requested
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
       found?.value?.[name]?.clock !== last[name]?.clock ||
@@ -145,35 +149,35 @@ export function openSite(
       canonicalJson(wanted[name]) !== canonicalJson(before[name])
     // A guess must lose against any value that is unreachable now.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
-    const delta = registersOf(wanted, mustWrite, last, write)
+    const delta = buildDelta(wanted, mustWrite, last, write)
     return delta === undefined ? before : store(delta, found)
   }
 
-  const bring = (brought: SiteValue, note?: NoteSteps): Promise<boolean> =>
+  const restore = (imported: SiteValue, recordSteps?: RecordImportSteps): Promise<boolean> =>
     queue.run(`${sites.type}/${settingsKey}`, async () => {
       const found = await objects.read(sites, settingsKey, 'edit')
-      await learnFound(found)
-      const merged = mergeSettings(last, brought, clock.nowMs())
+      await cacheReadResult(found)
+      const merged = mergeSettings(last, imported, clock.nowMs())
       const after = mapRegisters(merged, last, (next, known) =>
         next.clock === known?.clock ? undefined : next,
       )
       const before = mapRegisters(after, last, (_next, known) => known)
-      if (registerCount(after) > 0) await note?.([{ kind: 'settings', before, after }])
+      if (registerCount(after) > 0) await recordSteps?.([{ kind: 'settings', before, after }])
       if (found !== undefined && isAsFound(sites, merged, found)) return false
-      await store(mergeSites(brought, after), found)
+      await store(mergeSites(imported, after), found)
       return true
     })
 
   return {
     settings: read,
     lastSeen: () => last,
-    remember: (value) => void learn(value),
+    remember: (value) => void mergeIntoCache(value),
     forget() {
       last = unknownSettings
     },
     async initialize() {
       const found = await objects.read(sites, settingsKey, 'edit')
-      await learnFound(found)
+      await cacheReadResult(found)
       if (options.isSingleNode || isComplete(found) || !(await isAbsenceProven())) return
       await objects.mergeInto(sites, settingsKey, { schema: 1 })
     },
@@ -186,22 +190,24 @@ export function openSite(
       return new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
     },
     async leadToTags(addresses, { replace = false } = {}) {
-      if (replace) learn((await objects.read(sites, settingsKey, 'edit'))?.value)
-      const known = new Map(last.tagAddresses?.map((each) => [each.at, each.clock ?? 0]))
+      if (replace) mergeIntoCache((await objects.read(sites, settingsKey, 'edit'))?.value)
+      const known = new Map(
+        last.tagAddresses?.map((redirect) => [redirect.at, redirect.clock ?? 0]),
+      )
       const stamp = replace && { clock: nextClock(clock.nowMs(), [...known.values()]) }
-      let room = limits.tagAddressesMax - known.size
+      let remaining = limits.tagAddressesMax - known.size
       const tagAddresses = [...addresses]
-        .filter(([at]) => (known.has(at) ? replace : room-- > 0))
+        .filter(([at]) => (known.has(at) ? replace : remaining-- > 0))
         .map(([at, tag]) => ({ at, tag, ...stamp }))
-      if (tagAddresses.length > 0) await bring({ schema: 1, tagAddresses })
+      if (tagAddresses.length > 0) await restore({ schema: 1, tagAddresses })
     },
-    bring,
-    async takeBack({ before, after }, isDryRun) {
-      learn((await objects.readSource(sites, settingsKey, 'edit'))?.value)
+    restore,
+    async undo({ before, after }, isDryRun) {
+      mergeIntoCache((await objects.readSource(sites, settingsKey, 'edit'))?.value)
       const untouched = mapRegisters(after, last, (written, known) =>
         known && countingClock(known) === written.clock ? known : undefined,
       )
-      const returned = mapRegisters(untouched, before, (written, earlier, name) =>
+      const reverted = mapRegisters(untouched, before, (written, earlier, name) =>
         supersede(
           name,
           written,
@@ -214,16 +220,18 @@ export function openSite(
           nonce(),
         ),
       )
-      if (!isDryRun) await bring(returned)
-      return registerCount(returned)
+      if (!isDryRun) await restore(reverted)
+      return registerCount(reverted)
     },
   }
 }
 
 /** Merges the settings of an export into the stored ones. */
-export function mergeSettings(known: SiteValue, brought: SiteValue, nowMs: number): SiteValue {
-  const again = mapRegisters(brought, known, (write, there) => importedAgain(there, write, nowMs))
-  return mergeSites(known, mergeSites(brought, again))
+export function mergeSettings(known: SiteValue, imported: SiteValue, nowMs: number): SiteValue {
+  const reapplied = mapRegisters(imported, known, (write, stored) =>
+    importedAgain(stored, write, nowMs),
+  )
+  return mergeSites(known, mergeSites(imported, reapplied))
 }
 
 type Setting = Register<unknown>
@@ -245,7 +253,11 @@ function supersede(
 function mapRegisters(
   value: SiteValue,
   other: SiteValue,
-  map: (own: Setting, same: Setting | undefined, name: StoredSetting | null) => Setting | undefined,
+  map: (
+    register: Setting,
+    counterpart: Setting | undefined,
+    name: StoredSetting | null,
+  ) => Setting | undefined,
 ): SiteValue {
   const settings = storedSettings.flatMap((name) => {
     const mapped = value[name] && map(value[name], other[name], name)
@@ -262,7 +274,7 @@ const registerCount = (value: SiteValue): number =>
   storedSettings.filter((name) => name in value).length + (value.kinds?.length ?? 0)
 
 /** Omits unset fields. */
-function show(value: SiteValue): Partial<SiteSettings> {
+function toSettings(value: SiteValue): Partial<SiteSettings> {
   const stored = storedSettings.flatMap((name) => {
     const register = value[name]
     return register === undefined ? [] : [[name, register.value] as const]
@@ -271,7 +283,7 @@ function show(value: SiteValue): Partial<SiteSettings> {
 }
 
 /** Filters a change to unset fields. Values guessed during setup count as unset. */
-function unsaid(wanted: SettingsChange, value: SiteValue): SettingsChange {
+function onlyUnset(wanted: SettingsChange, value: SiteValue): SettingsChange {
   const names = namesIn(wanted).filter(
     (name) => value[name] === undefined || value[name].by === ownNames.setUp,
   )
@@ -290,14 +302,14 @@ interface Write {
 }
 
 /** Builds the registers for the changed settings. @returns undefined if nothing changed. */
-function registersOf(
+function buildDelta(
   wanted: SettingsChange,
   mustWrite: (name: StoredSetting) => boolean,
   value: SiteValue,
   write: Write,
 ): SiteValue | undefined {
   const names = namesIn(wanted).filter(mustWrite)
-  const kinds = changedKinds(wanted.kinds ?? [], value.kinds ?? [], write)
+  const kinds = changedContentTypes(wanted.kinds ?? [], value.kinds ?? [], write)
   if (names.length + kinds.length === 0) return undefined
   const registers = names.map((name) => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
@@ -311,7 +323,7 @@ function registersOf(
   }
 }
 
-function changedKinds(
+function changedContentTypes(
   wanted: readonly KindChange[],
   stored: readonly StoredKind[],
   { nowMs, by, nonce }: Write,

@@ -17,7 +17,7 @@ import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
-import type { Newsletter } from '../blog/subscriber-verbs.ts'
+import type { Newsletter } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { Lease } from '../objects/lease.ts'
 import type { History } from '../posts/history.ts'
@@ -28,11 +28,15 @@ const backDatedMs = 3_600_000
 /** An imported post is new only if it was scheduled further ahead than a wrong time zone explains. */
 const importedAheadMs = 86_400_000
 /** Announcements are retained until the last weekly digest containing them has expired. */
-const announcedMs = 14 * 86_400_000
+const announcementRetentionMs = 14 * 86_400_000
 /** Number of recent posts checked. */
-const newsMax = 100
+const candidatesMax = 100
 
-const neverOn: NewsletterValue = { schema: 1, isOn: { value: false, clock: 0, by: '' }, posts: [] }
+const initialState: NewsletterValue = {
+  schema: 1,
+  isOn: { value: false, clock: 0, by: '' },
+  posts: [],
+}
 
 export interface NewsletterOptions extends StoreCore {
   readonly listings: Listings
@@ -41,7 +45,7 @@ export interface NewsletterOptions extends StoreCore {
   readonly emit: (change: StoreChange) => void
 }
 
-export interface OwnNewsletter extends Newsletter {
+export interface InternalNewsletter extends Newsletter {
   /** Call before listing a restored post, because its history does not show that it was imported. */
   skipAnnouncement(post: PostView): Promise<void>
 }
@@ -52,28 +56,31 @@ const dateMs = ({ publishedAt }: Pick<PostFields, 'publishedAt'>): number =>
 const isListedPost = (fields: PostFields, atMs: number): boolean =>
   fields.kind === 'post' && isListed(fields, atMs)
 
-export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
+export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   const { clock, cluster, objects, listings, source, history } = options
   const holder = freshId(clock, options.random)
 
   const read = async (): Promise<NewsletterValue> =>
-    (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value ?? neverOn
+    (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value ?? initialState
 
-  const change = (make: (known: NewsletterValue) => NewsletterValue): Promise<void> =>
+  const change = (transform: (stored: NewsletterValue) => NewsletterValue): Promise<void> =>
     options.queue.run(`${newsletters.type}/${newsletterKey}`, async () => {
       const before = await objects.read(newsletters, newsletterKey, 'edit')
-      const next = make(before?.value ?? neverOn)
+      const next = transform(before?.value ?? initialState)
       const posts = next.posts.filter(
-        ({ atMs, renewedMs = atMs }) => clock.nowMs() - renewedMs < announcedMs,
+        ({ atMs, renewedMs = atMs }) => clock.nowMs() - renewedMs < announcementRetentionMs,
       )
       await objects.putUnion(newsletters, newsletterKey, { ...next, posts }, before)
     })
 
-  const add = (news: readonly Omit<Announcement, 'atMs'>[]): Promise<void> =>
-    change((known) => {
-      const firstMs = Math.max(clock.nowMs(), ...known.posts.map(({ atMs }) => atMs + 1))
-      const posts = news.map((each, at) => ({ ...each, atMs: firstMs + at }))
-      return newsletters.merge(known, { ...neverOn, posts })
+  const add = (announcements: readonly Omit<Announcement, 'atMs'>[]): Promise<void> =>
+    change((stored) => {
+      const firstMs = Math.max(clock.nowMs(), ...stored.posts.map(({ atMs }) => atMs + 1))
+      const posts = announcements.map((announcement, at) => ({
+        ...announcement,
+        atMs: firstMs + at,
+      }))
+      return newsletters.merge(stored, { ...initialState, posts })
     })
 
   /** Posts dated before this are never announced. */
@@ -81,13 +88,16 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     isOn.value ? Math.max(isOn.clock - 1, clock.nowMs() - limits.letterMsMax) : Infinity
 
   /** Returns post ids, oldest first. */
-  const unannounced = async (known: NewsletterValue): Promise<readonly string[]> => {
-    if (!known.isOn.value) return []
-    const { entries } = await listings.page({ kind: 'all' }, { limit: newsMax, isHomeOnly: true })
+  const unannounced = async (stored: NewsletterValue): Promise<readonly string[]> => {
+    if (!stored.isOn.value) return []
+    const { entries } = await listings.page(
+      { kind: 'all' },
+      { limit: candidatesMax, isHomeOnly: true },
+    )
     return entries
-      .filter((entry) => dateMs(entry) >= sinceMs(known))
+      .filter((entry) => dateMs(entry) >= sinceMs(stored))
       .map(({ id }) => id)
-      .filter((id) => !known.posts.some((post) => post.id === id))
+      .filter((id) => !stored.posts.some((post) => post.id === id))
       .reverse()
   }
 
@@ -129,50 +139,50 @@ export function openNewsletter(options: NewsletterOptions): OwnNewsletter {
     },
 
     saveStatus: ({ sending, nodeWait }) =>
-      change((known) => {
-        const seen = [known.sending?.clock ?? 0, known.nodeWait?.clock ?? 0]
+      change((stored) => {
+        const seen = [stored.sending?.clock ?? 0, stored.nodeWait?.clock ?? 0]
         const write = { clock: nextClock(clock.nowMs(), seen), by: '' }
         return {
-          ...known,
+          ...stored,
           ...(sending !== undefined && { sending: { ...write, value: sending } }),
           ...(nodeWait !== undefined && { nodeWait: { ...write, value: nodeWait } }),
         }
       }),
 
     renew: (id) =>
-      change((known) => ({
-        ...known,
-        posts: known.posts.map((post) =>
+      change((stored) => ({
+        ...stored,
+        posts: stored.posts.map((post) =>
           post.id === id ? { ...post, renewedMs: clock.nowMs() } : post,
         ),
       })),
 
     async turn(value, by) {
-      await change((known) => {
-        if (value && known.isOn.value) return known
+      await change((stored) => {
+        if (value && stored.isOn.value) return stored
         const write = { value, clock: nextClock(clock.nowMs(), []), by }
         const nonce = options.random.uint32().toString(36)
-        return { ...known, isOn: writeRetractable(known.isOn, write, nonce) }
+        return { ...stored, isOn: writeRetractable(stored.isOn, write, nonce) }
       })
       options.emit({ kind: 'settings' })
     },
 
     async announce() {
-      const known = await read()
-      const news: Omit<Announcement, 'atMs'>[] = []
-      for (const id of await unannounced(known)) {
+      const stored = await read()
+      const announcements: Omit<Announcement, 'atMs'>[] = []
+      for (const id of await unannounced(stored)) {
         const merged = await readListed(id)
         if (merged === undefined) continue
         const first = await firstPublic(merged.value)
         const isMailed =
-          first !== undefined && isNew(first, sinceMs(known)) && !isReaction(merged.post.body)
-        news.push({
+          first !== undefined && isNew(first, sinceMs(stored)) && !isReaction(merged.post.body)
+        announcements.push({
           id,
           isMailed,
           ...(isMailed && { publishedMs: Math.max(first.savedAtMs, dateMs(first.fields)) }),
         })
       }
-      if (news.length > 0) await add(news)
+      if (announcements.length > 0) await add(announcements)
     },
 
     async skipAnnouncement(post) {

@@ -27,13 +27,13 @@ import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
-import type { NoteSteps } from '../blog/copy-verbs.ts'
+import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type {
   Announcement,
   LetterShelf,
   Subscriber,
   Subscribers,
-} from '../blog/subscriber-verbs.ts'
+} from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { removeObjects } from '../objects/remove.ts'
@@ -44,11 +44,11 @@ const monthMs = 30 * 86_400_000
 const byRestore = '(restore)'
 const undeliveredCountMax = 1_000
 
-const nobody: SubscriberValue = { schema: 1, email: '', toldMs: 0, askedMs: [] }
+const emptySubscriber: SubscriberValue = { schema: 1, email: '', toldMs: 0, askedMs: [] }
 
 /** @param register - creates a register newer than all stored ones. @returns undefined to skip the write. */
 type Change = (
-  known: SubscriberValue,
+  stored: SubscriberValue,
   register: <T>(value: T, by?: string) => Register<T>,
 ) => Partial<SubscriberValue> | undefined
 
@@ -62,8 +62,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const listeners = new Listeners()
 
   /** Replaces the subscription that was read. A concurrent unsubscribe still wins. */
-  const replaceSubscription = (known: SubscriberValue, write: Register<Subscription>) =>
-    writeRetractable(known.subscription, write, random.uint32().toString(36))
+  const replaceSubscription = (stored: SubscriberValue, write: Register<Subscription>) =>
+    writeRetractable(stored.subscription, write, random.uint32().toString(36))
 
   const readValue = async (reader: string): Promise<SubscriberValue | undefined> =>
     (await objects.readSource(subscribers, subscriberObject(reader), 'edit'))?.value
@@ -73,30 +73,30 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     (await cluster.assertAbsent('a subscriber').then(() => true, ignoreUnsettled)) === true
 
   /** A value without an email address only counts while the rest of it may be on a node that is down. */
-  const showIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
-    value?.email === '' && (await isAbsent()) ? undefined : showSubscriber(reader, value)
+  const toSubscriberIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
+    value?.email === '' && (await isAbsent()) ? undefined : toSubscriber(reader, value)
 
   /** @returns the updated value, or undefined if nothing was written. */
   const change = (
     reader: string,
     ifAbsent: 'create' | 'skip',
-    make: Change,
-    note?: NoteSteps,
+    buildDelta: Change,
+    recordSteps?: RecordImportSteps,
   ): Promise<SubscriberValue | undefined> => {
     const key = subscriberObject(reader)
     return queue.run(`${subscribers.type}/${key}`, async () => {
       const before = await objects.read(subscribers, key, 'edit')
       if (before?.value === undefined && ifAbsent === 'skip' && (await isAbsent())) return undefined
-      const known = before?.value ?? nobody
-      if (ifAbsent === 'skip' && isErasedSubscriber(known) && (await isAbsent())) return undefined
-      const clocks = [known.subscription, known.question, known.delivery]
+      const stored = before?.value ?? emptySubscriber
+      if (ifAbsent === 'skip' && isErasedSubscriber(stored) && (await isAbsent())) return undefined
+      const clocks = [stored.subscription, stored.question, stored.delivery]
       const now = nextClock(
         clock.nowMs(),
-        clocks.map((each) => each?.clock ?? 0),
+        clocks.map((item) => item?.clock ?? 0),
       )
-      const delta = make(known, (value, by = '') => ({ value, clock: now, by }))
+      const delta = buildDelta(stored, (value, by = '') => ({ value, clock: now, by }))
       if (delta === undefined) return undefined
-      const merged = subscribers.merge(known, { ...known, ...delta })
+      const merged = subscribers.merge(stored, { ...stored, ...delta })
       // A delivery record can quote the email address.
       const next = isErasedSubscriber(merged)
         ? withoutPersonalData(merged)
@@ -104,7 +104,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
             ...merged,
             ...(merged.missed && { missed: pruneMissedPosts(merged.missed, clock.nowMs()) }),
           }
-      if (known === nobody) await note?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
+      if (stored === emptySubscriber)
+        await recordSteps?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
       return (await objects.putUnion(subscribers, key, next, before)).value
     })
   }
@@ -113,8 +114,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     const query = { type: subscribers.type, bucket: site, field, ...range }
     for await (const keys of pageIndex(riak, query)) yield* keys.map(idOfKey)
   }
-  const due = (shelf: LetterShelf, untilMs: number): AsyncIterable<string> =>
-    readersIn(letterField, { from: `${shelf}/`, to: `${shelf}/${timeDigits(untilMs)}0` })
+  const due = (prefix: LetterShelf, untilMs: number): AsyncIterable<string> =>
+    readersIn(letterField, { from: `${prefix}/`, to: `${prefix}/${timeDigits(untilMs)}0` })
 
   /** @returns for how many readers `update` returned true. */
   const updateAll = async (
@@ -129,22 +130,23 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   }
 
   const restoreOne = async (reader: string): Promise<boolean> => {
-    const written = await change(reader, 'skip', (known, register) => {
-      if (!isRestorable(known)) return undefined
-      const frequency = known.delivery?.value.frequency ?? known.question?.value.frequency ?? 'each'
-      return { subscription: replaceSubscription(known, register(frequency, byRestore)) }
+    const written = await change(reader, 'skip', (stored, register) => {
+      if (!isRestorable(stored)) return undefined
+      const frequency =
+        stored.delivery?.value.frequency ?? stored.question?.value.frequency ?? 'each'
+      return { subscription: replaceSubscription(stored, register(frequency, byRestore)) }
     })
     return isFrequency(written?.subscription?.value)
   }
 
   const resendOne = async (reader: string, { id, atMs }: Announcement): Promise<boolean> => {
     let isWaiting = false
-    const written = await change(reader, 'skip', (known) => {
-      if (!isFrequency(subscriptionState(known))) return undefined
-      isWaiting = known.toldMs < atMs
-      const record = known.missed?.find((post) => post.id === id)
+    const written = await change(reader, 'skip', (stored) => {
+      if (!isFrequency(subscriptionState(stored))) return undefined
+      isWaiting = stored.toldMs < atMs
+      const record = stored.missed?.find((post) => post.id === id)
       const hasMissed =
-        record?.isSent === false || (isLegacyRejection(known) && known.toldMs === atMs)
+        record?.isSent === false || (isLegacyRejection(stored) && stored.toldMs === atMs)
       if (!hasMissed) return undefined
       const sinceMs = nextClock(clock.nowMs(), [record?.sinceMs ?? 0])
       return { missed: [{ id, sinceMs, failures: 0, retryMs: clock.nowMs(), isSent: false }] }
@@ -159,20 +161,23 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     async read(reader) {
       const value = await readValue(reader)
       if (value === undefined) await cluster.assertAbsent('a subscriber')
-      return showIfKnown(reader, value)
+      return toSubscriberIfKnown(reader, value)
     },
 
     async ask(email, frequency) {
       const nowMs = clock.nowMs()
-      const written = await change(readerOf(email), 'create', (known, register) => {
-        const askedWithin = (ms: number): number =>
-          known.askedMs.filter((atMs) => nowMs - atMs < ms).length
-        if (askedWithin(limits.answerQuestionMs) > 0 || askedWithin(monthMs) >= questionsMax) {
+      const written = await change(readerOf(email), 'create', (stored, register) => {
+        const requestsWithin = (ms: number): number =>
+          stored.askedMs.filter((atMs) => nowMs - atMs < ms).length
+        if (
+          requestsWithin(limits.answerQuestionMs) > 0 ||
+          requestsWithin(monthMs) >= questionsMax
+        ) {
           return undefined
         }
         const question = register({ frequency, dueMs: nowMs })
         // Anyone can submit the form, so keep the stored spelling of the address.
-        return { email: known.email || email, createdMs: nowMs, askedMs: [nowMs], question }
+        return { email: stored.email || email, createdMs: nowMs, askedMs: [nowMs], question }
       })
       if (written !== undefined) listeners.tell()
     },
@@ -182,24 +187,24 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       const written = await change(
         reader,
         subscription === 'left' ? 'create' : 'skip',
-        (known, register) => {
-          if (isErasedSubscriber(known) && subscription !== 'left') return undefined
-          const begins = isFrequency(subscription) && !isFrequency(known.subscription?.value)
+        (stored, register) => {
+          if (isErasedSubscriber(stored) && subscription !== 'left') return undefined
+          const begins = isFrequency(subscription) && !isFrequency(stored.subscription?.value)
           const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
           return {
-            subscription: replaceSubscription(known, register(subscription, by)),
+            subscription: replaceSubscription(stored, register(subscription, by)),
             ...(begins ? fresh : {}),
           }
         },
       )
-      return showIfKnown(reader, written)
+      return toSubscriberIfKnown(reader, written)
     },
 
-    async bring({ email, state, createdMs = clock.nowMs() }, { note, isDryRun } = {}) {
+    async bring({ email, state, createdMs = clock.nowMs() }, { note: recordSteps, isDryRun } = {}) {
       // The earliest clock: it cannot replace an unsubscribe, even one that is unreachable now.
       const subscription = { value: state, clock: 0, by: ownNames.importer }
-      const make = (known: SubscriberValue): ReturnType<Change> => {
-        if (known.subscription === undefined) {
+      const buildDelta = (stored: SubscriberValue): ReturnType<Change> => {
+        if (stored.subscription === undefined) {
           return {
             email,
             createdMs,
@@ -208,19 +213,20 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
             importedMs: clock.nowMs(),
           }
         }
-        const { value, by } = known.subscription
+        const { value, by } = stored.subscription
         const isOwnersChoice = value !== 'dropped' && by !== byRestore && by !== ownNames.importer
         if (state === 'left' && value !== 'left' && !isOwnersChoice) {
-          return { subscription: replaceSubscription(known, subscription) }
+          return { subscription: replaceSubscription(stored, subscription) }
         }
-        if (known.subscription.clock > 0) return undefined
-        const merged = subscribers.merge(known, { ...nobody, subscription })
-        return merged.subscription?.value === known.subscription.value
+        if (stored.subscription.clock > 0) return undefined
+        const merged = subscribers.merge(stored, { ...emptySubscriber, subscription })
+        return merged.subscription?.value === stored.subscription.value
           ? undefined
           : { subscription }
       }
-      if (isDryRun === true) return make((await readValue(readerOf(email))) ?? nobody) !== undefined
-      return (await change(readerOf(email), 'create', make, note)) !== undefined
+      if (isDryRun === true)
+        return buildDelta((await readValue(readerOf(email))) ?? emptySubscriber) !== undefined
+      return (await change(readerOf(email), 'create', buildDelta, recordSteps)) !== undefined
     },
 
     async count(state) {
@@ -236,17 +242,17 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       }
       const read = async (reader: string): Promise<Subscriber | undefined> => {
         const found = await objects.read(subscribers, subscriberObject(reader), 'edit')
-        return showSubscriber(reader, found?.value)
+        return toSubscriber(reader, found?.value)
       }
-      for await (const each of ahead([...readers].slice(skip), limits.storeConcurrency, read)) {
-        if (each?.state === state) yield each
+      for await (const item of ahead([...readers].slice(skip), limits.storeConcurrency, read)) {
+        if (item?.state === state) yield item
       }
     },
 
     async note(reader, { toldMs = 0, question, delivery, missed = [], isDropped = false }) {
-      await change(reader, 'skip', (known, register) => {
-        const frequency = subscriptionState(known)
-        const reply = (delivery ?? known.delivery?.value)?.reply ?? ''
+      await change(reader, 'skip', (stored, register) => {
+        const frequency = subscriptionState(stored)
+        const reply = (delivery ?? stored.delivery?.value)?.reply ?? ''
         return {
           toldMs,
           ...(question && { question: register(question) }),
@@ -254,7 +260,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
           ...(missed.length > 0 && { missed }),
           ...(isDropped &&
             isFrequency(frequency) && {
-              subscription: replaceSubscription(known, register('dropped')),
+              subscription: replaceSubscription(stored, register('dropped')),
               delivery: register({ againMs: null, reply, frequency }),
             }),
         }
@@ -323,10 +329,7 @@ function isLegacyRejection({ missed, delivery }: SubscriberValue): boolean {
   )
 }
 
-function showSubscriber(
-  reader: string,
-  value: SubscriberValue | undefined,
-): Subscriber | undefined {
+function toSubscriber(reader: string, value: SubscriberValue | undefined): Subscriber | undefined {
   if (value === undefined || isErasedSubscriber(value)) return undefined
   return {
     reader,

@@ -68,13 +68,13 @@ function addOne(counts: Map<string, number>, name: string, max: number): void {
   }
 }
 
-function addView(open: OpenTally, postId: string, referrer: string): void {
-  open.total += 1
-  if (postId !== '') addOne(open.posts, postId, postsMax)
-  if (referrer !== '') addOne(open.referrers, referrer, referrersMax)
+function addView(active: OpenTally, postId: string, referrer: string): void {
+  active.total += 1
+  if (postId !== '') addOne(active.posts, postId, postsMax)
+  if (referrer !== '') addOne(active.referrers, referrer, referrersMax)
 }
 
-function summed(rankings: readonly Ranking[], max: number): Ranking {
+function sumRankings(rankings: readonly Ranking[], max: number): Ranking {
   const sums = new Map<string, number>()
   for (const [name, views] of rankings.flat()) sums.set(name, (sums.get(name) ?? 0) + views)
   return ranked(sums, max)
@@ -86,7 +86,7 @@ function snapshot({ id, total, posts, referrers }: OpenTally): Tally {
 
 const dayValue = (tallies: readonly Tally[]): DayValue => ({ schema: 1, tallies })
 
-function opened(day: string, { id, total, posts, referrers }: Tally): OpenTally {
+function openTally(day: string, { id, total, posts, referrers }: Tally): OpenTally {
   const counts = { total, storedTotal: 0, posts: new Map(posts), referrers: new Map(referrers) }
   return { id, day, ...counts, journal: undefined, unwritten: '' }
 }
@@ -97,33 +97,33 @@ function readJournal(text: string): OpenTally | undefined {
   const parsed = viewDays.parse(new TextEncoder().encode(json))
   const [tally] = parsed.kind === 'unreadable' ? [] : parsed.value.tallies
   if (tally === undefined) return undefined
-  const open = opened(day, tally)
+  const active = openTally(day, tally)
   for (const view of views) {
     const [postId = '', referrer = ''] = view.split(' ')
-    addView(open, postId, referrer)
+    addView(active, postId, referrer)
   }
-  return open
+  return active
 }
 
-function writeLines(open: OpenTally): void {
-  if (open.unwritten !== '') open.journal?.append(open.unwritten)
-  open.unwritten = ''
+function writeLines(active: OpenTally): void {
+  if (active.unwritten !== '') active.journal?.append(active.unwritten)
+  active.unwritten = ''
 }
 
 /** @param wall - ms whose UTC fields hold a local time. */
 const dayAt = (wall: number): string => new Date(wall).toISOString().slice(0, 10)
 
-async function putTally({ objects }: StoreCore, open: OpenTally): Promise<void> {
-  const key = dayKey(open.day)
+async function putTally({ objects }: StoreCore, active: OpenTally): Promise<void> {
+  const key = dayKey(active.day)
   const found = await objects.read(viewDays, key, 'merge')
   const stored = found?.value ?? dayValue([])
-  const { id, total } = open
+  const { id, total } = active
   const isFull = found !== undefined && found.byteLength > rankedDayBytesMax
   const tally = isFull
-    ? { id, posts: [], referrers: [], ...stored.tallies.find((each) => each.id === id), total }
-    : snapshot(open)
+    ? { id, posts: [], referrers: [], ...stored.tallies.find((item) => item.id === id), total }
+    : snapshot(active)
   await objects.putUnion(viewDays, key, mergeDays(stored, dayValue([tally])), found)
-  open.storedTotal = total
+  active.storedTotal = total
 }
 
 export function openViews(
@@ -143,9 +143,9 @@ export function openViews(
   const unstored = (): readonly OpenTally[] =>
     tallies.filter(({ total, storedTotal }) => total > storedTotal)
 
-  function keepOnly(kept: readonly OpenTally[]): void {
-    for (const open of tallies) if (!kept.includes(open)) open.journal?.remove()
-    tallies = kept
+  function keepOnly(retained: readonly OpenTally[]): void {
+    for (const active of tallies) if (!retained.includes(active)) active.journal?.remove()
+    tallies = retained
   }
 
   /** Recomputes the date at most once a second. */
@@ -156,37 +156,37 @@ export function openViews(
     viewsInSecond = 0
     const day = dayAt(wallMs(nowMs, timeZone))
     if (current?.day === day) return current
-    current = opened(day, { id: freshId(clock, random), total: 0, posts: [], referrers: [] })
+    current = openTally(day, { id: freshId(clock, random), total: 0, posts: [], referrers: [] })
     const firstDay = dayAt(nowMs - waitingDaysMax * dayMs)
-    keepOnly([...unstored().filter((open) => open.day > firstDay), current])
+    keepOnly([...unstored().filter((active) => active.day > firstDay), current])
     return current
   }
 
   /** Compacts the journal to a snapshot of the tally, or removes it if the tally is stored. */
-  function renewJournal(open: OpenTally): void {
-    const old = open.journal
-    const isStored = open.total === open.storedTotal
-    open.journal = isStored ? undefined : journals?.begin(freshId(clock, random))
-    open.journal?.append(`${open.day}\n${JSON.stringify(dayValue([snapshot(open)]))}\n`)
-    open.unwritten = ''
+  function compactJournal(active: OpenTally): void {
+    const old = active.journal
+    const isStored = active.total === active.storedTotal
+    active.journal = isStored ? undefined : journals?.begin(freshId(clock, random))
+    active.journal?.append(`${active.day}\n${JSON.stringify(dayValue([snapshot(active)]))}\n`)
+    active.unwritten = ''
     old?.remove()
   }
 
   /** Separate from the store's write queue, so that draining that queue never waits for views. */
-  const inTurn = atATime(1)
-  const putAll = (): Promise<void> =>
-    inTurn(async () => {
+  const serially = atATime(1)
+  const flush = (): Promise<void> =>
+    serially(async () => {
       try {
         // A server that starts during an outage counts views before it knows whether counting is enabled.
         if ((await settings()).views === 'off') {
           keepOnly([])
           current = undefined
         }
-        for (const open of unstored()) await putTally(core, open)
+        for (const active of unstored()) await putTally(core, active)
       } finally {
         // Compact during outages too, to bound the journals.
-        for (const open of tallies) if (open.journal !== undefined) renewJournal(open)
-        if (isStopped) for (const open of tallies) open.journal?.close()
+        for (const active of tallies) if (active.journal !== undefined) compactJournal(active)
+        if (isStopped) for (const active of tallies) active.journal?.close()
       }
     })
 
@@ -194,42 +194,42 @@ export function openViews(
     log.write('warn', 'failed to store view counts', { error: String(error) })
   }
 
-  function putSoon(withinMs = storeAfterMs): void {
+  function scheduleFlush(withinMs = storeAfterMs): void {
     if (timer !== undefined || isStopped) return
     timer = clock.after(jittered(random, withinMs), () => {
-      void putAll()
+      void flush()
         .catch(warn)
         .then(() => {
           timer = undefined
-          if (unstored().length > 0) putSoon()
+          if (unstored().length > 0) scheduleFlush()
         })
     })
   }
 
   return {
     count(timeZone, postId = '', referrer = '') {
-      const open = today(timeZone)
-      addView(open, postId, referrer)
-      putSoon()
+      const active = today(timeZone)
+      addView(active, postId, referrer)
+      scheduleFlush()
       if (journals === undefined) return
-      if (open.journal === undefined) {
-        renewJournal(open)
+      if (active.journal === undefined) {
+        compactJournal(active)
         return
       }
-      const isFirst = open.unwritten === ''
-      open.unwritten += `${postId} ${referrer}\n`
-      if (++viewsInSecond <= singleWritesMax) writeLines(open)
-      else if (isFirst) clock.after(writeAfterMs, () => writeLines(open))
+      const isFirst = active.unwritten === ''
+      active.unwritten += `${postId} ${referrer}\n`
+      if (++viewsInSecond <= singleWritesMax) writeLines(active)
+      else if (isFirst) clock.after(writeAfterMs, () => writeLines(active))
     },
 
-    keepIn(own) {
-      journals = own
-      for (const { name, text } of own.left()) {
-        const [open, journal] = [readJournal(text), own.begin(name)]
-        if (open === undefined) journal.remove()
-        else tallies = [{ ...open, journal }, ...tallies]
+    keepIn(local) {
+      journals = local
+      for (const { name, text } of local.left()) {
+        const [active, journal] = [readJournal(text), local.begin(name)]
+        if (active === undefined) journal.remove()
+        else tallies = [{ ...active, journal }, ...tallies]
       }
-      if (tallies.length > 0) putSoon(0)
+      if (tallies.length > 0) scheduleFlush(0)
     },
 
     async report(timeZone, count) {
@@ -237,22 +237,22 @@ export function openViews(
       const names = Array.from({ length: count }, (_, at) => dayAt(wall - (count - 1 - at) * dayMs))
       const days = await eachBounded(names, limits.storeConcurrency, async (day) => {
         const stored = (await objects.read(viewDays, dayKey(day), 'merge'))?.value ?? dayValue([])
-        const own = tallies
-          .filter((open) => open.day === day)
-          .map((open) => dayValue([snapshot(open)]))
-        return { day, tallies: own.reduce(mergeDays, stored).tallies }
+        const local = tallies
+          .filter((active) => active.day === day)
+          .map((active) => dayValue([snapshot(active)]))
+        return { day, tallies: local.reduce(mergeDays, stored).tallies }
       })
       const all = days.flatMap((day) => day.tallies)
       return {
-        days: days.map((each) => ({
-          day: each.day,
-          views: each.tallies.reduce((sum, { total }) => sum + total, 0),
+        days: days.map((item) => ({
+          day: item.day,
+          views: item.tallies.reduce((sum, { total }) => sum + total, 0),
         })),
-        posts: summed(
+        posts: sumRankings(
           all.map(({ posts }) => posts),
           postsMax,
         ),
-        referrers: summed(
+        referrers: sumRankings(
           all.map(({ referrers }) => referrers),
           referrersMax,
         ),
@@ -262,8 +262,8 @@ export function openViews(
     async stop() {
       isStopped = true
       timer?.cancel()
-      for (const open of tallies) writeLines(open)
-      if (unstored().length > 0) await waitAtMost(clock, lastPutMs, putAll(), warn)
+      for (const active of tallies) writeLines(active)
+      if (unstored().length > 0) await waitAtMost(clock, lastPutMs, flush(), warn)
     },
   }
 }

@@ -10,7 +10,7 @@ import type { MailRounds } from '../../../src/mail/rounds.ts'
 import type { SubscriberMailOptions } from '../../../src/mail/subscribers/delivering.ts'
 import { createPostMail } from '../../../src/mail/subscribers/post-mail.ts'
 import { createQuestionMail } from '../../../src/mail/subscribers/question-mail.ts'
-import type { Blog, Copy, Frequency, PostInput } from '../../../src/store/blog/blog.ts'
+import type { Blog, ExportRecord, Frequency, PostInput } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
@@ -312,7 +312,7 @@ describe('the list', () => {
     expect(await blog.subscribers.read(readerOf(ana))).toBeUndefined()
   })
 
-  const copiesOf = async (of: Blog, addresses: boolean): Promise<readonly Copy[]> => {
+  const copiesOf = async (of: Blog, addresses: boolean): Promise<readonly ExportRecord[]> => {
     const copies = []
     for await (const step of of.copies.walk({ addresses })) {
       if (step.kind === 'copy') copies.push(step.copy)

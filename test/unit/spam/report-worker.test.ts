@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { visitorKeptMs } from '../../../src/store/comments/spam-reports.ts'
+import { visitorRetentionMs } from '../../../src/store/comments/spam-reports.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import {
@@ -155,7 +155,7 @@ describe('the worker that tells Akismet', () => {
     await decide('one')
     work()
     await inTime('it was told', async () => (await waiting()) === 0)
-    clock.advance(visitorKeptMs)
+    clock.advance(visitorRetentionMs)
     await inTime('it is forgotten', async () => {
       const page = await riak.queryIndex({
         type: 'comments',

@@ -4,7 +4,7 @@ import { InvalidInputError, OperationError } from '../../../src/kernel/errors.ts
 import { limits } from '../../../src/kernel/limits.ts'
 import { reservedNames } from '../../../src/kernel/own-names.ts'
 import { sessionIdleMs } from '../../../src/store/accounts/sessions.ts'
-import { tokenCacheMs, sessionAwayMs } from '../../../src/store/accounts/credentials.ts'
+import { tokenCacheMs, outageGraceMs } from '../../../src/store/accounts/credentials.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
 import {
@@ -364,7 +364,7 @@ describe('a session', () => {
     riak.faults.inject({ call: 'get', times: Infinity }, { kind: 'fail', error })
     clock.advance(tokenCacheMs)
     expect(await isOpen(blog, token)).toBe(true)
-    clock.advance(sessionAwayMs)
+    clock.advance(outageGraceMs)
     expect(await refusal(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
     expect(await refusal(elsewhere.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
   })

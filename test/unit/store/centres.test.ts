@@ -1,7 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { Centres, centreLateMs, centreForgottenMs } from '../../../src/store/ring/centres.ts'
+import {
+  DataCentres,
+  replicationCatchUpMs,
+  decommissionedAfterMs,
+} from '../../../src/store/ring/data-centres.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -29,8 +33,8 @@ function openWorld(aheadMs = 0) {
   const northClock: FakeClock = { ...clock, nowMs: () => clock.nowMs() + aheadMs }
   const [ofNorth, ofSouth] = [storedMarks(), storedMarks()]
   const log = recordingLog()
-  const north = new Centres({ own: 'north', clock: northClock, log, marks: ofNorth })
-  const south = new Centres({ own: 'south', clock, log, marks: ofSouth })
+  const north = new DataCentres({ own: 'north', clock: northClock, log, marks: ofNorth })
+  const south = new DataCentres({ own: 'south', clock, log, marks: ofSouth })
   const world = {
     clock,
     south,
@@ -65,7 +69,7 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
     await world.pass(2 * minuteMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: false }])
     expect(south.lateSinceMs()).toBeLessThan(cutMs)
-    await world.pass(centreLateMs)
+    await world.pass(replicationCatchUpMs)
     expect(south.lateSinceMs()).toBeUndefined()
     expect(log.lines.slice(-4).map(({ event }) => event)).toEqual([
       // Each centre logs both lines.
@@ -81,10 +85,10 @@ test('a program without a name knows a silent data centre, and forgets one that 
   const clock = fakeClock()
   const marks = storedMarks()
   const now = clock.nowMs()
-  marks.stored.set('north', now - hourMs).set('old', now - centreForgottenMs)
-  const south = new Centres({ own: undefined, clock, log: recordingLog(), marks })
+  marks.stored.set('north', now - hourMs).set('old', now - decommissionedAfterMs)
+  const south = new DataCentres({ own: undefined, clock, log: recordingLog(), marks })
   // Even before its first look.
-  expect(await south.areSeveral()).toBe(true)
+  expect(await south.isReplicated()).toBe(true)
   await south.exchange()
   expect(south.others()).toEqual([{ name: 'north', ageMs: hourMs, isSilent: true }])
   // It says nothing of itself: it has no name.

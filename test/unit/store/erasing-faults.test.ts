@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { readerOf } from '../../../buckets/subscribers/reader.ts'
 import { noUpdate, sharedTexts } from '../../../buckets/collaboration/working-copy.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
-import type { Blog, Copy, ErasureTarget } from '../../../src/store/blog/blog.ts'
+import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -63,8 +63,8 @@ async function runBackgroundJobs(): Promise<void> {
   await server.stop()
 }
 
-async function exportAll(from: Blog): Promise<readonly Copy[]> {
-  const copies: Copy[] = []
+async function exportAll(from: Blog): Promise<readonly ExportRecord[]> {
+  const copies: ExportRecord[] = []
   for await (const step of from.copies.walk({ addresses: true })) {
     if (step.kind === 'copy') copies.push(step.copy)
   }

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 
 import { ErasedPostError, OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
-import type { Blog, Copy } from '../../../src/store/blog/blog.ts'
+import type { Blog, ExportRecord } from '../../../src/store/blog/blog.ts'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { by, fillErasable, word, type FilledBlog } from '../../support/erasable-blog.ts'
@@ -210,8 +210,8 @@ test('a key that Riak still lists after its deletion is not taken for data that 
   expect(told).toBe(0)
 })
 
-async function copiesOf(blog: Blog): Promise<readonly Copy[]> {
-  const copies: Copy[] = []
+async function copiesOf(blog: Blog): Promise<readonly ExportRecord[]> {
+  const copies: ExportRecord[] = []
   for await (const step of blog.copies.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type !== 'media') copies.push(step.copy)
   }

@@ -1,7 +1,7 @@
 /** Revisions that a lost disk took with it: what was saved on them, or must be merged with their help, goes on. */
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
-import type { Blog, PostView, Saved } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostView, SaveResult } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const by = 'ann'
@@ -11,7 +11,7 @@ async function publish(blog: Blog, body: string): Promise<PostView> {
   return (await blog.posts.create({ title: 'Kept', body, status: 'published' }, { by })).post
 }
 
-async function edit(blog: Blog, id: string, revision: string, body: string): Promise<Saved> {
+async function edit(blog: Blog, id: string, revision: string, body: string): Promise<SaveResult> {
   const saved = await blog.posts.save(id, { body }, { by, ifMatch: [revision], mode: 'change' })
   if (saved === undefined) throw new Error('the post is there')
   return saved

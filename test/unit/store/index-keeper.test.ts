@@ -1,7 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import { keeperFirstMs, keeperRetryMs } from '../../../src/store/maintenance/index-keeper.ts'
+import {
+  firstVerifyDelayMs,
+  verifyRetryMs,
+} from '../../../src/store/maintenance/index-scheduler.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
@@ -79,7 +82,7 @@ async function stage(isVerified = true): Promise<Stage> {
   await settling
   if (isVerified) {
     blog.keeper.start()
-    await pass(clock, keeperFirstMs)
+    await pass(clock, firstVerifyDelayMs)
     await finish(clock, () => count() === 1)
     await blog.keeper.stop()
   }
@@ -181,7 +184,7 @@ describe('the keeper of the listings', () => {
     const { clock, open } = await stage(false)
     const { blog, count } = await open()
     blog.keeper.start()
-    await pass(clock, keeperFirstMs - 60_000)
+    await pass(clock, firstVerifyDelayMs - 60_000)
     expect(count()).toBe(0)
     await pass(clock, 4 * 60_000)
     expect(count()).toBe(1)
@@ -206,7 +209,7 @@ describe('the keeper of the listings', () => {
     const first = await open({ riak: dying })
     const second = await open()
     first.blog.keeper.start()
-    await pass(clock, keeperFirstMs)
+    await pass(clock, firstVerifyDelayMs)
     await finish(clock, () => first.blog.keeper.state().isRunning)
     second.blog.keeper.start()
     await pass(clock, limits.leaseMs - 120_000)
@@ -220,7 +223,7 @@ describe('the keeper of the listings', () => {
     const servers = await Promise.all([open({ riak: blind(riak) }), open({ riak: blind(riak) })])
     await breakTag(riak)
     for (const { blog } of servers) blog.keeper.start()
-    await pass(clock, keeperFirstMs)
+    await pass(clock, firstVerifyDelayMs)
     await finish(clock, () => servers.every(({ count }) => count() === 1))
     const [{ blog }] = servers
     expect(await tagged(blog)).toBe(3)
@@ -239,7 +242,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(0)
     expect(events()).toContain('index verification failed and will be retried')
     answer()
-    await pass(clock, keeperRetryMs + 5 * 60_000)
+    await pass(clock, verifyRetryMs + 5 * 60_000)
     expect(count()).toBe(1)
   })
 
@@ -250,7 +253,7 @@ describe('the keeper of the listings', () => {
     })
     const { blog, count } = await open({ riak: hung })
     blog.keeper.start()
-    await pass(clock, keeperFirstMs + 3 * 60_000)
+    await pass(clock, firstVerifyDelayMs + 3 * 60_000)
     expect(blog.keeper.state().isRunning).toBe(true)
     await blog.keeper.stop()
     expect(blog.keeper.state().isRunning).toBe(false)
@@ -263,7 +266,7 @@ describe('the keeper of the listings', () => {
     const { blog } = await open()
     blog.keeper.start()
     const total = (): number => Object.values(riak.counts()).reduce((sum, n) => sum + n, 0)
-    await pass(clock, keeperFirstMs + 60_000)
+    await pass(clock, firstVerifyDelayMs + 60_000)
     const before = total()
     await pass(clock, 10 * hourMs)
     expect(total() - before).toBeLessThanOrEqual(2)

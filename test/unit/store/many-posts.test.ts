@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
-import type { Blog, CommentToBring } from '../../../src/store/blog/blog.ts'
+import type { Blog, CommentToImport } from '../../../src/store/blog/blog.ts'
 import { derivedId } from '../../../src/kernel/ids.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -15,7 +15,7 @@ const make = (blog: Blog, n: number): ReturnType<Blog['posts']['create']> =>
     { by: 'import', id: idOf(n), isOneOfMany: true },
   )
 
-const said = (n: number, status: CommentToBring['status'] = 'approved'): CommentToBring => ({
+const said = (n: number, status: CommentToImport['status'] = 'approved'): CommentToImport => ({
   id: derivedId('test', 'comment', String(n)),
   parent: null,
   author: 'Ann',

@@ -8,9 +8,9 @@ function look(view: RingView, ring: FakeRing, explored: number = limits.ringExpl
   let hasMoved = false
   let isAway = false
   for (const key of keys) {
-    hasMoved = view.noteOwners(key, ring.preflist(key)) || hasMoved
+    hasMoved = view.recordOwners(key, ring.preflist(key)) || hasMoved
     const missing = ring.missing(key)
-    view.notePresence(key, missing)
+    view.recordPresence(key, missing)
     isAway ||= missing > 0
   }
   return { keys, hasMoved, isAway }
@@ -75,7 +75,7 @@ describe('a look at a ring', () => {
     const view = new RingView()
     const lookBlind = (): void => {
       for (const key of view.nextKeys(limits.ringFirstKeys))
-        view.notePresence(key, ring.missing(key))
+        view.recordPresence(key, ring.missing(key))
     }
     lookBlind()
     expect([view.nodes(), view.fallbacks, view.isSingleNode()]).toEqual([[], 0, false])

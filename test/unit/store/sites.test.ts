@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { InvalidInputError } from '../../../src/kernel/errors.ts'
 import type { SiteSettings, StoreChange } from '../../../src/store/blog/blog.ts'
-import { readSetting, settingNames, showSetting } from '../../../src/store/blog/settings-text.ts'
+import { parseSetting, settingNames, formatSetting } from '../../../src/store/blog/settings-text.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
@@ -169,13 +169,13 @@ describe('settings as people type them', () => {
   }
 
   test.each(settingNames)('%s means after reading what it said before showing', (name) => {
-    expect(readSetting(name, showSetting(settings, name))).toEqual({ [name]: settings[name] })
+    expect(parseSetting(name, formatSetting(settings, name))).toEqual({ [name]: settings[name] })
   })
 
   test('thousands may be set apart, a year may be left out, words are no number', () => {
-    expect(readSetting('spamBefore', ' 1 234 567 ')).toEqual({ spamBefore: 1_234_567 })
-    expect(readSetting('spamBefore', '1,234')).toEqual({ spamBefore: 1_234 })
-    expect(readSetting('spamSince', ' ')).toEqual({ spamSince: null })
-    expect(readSetting('spamBefore', 'many')).toEqual({ spamBefore: Number.NaN })
+    expect(parseSetting('spamBefore', ' 1 234 567 ')).toEqual({ spamBefore: 1_234_567 })
+    expect(parseSetting('spamBefore', '1,234')).toEqual({ spamBefore: 1_234 })
+    expect(parseSetting('spamSince', ' ')).toEqual({ spamSince: null })
+    expect(parseSetting('spamBefore', 'many')).toEqual({ spamBefore: Number.NaN })
   })
 })

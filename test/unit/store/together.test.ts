@@ -7,8 +7,8 @@ import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
-import { sharedTextBytesMax } from '../../../src/store/collaboration/open-text.ts'
-import { sharedQuietMs } from '../../../src/store/collaboration/together.ts'
+import { workingCopyBytesMax } from '../../../src/store/collaboration/working-copy.ts'
+import { workingCopyIdleMs } from '../../../src/store/collaboration/collaboration.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -29,7 +29,7 @@ const clock: Clock = {
   ...machine,
   nowMs: () => machine.nowMs() + aheadMs,
   monotonicMs: () => machine.monotonicMs() + aheadMs,
-  after: (ms, task) => machine.after(ms === sharedQuietMs / 10 ? 20 : ms, task),
+  after: (ms, task) => machine.after(ms === workingCopyIdleMs / 10 ? 20 : ms, task),
 }
 
 let left: Side
@@ -174,7 +174,7 @@ describe('a shared text', () => {
     await ann.save(left.blog)
     const { revisions = [] } = (await left.blog.posts.revisions(id, { limit: 1 })) ?? {}
     expect(revisions).toMatchObject([{ by: 'ann', with: ['ben'] }])
-    aheadMs += sharedQuietMs
+    aheadMs += workingCopyIdleMs
     await expect.poll(() => storedUpdate(left)).toBe(noUpdate)
 
     ben.typeBehind('white', ' and cold')
@@ -208,14 +208,14 @@ describe('a shared text', () => {
     expect(cho.text.toJSON()).toBe(ann.text.toJSON().replace('white', 'white?'))
 
     await ann.save(left.blog)
-    aheadMs += sharedQuietMs
+    aheadMs += workingCopyIdleMs
     for (const part of ['', '-older'])
       await expect.poll(() => storedUpdate(left, part)).toBe(noUpdate)
   })
 
   test('that is full says so, and stores no more', async () => {
     await meet([ann, left])
-    ann.typeBehind('blue', 'e'.repeat(sharedTextBytesMax))
+    ann.typeBehind('blue', 'e'.repeat(workingCopyBytesMax))
     expect((await ann.exchange(left.blog))?.shared).toMatchObject({ isFull: true })
     expect(await storedUpdate(left)).toBeUndefined()
   })

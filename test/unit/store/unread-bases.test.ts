@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Fetched } from '../../../src/riak/riak-kv.ts'
-import type { Blog, PostInput, PostView, Saved } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostInput, PostView, SaveResult } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -44,7 +44,7 @@ async function save(
   on: PostView | '*',
   input: PostInput,
   id = on === '*' ? '' : on.id,
-): Promise<Saved> {
+): Promise<SaveResult> {
   const ifMatch = on === '*' ? on : on.revision.split('.')
   const saved = await blog.posts.save(id, input, { by, ifMatch, mode: 'change' })
   if (saved === undefined) throw new Error('the post is there')
@@ -54,7 +54,7 @@ async function save(
 describe('a save beside another one, while the revision that both are based on cannot be read', () => {
   let first: PostView
   let annas: PostView
-  let answer: Saved
+  let answer: SaveResult
 
   beforeEach(async () => {
     first = await start()

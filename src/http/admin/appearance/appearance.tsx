@@ -19,7 +19,7 @@ import {
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
-import { readLook } from '../../../store/blog/settings-text.ts'
+import { parseThemeJson } from '../../../store/blog/settings-text.ts'
 import { styleOf, type LookStyle } from '../../themes/themes.ts'
 import { homePage } from '../../pages/home.tsx'
 import { navigationOf } from '../../pages/layout.tsx'
@@ -198,7 +198,7 @@ export function save(visit: AdminForm): Promise<Response> {
   if (visit.form.has('up') || visit.form.has('down')) {
     return show(visit, { notice: visit.speech.admin.appearance.moved, typed, was })
   }
-  const shown = readLook(was) ?? {}
+  const shown = parseThemeJson(was) ?? {}
   return changeLook(visit, 'saved', (now) => withChanges(now, shown, typed), { typed, was })
 }
 

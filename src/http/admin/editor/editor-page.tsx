@@ -7,7 +7,7 @@ import { eachTextField } from '../../../../buckets/post-fields.ts'
 import type { Kind, KindField } from '../../../../buckets/sites/content-types.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
-import { useOf } from '../../../store/blog/kind-data.ts'
+import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -44,7 +44,7 @@ function KindFields({ kind, typed, errors }: FormProps & { kind: Kind }): Child 
     <div class="of-kind">
       {Object.entries(properties).map(([field, about]) => {
         const name = dataName(kind.name, field)
-        const isTime = useOf(about) === 'time'
+        const isTime = getInputType(about) === 'time'
         const words = {
           name,
           label: `${about.title ?? field}${isTime ? ` (${typed.zone})` : ''}`,
@@ -73,7 +73,7 @@ function Input(props: {
   readonly attributes: Readonly<Record<string, string>>
 }): Child {
   const { field, text, attributes } = props
-  const use = useOf(field)
+  const use = getInputType(field)
   if (use === 'lines') {
     return (
       <textarea rows={5} {...attributes}>

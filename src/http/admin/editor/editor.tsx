@@ -21,7 +21,7 @@ import {
 } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import { isId } from '../../../kernel/ids.ts'
-import type { DraftVersion, PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
+import type { DraftVersion, PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { checkKind } from '../../content-types/validate-fields.ts'
 import { existing, WebError, logFailure } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
@@ -191,7 +191,7 @@ async function inputFrom(
 }
 
 /** Creates the post or saves it. A first save that was sent twice finds the post of the first time. */
-async function store(visit: AdminForm): Promise<Saved> {
+async function store(visit: AdminForm): Promise<SaveResult> {
   const { web, form, signedIn } = visit
   const id = postIdOf(visit)
   const by = signedIn.name

@@ -10,7 +10,13 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { containsAll, wordsOf } from '../../../kernel/text.ts'
 import { wallMs } from '../../../kernel/time-zone.ts'
-import type { DeskEntry, DeskPage, ListingName, PostView, Shelf } from '../../../store/blog/blog.ts'
+import type {
+  AdminPostEntry,
+  AdminPostPage,
+  ListingName,
+  PostView,
+  Shelf,
+} from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
@@ -35,7 +41,7 @@ export function ownerOf({ signedIn }: AdminVisit, { isOwn }: ListView): string |
   return reaches(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
 }
 
-const entryOf = (post: PostView): DeskEntry => ({
+const entryOf = (post: PostView): AdminPostEntry => ({
   ...post,
   savedBy: '',
   conflicts: post.conflicts.length,
@@ -68,7 +74,7 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
 }
 
 /** One page of one shelf, with posts that the filter may still leave out. */
-async function candidates(visit: AdminVisit, view: ListView, shelf: Shelf): Promise<DeskPage> {
+async function candidates(visit: AdminVisit, view: ListView, shelf: Shelf): Promise<AdminPostPage> {
   const { web } = visit
   const { find, kind, tag, month, cursor } = view
   if (shelf === 'published' && find !== '') {
@@ -83,7 +89,7 @@ async function candidates(visit: AdminVisit, view: ListView, shelf: Shelf): Prom
   return web.blog.desk.page({ shelf, limit, kind, find, by, cursor })
 }
 
-function isWanted(visit: AdminVisit, view: ListView, shelf: Shelf, post: DeskEntry): boolean {
+function isWanted(visit: AdminVisit, view: ListView, shelf: Shelf, post: AdminPostEntry): boolean {
   const { web, signedIn } = visit
   const { kind = post.kind, tag, month, author } = view
   const { timeZone } = web.frames.known().settings
@@ -114,10 +120,10 @@ function shelvesLeft(view: ListView): { left: readonly Shelf[]; at: string | und
 }
 
 /** Fewer than twice `deskPagePosts`; a search that takes long returns what it has. Titles with the words come first. */
-export async function findPosts(visit: AdminVisit, view: ListView): Promise<DeskPage> {
+export async function findPosts(visit: AdminVisit, view: ListView): Promise<AdminPostPage> {
   const { clock } = visit.web
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
-  const posts = new Map<string, DeskEntry>()
+  const posts = new Map<string, AdminPostEntry>()
   const unread: string[] = []
   let searched = 0
   let { left, at } = shelvesLeft(view)
@@ -132,7 +138,7 @@ export async function findPosts(visit: AdminVisit, view: ListView): Promise<Desk
     if (posts.size >= limit || (isLong && at !== undefined)) break
   }
   const words = wordsOf(view.find)
-  const rank = ({ title }: DeskEntry): number => (containsAll([title], words) ? 0 : 1)
+  const rank = ({ title }: AdminPostEntry): number => (containsAll([title], words) ? 0 : 1)
   const [shelf] = left
   const next =
     shelf !== undefined && shelvesOf(view).length > 1 ? `${shelf}:${at ?? ''}` : (at ?? null)

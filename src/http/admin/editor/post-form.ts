@@ -26,7 +26,7 @@ import { namesOfTags } from '../../../../buckets/names.ts'
 import type { Kind } from '../../../../buckets/sites/content-types.ts'
 import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
-import { dataText, dataTyped } from '../../../store/blog/kind-data.ts'
+import { formatFieldValue, parseFieldValue } from '../../../store/blog/custom-fields.ts'
 import { WebError } from '../../request/problem.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
@@ -104,7 +104,7 @@ export function typedOf(post: Written, zone: string = 'UTC'): Typed {
 function dataTexts({ type = '', data = {} }: Written, zone: string): Record<DataName, string> {
   const texts = Object.entries(data).map(([field, value]) => [
     dataName(type, field),
-    dataText(value, zone),
+    formatFieldValue(value, zone),
   ])
   return Object.fromEntries(texts) as Record<DataName, string>
 }
@@ -172,7 +172,7 @@ function kindOf(
   if (kind === undefined) return { kind: 'post', type: typed.kind }
   const { properties } = kind.schema
   const data = Object.entries(properties).flatMap(([field, about]) => {
-    const value = dataTyped(about, typed[dataName(kind.name, field)] ?? '', typed.zone)
+    const value = parseFieldValue(about, typed[dataName(kind.name, field)] ?? '', typed.zone)
     return value === undefined ? [] : [[field, value] as const]
   })
   // The form has no input for a field that the kind has lost.

@@ -7,7 +7,12 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { ownNames } from '../../../kernel/own-names.ts'
 import { isId } from '../../../kernel/ids.ts'
-import type { BoundedCount, DeskEntry, DeskPage, DraftView } from '../../../store/blog/blog.ts'
+import type {
+  BoundedCount,
+  AdminPostEntry,
+  AdminPostPage,
+  DraftView,
+} from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -52,7 +57,7 @@ type Shelf = (typeof shelves)[number]
 interface PostListProps {
   readonly visit: AdminVisit
   readonly view: ListView
-  readonly page: DeskPage
+  readonly page: AdminPostPage
   /** Without those that could not be counted. */
   readonly counts: ReadonlyMap<Shelf, BoundedCount>
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
@@ -154,7 +159,7 @@ function Filter({ visit, view, months }: PostListProps): Child {
   )
 }
 
-type EntryProps = PostListProps & { readonly post: DeskEntry }
+type EntryProps = PostListProps & { readonly post: AdminPostEntry }
 
 /** The date that matters in this list, and who else saved the text. */
 function When({ post, ...props }: EntryProps): Child {

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { slugify, slugKey } from '../../../../buckets/names.ts'
-import type { CameIn, MergeOutcome, PostView, Saved } from '../../../store/blog/blog.ts'
+import type { IncomingSave, MergeOutcome, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -37,7 +37,7 @@ export interface NamedSave {
 /** Few, because the address of the next page holds them. */
 const cameInMax = 5
 
-type Save = Pick<CameIn, 'by' | 'savedAt' | 'fields'>
+type Save = Pick<IncomingSave, 'by' | 'savedAt' | 'fields'>
 
 export async function namedSaves(
   visit: AdminVisit,
@@ -56,7 +56,7 @@ export async function namedSaves(
 
 export async function outcomeOf(
   visit: AdminVisit,
-  saved: Saved,
+  saved: SaveResult,
   sent: Pick<Typed, 'slug' | 'title'>,
   deed: Deed,
 ): Promise<SaveOutcome> {
@@ -163,7 +163,7 @@ export interface SaveAnswer {
 
 export async function saveAnswer(
   visit: AdminVisit,
-  saved: Saved,
+  saved: SaveResult,
   sent: Typed,
   deed: Deed,
 ): Promise<SaveAnswer> {

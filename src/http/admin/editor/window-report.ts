@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { linefeeds } from '../../../../buckets/post-fields.ts'
 import { windowPattern } from '../../../../buckets/collaboration/presence.ts'
 import { hashPattern } from '../../../kernel/ids.ts'
-import type { WindowReport } from '../../../store/blog/blog.ts'
+import type { EditorSyncRequest } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
 import { readBasis, readMark } from './post-form.ts'
 
@@ -26,7 +26,7 @@ const reportSchema = z.object({
 })
 
 /** @throws WebError BLOG_BAD_PARAMETER */
-export function readReport(form: URLSearchParams, account: string): WindowReport {
+export function readReport(form: URLSearchParams, account: string): EditorSyncRequest {
   const parsed = reportSchema.safeParse(Object.fromEntries(form))
   if (!parsed.success) {
     const field = parsed.error.issues[0]?.path.join('.') ?? ''

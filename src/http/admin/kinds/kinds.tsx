@@ -17,7 +17,7 @@ import { Button, Area, Field, Options, whyRefused, ButtonForm, Hidden } from '..
 import { Notice } from '../common/parts.tsx'
 import { startersIn } from './starters.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { useOf, type FieldUse } from '../../../store/blog/kind-data.ts'
+import { getInputType, type FieldInputType } from '../../../store/blog/custom-fields.ts'
 import { parsedJson } from '../../../kernel/json.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { upperFirst } from '../../../kernel/text.ts'
@@ -258,14 +258,14 @@ interface Row {
   /** Its name in the store; empty: it is new. */
   readonly name: string
   readonly title: string
-  readonly use: FieldUse
+  readonly use: FieldInputType
 }
 
 function rowsOf({ schema }: Kind): readonly Row[] {
   return Object.entries(schema.properties).map(([name, field]) => ({
     name,
     title: field.title ?? name,
-    use: useOf(field),
+    use: getInputType(field),
   }))
 }
 
@@ -311,7 +311,7 @@ function allTyped(
     const old = before.properties[known]
     const asked = form.get(`use-${row}`) ?? ''
     const use = uses.find((each) => each === asked) ?? 'line'
-    const isSame = old !== undefined && useOf(old) === asked
+    const isSame = old !== undefined && getInputType(old) === asked
     const name =
       old === undefined ? freeName(title, { ...before.properties, ...properties }) : known
     properties[name] = { ...(isSame ? old : schemaOf[use]), title }

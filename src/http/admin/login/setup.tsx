@@ -12,8 +12,8 @@ import { zoneName } from '../../../kernel/time-zone.ts'
 import { checkName, checkPasswordLength } from '../../../store/blog/account-input.ts'
 import {
   emptySettings,
-  unnamedTagline,
-  unnamedTitle,
+  defaultTagline,
+  defaultSiteTitle,
   type AuthorView,
 } from '../../../store/blog/blog.ts'
 import { isStoreAway, logFailure } from '../../request/problem.ts'
@@ -92,7 +92,7 @@ export async function showSetup(guest: Guest): Promise<Response> {
     token,
     name: '',
     account: '',
-    title: title === unnamedTitle ? '' : title,
+    title: title === defaultSiteTitle ? '' : title,
     language: languageOf(c),
     zone: '',
   })
@@ -196,7 +196,7 @@ function checkAll(typed: Typed, password: string, again: string): void {
 async function makeFirst(web: Web, typed: Typed, password: string): Promise<AuthorView> {
   const { title, language } = typed
   // Ours says nothing about their blog.
-  const isOurs = (await web.blog.settings()).tagline === unnamedTagline
+  const isOurs = (await web.blog.settings()).tagline === defaultTagline
   await web.blog.changeSettings(
     { title, ...(language === '' ? {} : { language }), ...(isOurs ? { tagline: '' } : {}) },
     ownNames.setUp,

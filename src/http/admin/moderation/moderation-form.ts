@@ -9,10 +9,10 @@
 
 import { limits } from '../../../kernel/limits.ts'
 import type {
-  CommentPick,
+  CommentSelection,
   CommentStatus,
   QueuedComment,
-  DecidedComment,
+  ModerationResult,
 } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
 import { withQuery } from '../common/addresses.ts'
@@ -32,7 +32,7 @@ export interface QueueView {
 export interface Decision {
   readonly to: CommentStatus
   /** Empty: nothing was ticked. */
-  readonly picks: readonly CommentPick[]
+  readonly picks: readonly CommentSelection[]
 }
 
 export const queuePath = '/admin/comments'
@@ -79,8 +79,8 @@ function statusOf(text: string): CommentStatus {
   throw new WebError('BLOG_BAD_PARAMETER', 'Choose what to do with the comments.')
 }
 
-function readPicks(texts: readonly string[], { status }: QueueView): readonly CommentPick[] {
-  const picks = new Map<string, CommentPick>()
+function readPicks(texts: readonly string[], { status }: QueueView): readonly CommentSelection[] {
+  const picks = new Map<string, CommentSelection>()
   for (const text of texts) {
     // A page that was open before an upgrade names no post.
     const [id = '', seen = '', postId] = text.split('.')
@@ -100,7 +100,7 @@ export interface ModerationOutcome {
   readonly from: CommentStatus
   readonly to: CommentStatus
   /** Comments that have the new status, each with its post and the hash of its text. */
-  readonly done: readonly CommentPick[]
+  readonly done: readonly CommentSelection[]
   /** Ids of comments that were edited, or decided by somebody else, in between. */
   readonly changed: readonly string[]
   readonly gone: readonly string[]
@@ -114,11 +114,11 @@ export interface ModerationOutcome {
 const purpose = 'comments moderated 2'
 
 export function outcomeOf(
-  decided: readonly DecidedComment[],
-  picks: readonly CommentPick[],
+  decided: readonly ModerationResult[],
+  picks: readonly CommentSelection[],
   about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'>,
 ): ModerationOutcome {
-  const ids = (outcome: DecidedComment['outcome']): readonly string[] =>
+  const ids = (outcome: ModerationResult['outcome']): readonly string[] =>
     decided.filter((each) => each.outcome === outcome).map(({ id }) => id)
   const isDone = new Set(ids('done'))
   return {
@@ -131,7 +131,7 @@ export function outcomeOf(
 }
 
 /** Undo does not use the rest of the `seen` token, and the outcome has to fit into a URL. */
-function withTextHashOnly(pick: CommentPick): CommentPick {
+function withTextHashOnly(pick: CommentSelection): CommentSelection {
   return pick.seen === undefined ? pick : { ...pick, seen: pick.seen.replace(/-.*/, '') }
 }
 

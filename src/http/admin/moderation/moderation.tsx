@@ -9,7 +9,7 @@
  */
 
 import type {
-  CommentPick,
+  CommentSelection,
   CommentStatus,
   BoundedCount,
   QueuePage,
@@ -121,7 +121,7 @@ export async function decide(visit: AdminForm): Promise<Response> {
 }
 
 /** The comment that stood below the one that was decided. @param shown - all of the page. */
-function idAfter(shown: string, [decided]: readonly CommentPick[]): string | undefined {
+function idAfter(shown: string, [decided]: readonly CommentSelection[]): string | undefined {
   const ids = trimmedParts(shown, /\s/).map((pick) => pick.replace(/\..*/, ''))
   return ids[ids.indexOf(decided?.id ?? '') + 1]
 }
@@ -129,7 +129,7 @@ function idAfter(shown: string, [decided]: readonly CommentPick[]): string | und
 async function moderate(
   { web, c, signedIn }: AdminForm,
   view: QueueView,
-  picks: readonly CommentPick[],
+  picks: readonly CommentSelection[],
   /** `next`: the page goes on above this comment; undefined: from its top. */
   about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & { readonly next: string | undefined },
 ): Promise<Response> {

@@ -1,6 +1,6 @@
 /** Reads, creates and deletes posts for an app. Edits are in `../editing`. */
 
-import type { PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import type { Web } from '../../context/app-context.ts'
 import { excerpt, plainText } from '../../markdown/html-cuts.ts'
@@ -45,7 +45,7 @@ export async function demandPost({ web, holder }: AppVisit, id: string): Promise
   )
 }
 
-async function recordSaved(visit: AppVisit, { post, own }: Saved): Promise<PostView> {
+async function recordSaved(visit: AppVisit, { post, own }: SaveResult): Promise<PostView> {
   await recordAccesses(visit, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
   return post
 }
@@ -76,7 +76,7 @@ export async function savePost(
   revision: string,
   change: PostInput,
   resolves: readonly string[] = [],
-): Promise<Saved> {
+): Promise<SaveResult> {
   const options = {
     ifMatch: revision === '' ? [] : revision.split('.'),
     mode: 'change',

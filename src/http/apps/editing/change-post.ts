@@ -10,7 +10,7 @@
 import { normaliseFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isSameData } from '../../../kernel/json.ts'
-import type { PostInput, PostView, Saved } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import {
   isServed,
@@ -131,7 +131,11 @@ async function applyPlan(
 ): Promise<{ readonly result: PostView; readonly accesses: readonly Access[] }> {
   const nowMs = visit.web.clock.nowMs()
   const accesses: Access[] = []
-  const save = async (revision: string, before: PostFields, input: PostInput): Promise<Saved> => {
+  const save = async (
+    revision: string,
+    before: PostFields,
+    input: PostInput,
+  ): Promise<SaveResult> => {
     const saved = await savePost(visit, post.id, revision, input)
     if (
       visibilityFields.some(

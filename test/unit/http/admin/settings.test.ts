@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import { unnamedColophon } from '../../../../src/store/blog/blog.ts'
+import { defaultColophon } from '../../../../src/store/blog/blog.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
@@ -47,11 +47,11 @@ describe('the settings', () => {
   })
 
   test('what no author wrote stands there as readers see it, and is not saved by this', async () => {
-    await app.blog.changeSettings({ language: 'de', colophon: unnamedColophon }, 'ana')
+    await app.blog.changeSettings({ language: 'de', colophon: defaultColophon }, 'ana')
     const fields = await open()
     expect(fields['colophon']).toBe('Gemacht mit Ringpost, auf Riak.')
     await app.form('/admin/settings', { ...fields, language: 'fr' }, headers)
-    expect((await app.blog.settings()).colophon).toBe(unnamedColophon)
+    expect((await app.blog.settings()).colophon).toBe(defaultColophon)
     expect((await open())['colophon']).toBe('Fait avec Ringpost, sur Riak.')
   })
 

@@ -7,7 +7,7 @@ import { undoImport } from '../../../../src/import/run/undo-import.ts'
 import { restoreExport } from '../../../../src/import/own/own-run.ts'
 import { openOwnArchive } from '../../../../src/import/own/own-archive.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import type { Blog, TakenBack } from '../../../../src/store/blog/blog.ts'
+import type { Blog, ImportUndoCounts } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
 import { brought, exported, newBlog } from '../../../support/round-trip.ts'
@@ -15,7 +15,7 @@ import { brought, exported, newBlog } from '../../../support/round-trip.ts'
 let root: string
 let blog: Blog
 /** What the last `undo` did beside posts. */
-let rest: TakenBack
+let rest: ImportUndoCounts
 
 emptyForEach((...empty) => ([root, blog] = empty))
 

@@ -8,7 +8,7 @@ import type {
 } from '../../../buckets/comments/schema.ts'
 import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { NewsProgress } from '../../../buckets/subscribers/reader.ts'
-import type { NoteSteps } from './copy-verbs.ts'
+import type { RecordImportSteps } from './backup-operations.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
@@ -41,14 +41,14 @@ export interface CommentInput {
 }
 
 /** A comment from another CMS or store, with its original date and status. */
-export interface CommentToBring extends Omit<CommentView, 'postId' | 'updatedAt' | 'byAccount'> {
+export interface CommentToImport extends Omit<CommentView, 'postId' | 'updatedAt' | 'byAccount'> {
   /** A ULID, derived from its id in the source. */
   readonly id: string
   /** Id of the parent comment, which may be imported later or not at all. */
   readonly parent: string | null
 }
 
-export interface BroughtComments {
+export interface CommentImportResult {
   readonly created: number
   /** Comments that already existed. Their later edits and decisions are preserved. */
   readonly unchanged: number
@@ -89,7 +89,7 @@ export interface Comments {
   edit(
     id: string,
     change: { readonly body: string },
-    judged?: {
+    spamCheck?: {
       readonly verdict: 'approved' | 'pending' | 'spam'
       readonly check?: CheckRecord
       /** The signed-in author, whose edits skip the spam check. */
@@ -106,9 +106,9 @@ export interface Comments {
    */
   bring(
     postId: string,
-    comments: readonly CommentToBring[],
-    note?: NoteSteps,
-  ): Promise<BroughtComments>
+    comments: readonly CommentToImport[],
+    recordSteps?: RecordImportSteps,
+  ): Promise<CommentImportResult>
   /** Counts a comment that the spam check discarded, without storing it. */
   discard(): void
   /**
@@ -119,7 +119,7 @@ export interface Comments {
     id: string,
     status: CommentStatus,
     by: string,
-    options?: Omit<CommentPick, 'id'>,
+    options?: Omit<CommentSelection, 'id'>,
   ): Promise<CommentView | undefined>
   /** Finds a comment by idempotency key. */
   withKey(postId: string, idempotencyKey: string): Promise<CommentView | undefined>
@@ -165,10 +165,10 @@ export interface Comments {
   queueCount(status: CommentStatus): Promise<BoundedCount>
   /** The same decision for many comments; one that fails does not stop the others. */
   moderateMany(
-    picks: readonly CommentPick[],
+    selections: readonly CommentSelection[],
     status: CommentStatus,
     by: string,
-  ): Promise<readonly DecidedComment[]>
+  ): Promise<readonly ModerationResult[]>
 }
 
 export interface QueueRequest {
@@ -227,7 +227,7 @@ export interface BoundedCount {
 }
 
 /** A comment selected for moderation. */
-export interface CommentPick {
+export interface CommentSelection {
   readonly id: string
   /** Avoids a secondary index query, which needs more nodes to be up. */
   readonly postId?: string
@@ -240,7 +240,7 @@ export interface CommentPick {
  * The outcome of a decision. `done`: applied. `changed`: dropped, because someone else edited or moderated the comment.
  * `gone`: the comment does not exist. `failed`: a store error; the decision may have been stored and is safe to retry.
  */
-export interface DecidedComment {
+export interface ModerationResult {
   readonly id: string
   readonly outcome: 'done' | 'changed' | 'gone' | 'failed'
 }
@@ -296,7 +296,7 @@ export interface SpamReports {
 // Email notifications.
 
 /** A job that one server at a time runs under a lease. During a partition, each side may run it. */
-export interface SharedWork {
+export interface LeasedJob {
   /** Time of the last completion in epoch ms, or 0. */
   doneMs(): Promise<number>
   /** Acquires or renews the lease. @returns whether this server holds it. */
@@ -329,7 +329,7 @@ export interface PublishedComment {
 }
 
 /** Schedules another attempt at a comment's notifications. */
-export interface LaterLetters {
+export interface NotificationRetry {
   /** Epoch ms. */
   readonly atMs: number
   /** The email to skip on that attempt. */
@@ -350,8 +350,8 @@ export interface ReaderChoices {
 export type ReaderChoice = 'mail' | 'post' | 'none'
 
 /** The state of reply notifications for commenters and new-comment notifications for moderators. */
-export interface Answers {
-  readonly work: SharedWork
+export interface ReplyNotifications {
+  readonly work: LeasedJob
   /** Keys of up to a few dozen published comments with notifications due, oldest first. */
   due(): Promise<readonly string[]>
   /** @returns undefined if the comment or its post is no longer public. */
@@ -359,7 +359,7 @@ export interface Answers {
   /**
    * Marks the notifications as sent, or reschedules them if `later` is given. A number is the next attempt in epoch ms.
    */
-  told(key: string, later?: LaterLetters | number): Promise<void>
+  told(key: string, later?: NotificationRetry | number): Promise<void>
   choicesOf(reader: string): Promise<ReaderChoices>
   /** Records that a confirmation request was just sent. */
   asked(reader: string): Promise<void>
@@ -377,7 +377,7 @@ export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 export interface SentMentions {
   /** The completion time is a watermark: post changes up to it have been processed. */
-  readonly work: SharedWork
+  readonly work: LeasedJob
   /** When sending was enabled, in epoch ms. Undefined if it is disabled. */
   sinceMs(): Promise<number | undefined>
   /** Ids of posts whose `dueMs` has come. */

@@ -13,8 +13,8 @@ import type {
   Question,
   Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import type { BoundedCount, SharedWork } from './comment-verbs.ts'
-import type { NoteSteps } from './copy-verbs.ts'
+import type { BoundedCount, LeasedJob } from './comment-operations.ts'
+import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
 
 export type {
@@ -57,7 +57,7 @@ export interface SubscriberRow {
 }
 
 /** The outcome of an email delivery attempt. */
-export interface LetterProgress {
+export interface DeliveryProgress {
   readonly toldMs?: number
   readonly question?: Question
   readonly delivery?: Delivery
@@ -82,17 +82,17 @@ export interface Subscribers {
    */
   bring(
     row: SubscriberRow,
-    how?: { readonly note?: NoteSteps; readonly isDryRun?: boolean },
+    options?: { readonly note?: RecordImportSteps; readonly isDryRun?: boolean },
   ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
   /** The newest first. */
-  list(state: SubscriberState, part?: { skip: number; limit: number }): AsyncIterable<Subscriber>
+  list(state: SubscriberState, range?: { skip: number; limit: number }): AsyncIterable<Subscriber>
   /**
    * Ids of the readers in this queue that are due by `untilMs`, oldest first. The index may be stale, so read each one.
    */
-  due(shelf: LetterShelf, untilMs: number): AsyncIterable<string>
+  due(queue: LetterShelf, untilMs: number): AsyncIterable<string>
   /** Records delivery progress, unless the subscriber has been erased. */
-  note(reader: string, progress: LetterProgress): Promise<void>
+  note(reader: string, progress: DeliveryProgress): Promise<void>
   /**
    * Resubscribes one dropped subscriber, or all. An unsubscribe or an erasure wins, even a concurrent one.
    *
@@ -117,8 +117,8 @@ export interface NewsletterState {
 
 export interface Newsletter {
   /** The leases for sending posts and confirmation emails. */
-  readonly postWork: SharedWork
-  readonly questionWork: SharedWork
+  readonly postWork: LeasedJob
+  readonly questionWork: LeasedJob
   read(): Promise<NewsletterState>
   /** Replaces the given parts; null removes one. */
   saveStatus(status: {

@@ -19,11 +19,11 @@ import type { Expectations, ExpectedEntry, SourceReader } from './expectations.t
 import { slugJob } from './row-jobs.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { pageIndex, pageKeys } from '../../riak/index-pages.ts'
-import { countedAt } from '../listings/catalog-counts.ts'
+import { locateInCatalog } from '../listings/catalog-counts.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { Rederiver } from './rederiver.ts'
 
-export interface ListingLook extends ListingHealth {
+export interface ListingInspection extends ListingHealth {
   readonly kind: 'listings' | 'threads'
   readonly name: string
   readonly differences: readonly IndexDifference[]
@@ -34,23 +34,23 @@ export interface ListingLook extends ListingHealth {
 }
 
 /** @param mode.mayBeUnsettled - treats a listing that is not found but may exist as damaged, instead of throwing. */
-export async function lookAtListings(
+export async function inspectListings(
   options: IndexJobsOptions,
   expected: Expectations,
-  of: { readonly kind: 'listings' | 'threads'; readonly names: readonly string[] },
-  how: { readonly pace: Pace; readonly mayBeUnsettled: boolean },
-): Promise<readonly ListingLook[]> {
-  return eachPaced(how.pace, of.names, (name) =>
-    lookAt(options, expected, { kind: of.kind, name }, how.mayBeUnsettled),
+  selection: { readonly kind: 'listings' | 'threads'; readonly names: readonly string[] },
+  mode: { readonly pace: Pace; readonly mayBeUnsettled: boolean },
+): Promise<readonly ListingInspection[]> {
+  return eachPaced(mode.pace, selection.names, (name) =>
+    inspectListing(options, expected, { kind: selection.kind, name }, mode.mayBeUnsettled),
   )
 }
 
-async function lookAt(
+async function inspectListing(
   options: IndexJobsOptions,
   expected: Expectations,
   at: { readonly kind: 'listings' | 'threads'; readonly name: string },
   mayBeUnsettled: boolean,
-): Promise<ListingLook> {
+): Promise<ListingInspection> {
   const type = at.kind === 'listings' ? postListings.type : threadBucket.type
   const object = showLocation({ type, bucket: options.site, key: at.name })
   const wanted = expected[at.kind].get(at.name) ?? new Map<string, ExpectedEntry>()
@@ -64,7 +64,7 @@ async function lookAt(
     inconsistent: [],
   }
   try {
-    const { entries, ...health } = await options[at.kind].reader.look(at.name, 'edit')
+    const { entries, ...health } = await options[at.kind].reader.inspect(at.name, 'edit')
     const stored = newestByKey(entries)
     const visible = new Set(newestOfEach(entries).map(({ id }) => id))
     const differences = [...compareListing(object, wanted, { stored, visible }, isUnresolved)]
@@ -72,7 +72,7 @@ async function lookAt(
       const detail = 'a segment has a wrong count or misplaced entries'
       differences.push({ kind: 'stale', object, id: '', detail })
     }
-    const extras = extrasOf(stored, wanted, isUnresolved)
+    const extras = findOrphans(stored, wanted, isUnresolved)
     return { ...at, ...health, differences, extras, count: visible.size }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
@@ -81,7 +81,7 @@ async function lookAt(
   }
 }
 
-function extrasOf(
+function findOrphans(
   stored: ReadonlyMap<string, Entry<unknown>>,
   wanted: ReadonlyMap<string, unknown>,
   isUnresolved: (id: string) => boolean,
@@ -97,12 +97,12 @@ function extrasOf(
 export async function claimDifferences(
   options: IndexJobsOptions,
   expected: Expectations,
-  how: 'rows' | 'reading',
+  mode: 'rows' | 'reading',
   pace: Pace,
 ): Promise<readonly IndexDifference[]> {
   const found: IndexDifference[] = []
   for (const page of batchesOf([...expected.claims], limits.sweepPageKeys)) {
-    found.push(...(await claimPage(options, new Map(page), how, pace)))
+    found.push(...(await claimPage(options, new Map(page), mode, pace)))
   }
   return found
 }
@@ -110,26 +110,26 @@ export async function claimDifferences(
 async function claimPage(
   { site, slugs, rowJobs }: IndexJobsOptions,
   page: ReadonlyMap<string, readonly Claim[]>,
-  how: 'rows' | 'reading',
+  mode: 'rows' | 'reading',
   pace: Pace,
 ): Promise<readonly IndexDifference[]> {
   const found: IndexDifference[] = []
-  const judge = (key: string, stored: readonly Claim[]): void => {
+  const compare = (key: string, stored: readonly Claim[]): void => {
     const object = showLocation({ type: slugBucket.type, bucket: site, key })
     found.push(...compareClaims(object, page.get(key) ?? [], stored))
   }
   let unread: readonly string[] = [...page.keys()]
-  if (how === 'rows') {
-    const answer = await pace(() => rowJobs.page(slugJob, unread))
-    const byKey = groupBy(answer.rows.map(claimOfRow), ({ key }) => key)
-    const isUnread = new Set(answer.unread)
+  if (mode === 'rows') {
+    const result = await pace(() => rowJobs.page(slugJob, unread))
+    const byKey = groupBy(result.rows.map(claimOfRow), ({ key }) => key)
+    const isUnread = new Set(result.unread)
     for (const key of page.keys()) {
-      if (!isUnread.has(key)) judge(key, byKey.get(key)?.map(({ claim }) => claim) ?? [])
+      if (!isUnread.has(key)) compare(key, byKey.get(key)?.map(({ claim }) => claim) ?? [])
     }
-    unread = answer.unread
+    unread = result.unread
   }
   await eachPaced(pace, unread, async (key) => {
-    judge(key, (await slugs.readFresh(key))?.claims ?? [])
+    compare(key, (await slugs.readFresh(key))?.claims ?? [])
   })
   return found
 }
@@ -141,31 +141,31 @@ async function claimPage(
 export async function catalogDifferences(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
-  doubts?: ReadonlySet<string>,
+  onlyIds?: ReadonlySet<string>,
 ): Promise<readonly IndexDifference[]> {
   return [
-    ...(await ofCatalog(options, tagCatalog, counts, doubts)),
-    ...(await ofCatalog(options, monthCatalog, counts, doubts)),
+    ...(await inspectCatalog(options, tagCatalog, counts, onlyIds)),
+    ...(await inspectCatalog(options, monthCatalog, counts, onlyIds)),
   ]
 }
 
-async function ofCatalog(
+async function inspectCatalog(
   { site, catalogs }: IndexJobsOptions,
   catalog: string,
   listingCounts: ReadonlyMap<string, number>,
-  doubts: ReadonlySet<string> | undefined,
+  onlyIds: ReadonlySet<string> | undefined,
 ): Promise<readonly IndexDifference[]> {
   const object = showLocation({ type: postListings.type, bucket: site, key: catalog })
   const counts = new Map<string, number>()
   for (const [name, count] of listingCounts) {
-    const at = countedAt(name)
+    const at = locateInCatalog(name)
     if (at?.catalog === catalog) counts.set(at.id, count)
   }
   try {
     const stored = await catalogs.reader.all(catalog, 'edit')
     const ids = [...counts.keys(), ...stored.map((entry) => entry.id)]
-    const asked = doubts === undefined ? ids : ids.filter((id) => doubts.has(id))
-    return compareCatalog(object, asked, counts, stored)
+    const selected = onlyIds === undefined ? ids : ids.filter((id) => onlyIds.has(id))
+    return compareCatalog(object, selected, counts, stored)
   } catch (error) {
     return [unreadable(object, error)]
   }
@@ -274,7 +274,7 @@ export interface IndexJobsOptions extends SourceReader, Omit<Lists, 'lost'> {
   readonly mayBeElsewhere: () => Promise<boolean>
 }
 
-export interface Names {
+export interface DerivedNames {
   readonly listings: readonly string[]
   readonly threads: readonly string[]
 }
@@ -283,7 +283,7 @@ export interface Names {
 export async function derivedNames(
   { riak, site }: Pick<IndexJobsOptions, 'riak' | 'site'>,
   expected: Pick<Expectations, 'listings' | 'threads'>,
-): Promise<Names> {
+): Promise<DerivedNames> {
   const listings = new Set(expected.listings.keys())
   for await (const keys of pageKeys(riak, { type: postListings.type, bucket: site })) {
     for (const key of keys) if (isPostListing(key)) listings.add(key)

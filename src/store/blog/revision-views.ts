@@ -68,7 +68,7 @@ export interface ConflictView extends ConflictPlace {
 }
 
 /** Somebody else's save that the author has not seen yet. */
-export interface CameIn {
+export interface IncomingSave {
   readonly revision: string
   readonly by: string
   /** ISO 8601 UTC. */

@@ -13,18 +13,18 @@
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
-import type { OtherCentre } from '../blog/blog.ts'
+import type { RemoteDataCentre } from '../blog/blog.ts'
 import type { HighMarks } from '../objects/high-mark.ts'
 
-const centreMarkMs = 60_000
+const heartbeatIntervalMs = 60_000
 /** Replication counts as stalled after this long without a heartbeat. */
-const centreSilentMs = 300_000
+const heartbeatTimeoutMs = 300_000
 /** How long writes may keep arriving after an outage. Riak runs a full sync once an hour. */
-export const centreLateMs = 7_200_000
+export const replicationCatchUpMs = 7_200_000
 /** A data centre whose heartbeat is a month old at startup is considered decommissioned. */
-export const centreForgottenMs = 2_592_000_000
+export const decommissionedAfterMs = 2_592_000_000
 
-export interface CentresOptions {
+export interface DataCentresOptions {
   /** This data centre's name (RINGPOST_CENTRE), if configured. */
   readonly own: string | undefined
   readonly clock: Clock
@@ -33,7 +33,7 @@ export interface CentresOptions {
   readonly marks: Pick<HighMarks, 'read' | 'raise'>
 }
 
-interface CentreMark {
+interface Heartbeat {
   readonly markMs: number
   /** Monotonic time when the heartbeat last advanced. */
   readonly movedMs: number
@@ -42,12 +42,12 @@ interface CentreMark {
   readonly silence?: { readonly sinceMs: number; readonly endedMs: number }
 }
 
-export class Centres {
-  readonly #options: CentresOptions
-  readonly #heard = new Map<string, CentreMark>()
+export class DataCentres {
+  readonly #options: DataCentresOptions
+  readonly #heartbeats = new Map<string, Heartbeat>()
   #readMs = -Infinity
 
-  constructor(options: CentresOptions) {
+  constructor(options: DataCentresOptions) {
     this.#options = options
   }
 
@@ -56,13 +56,13 @@ export class Centres {
   }
 
   /** Namespaces a key by data centre, because local state is replicated too. */
-  ownKey(key: string): string {
+  localKey(key: string): string {
     return this.own === undefined ? key : `${key}/${this.own}`
   }
 
-  others(): readonly OtherCentre[] {
+  others(): readonly RemoteDataCentre[] {
     const now = this.#options.clock.monotonicMs()
-    return [...this.#heard]
+    return [...this.#heartbeats]
       .filter(([name]) => name !== this.own)
       .map(([name, { movedMs, isSilent }]) => ({ name, ageMs: now - movedMs, isSilent }))
       .sort((a, b) => compareText(a.name, b.name))
@@ -74,16 +74,18 @@ export class Centres {
    *
    * @throws StoreError
    */
-  async areSeveral(): Promise<boolean> {
-    if (this.own !== undefined || this.#heard.size > 0) return true
+  async isReplicated(): Promise<boolean> {
+    if (this.own !== undefined || this.#heartbeats.size > 0) return true
     return (await this.#options.marks.read()).size > 0
   }
 
   /** Remote writes since this time (epoch ms) may still arrive. Undefined if replication is not lagging. */
   lateSinceMs(): number | undefined {
     const now = this.#options.clock.monotonicMs()
-    const since = [...this.#heard.values()].flatMap(({ silence }) =>
-      silence !== undefined && now - silence.endedMs < centreLateMs ? [silence.sinceMs] : [],
+    const since = [...this.#heartbeats.values()].flatMap(({ silence }) =>
+      silence !== undefined && now - silence.endedMs < replicationCatchUpMs
+        ? [silence.sinceMs]
+        : [],
     )
     return since.length === 0 ? undefined : Math.min(...since) - limits.sweepOverlapMs
   }
@@ -91,37 +93,37 @@ export class Centres {
   /** Reads and writes heartbeats, at most once a minute. @throws StoreError */
   async exchange(): Promise<void> {
     const { own, clock, marks } = this.#options
-    if (clock.monotonicMs() - this.#readMs < centreMarkMs) return
+    if (clock.monotonicMs() - this.#readMs < heartbeatIntervalMs) return
     this.#readMs = clock.monotonicMs()
     const read = await marks.read()
-    for (const [name, markMs] of read) this.#hear(name, markMs)
+    for (const [name, markMs] of read) this.#recordHeartbeat(name, markMs)
     if (own === undefined) return
     const now = clock.monotonicMs()
-    const heard = this.#heard.get(own)
+    const heartbeat = this.#heartbeats.get(own)
     // Another server in this data centre may have written the heartbeat.
-    if (heard !== undefined && now - heard.movedMs < centreMarkMs) return
-    const markMs = Math.max(clock.nowMs(), (heard?.markMs ?? 0) + 1)
+    if (heartbeat !== undefined && now - heartbeat.movedMs < heartbeatIntervalMs) return
+    const markMs = Math.max(clock.nowMs(), (heartbeat?.markMs ?? 0) + 1)
     await marks.raise(new Map([[own, markMs]]))
-    this.#heard.set(own, { markMs, movedMs: now, isSilent: false })
+    this.#heartbeats.set(own, { markMs, movedMs: now, isSilent: false })
   }
 
-  #hear(name: string, markMs: number): void {
+  #recordHeartbeat(name: string, markMs: number): void {
     const { own, clock, log } = this.#options
     const now = clock.monotonicMs()
-    const before = this.#heard.get(name)
+    const before = this.#heartbeats.get(name)
     const firstAgeMs = Math.max(0, clock.nowMs() - markMs)
-    if (before === undefined && firstAgeMs >= centreForgottenMs) return
+    if (before === undefined && firstAgeMs >= decommissionedAfterMs) return
     const hasMoved = before !== undefined && markMs > before.markMs
     const movedMs = hasMoved ? now : (before?.movedMs ?? now - firstAgeMs)
-    const isSilent = name !== own && now - movedMs >= centreSilentMs
+    const isSilent = name !== own && now - movedMs >= heartbeatTimeoutMs
     const silence =
       hasMoved && before.isSilent ? { sinceMs: before.markMs, endedMs: now } : before?.silence
-    this.#heard.set(name, { markMs, movedMs, isSilent, ...(silence && { silence }) })
-    const wasSilent = before?.isSilent ?? false
-    if (isSilent && !wasSilent) {
+    this.#heartbeats.set(name, { markMs, movedMs, isSilent, ...(silence && { silence }) })
+    const wasStalled = before?.isSilent ?? false
+    if (isSilent && !wasStalled) {
       log.write('warn', 'replication from another data centre has stalled', { centre: name })
     }
-    if (!isSilent && wasSilent) {
+    if (!isSilent && wasStalled) {
       log.write('info', 'replication from another data centre has resumed', { centre: name })
     }
   }

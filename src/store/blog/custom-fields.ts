@@ -22,9 +22,17 @@ const dataLinesMax = 500
 
 const utf8 = new TextEncoder()
 
-export type FieldUse = 'line' | 'choice' | 'number' | 'tick' | 'lines' | 'date' | 'time' | 'address'
+export type FieldInputType =
+  | 'line'
+  | 'choice'
+  | 'number'
+  | 'tick'
+  | 'lines'
+  | 'date'
+  | 'time'
+  | 'address'
 
-export function useOf({ type, format, enum: choices }: KindField): FieldUse {
+export function getInputType({ type, format, enum: choices }: KindField): FieldInputType {
   if (type === 'array') return 'lines'
   if (type === 'boolean') return 'tick'
   if (type !== 'string') return 'number'
@@ -36,7 +44,7 @@ export function useOf({ type, format, enum: choices }: KindField): FieldUse {
 const storedTime = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
 /** @param zone - the time zone for displaying times. */
-export function dataText(value: DataValue, zone: string): string {
+export function formatFieldValue(value: DataValue, zone: string): string {
   if (typeof value === 'boolean') return value ? 'yes' : ''
   if (typeof value === 'object') return value.join('\n')
   const text = String(value)
@@ -45,14 +53,18 @@ export function dataText(value: DataValue, zone: string): string {
 }
 
 /** @returns undefined for blank input. */
-export function dataTyped(field: KindField, text: string, zone: string): DataValue | undefined {
-  const typed = text.trim()
-  const use = useOf(field)
-  if (typed === '') return undefined
-  if (use === 'tick') return typed === 'yes'
-  if (use === 'lines') return trimmedParts(typed, /\r\n?|\n/)
-  if (use === 'number') return Number.isNaN(Number(typed)) ? typed : Number(typed)
-  return use === 'time' ? (momentIn(zone, typed) ?? typed) : typed
+export function parseFieldValue(
+  field: KindField,
+  text: string,
+  zone: string,
+): DataValue | undefined {
+  const trimmed = text.trim()
+  const inputType = getInputType(field)
+  if (trimmed === '') return undefined
+  if (inputType === 'tick') return trimmed === 'yes'
+  if (inputType === 'lines') return trimmedParts(trimmed, /\r\n?|\n/)
+  if (inputType === 'number') return Number.isNaN(Number(trimmed)) ? trimmed : Number(trimmed)
+  return inputType === 'time' ? (momentIn(zone, trimmed) ?? trimmed) : trimmed
 }
 
 /**
@@ -64,11 +76,11 @@ export function dataTyped(field: KindField, text: string, zone: string): DataVal
  */
 export function checkData(
   issues: Issues,
-  sent: unknown,
-  kind: Kind | undefined,
-  place = 'data',
+  input: unknown,
+  contentType: Kind | undefined,
+  prefix = 'data',
 ): PostData {
-  const parsed = postDataSchema.safeParse(sent)
+  const parsed = postDataSchema.safeParse(input)
   if (!parsed.success) {
     issues.add('data', 'must be an object of strings, numbers, booleans and string arrays')
     return {}
@@ -79,55 +91,56 @@ export function checkData(
     return {}
   }
   const checked = Object.entries(data).map(([name, value]) => {
-    const field = kind?.schema.properties[name]
+    const field = contentType?.schema.properties[name]
     return [
       name,
-      field === undefined ? value : checkValue(issues, `${place}.${name}`, value, field),
+      field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field),
     ] as const
   })
   return tidyData(Object.fromEntries(checked))
 }
 
 function checkValue(issues: Issues, name: string, value: DataValue, field: KindField): DataValue {
-  const refuse = (why: string | Reason): DataValue => {
-    issues.add(name, why)
+  const reject = (problem: string | Reason): DataValue => {
+    issues.add(name, problem)
     return value
   }
-  const use = useOf(field)
-  if (use === 'lines') {
-    if (typeof value !== 'object') return refuse('must be an array of strings')
-    return value.length > dataLinesMax ? refuse(reason('most', { count: dataLinesMax })) : value
+  const inputType = getInputType(field)
+  if (inputType === 'lines') {
+    if (typeof value !== 'object') return reject('must be an array of strings')
+    return value.length > dataLinesMax ? reject(reason('most', { count: dataLinesMax })) : value
   }
-  if (use === 'tick') return typeof value === 'boolean' ? value : refuse('must be true or false')
-  if (use === 'number') return checkNumber(refuse, value, field)
+  if (inputType === 'tick')
+    return typeof value === 'boolean' ? value : reject('must be true or false')
+  if (inputType === 'number') return checkNumber(reject, value, field)
   // A cleared field.
   if (value === '') return value
-  if (typeof value !== 'string') return refuse('must be a string')
-  if (use === 'choice') {
+  if (typeof value !== 'string') return reject('must be a string')
+  if (inputType === 'choice') {
     const choices = field.enum ?? []
     return choices.includes(value)
       ? value
-      : refuse(reason('choice', { choices: choices.join(', ') }))
+      : reject(reason('choice', { choices: choices.join(', ') }))
   }
-  if (use === 'address') return webAddress(value) ?? refuse('must be a URL')
-  if (use === 'date') {
-    return isDay(value) ? value : refuse('must be a date such as 2026-11-23')
+  if (inputType === 'address') return webAddress(value) ?? reject('must be a URL')
+  if (inputType === 'date') {
+    return isDate(value) ? value : reject('must be a date such as 2026-11-23')
   }
-  return use === 'time' ? (issues.time(name, value) ?? value) : value
+  return inputType === 'time' ? (issues.time(name, value) ?? value) : value
 }
 
 function checkNumber(
-  refuse: (why: Reason) => DataValue,
+  reject: (problem: Reason) => DataValue,
   value: DataValue,
   { type, minimum = -Infinity, maximum = Infinity }: KindField,
 ): DataValue {
-  if (typeof value !== 'number') return refuse(reason('number'))
-  if (type === 'integer' && !Number.isInteger(value)) return refuse(reason('integer'))
-  if (value < minimum) return refuse(reason('least', { count: minimum }))
-  return value > maximum ? refuse(reason('most', { count: maximum })) : value
+  if (typeof value !== 'number') return reject(reason('number'))
+  if (type === 'integer' && !Number.isInteger(value)) return reject(reason('integer'))
+  if (value < minimum) return reject(reason('least', { count: minimum }))
+  return value > maximum ? reject(reason('most', { count: maximum })) : value
 }
 
-function isDay(text: string): boolean {
+function isDate(text: string): boolean {
   const ms = Date.parse(`${text}T00:00:00Z`)
   return !Number.isNaN(ms) && new Date(ms).toISOString().startsWith(text)
 }

@@ -32,17 +32,22 @@ import {
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
-import type { SharedNews, SharedReport, SharedSave, WindowReport } from '../blog/blog.ts'
+import type {
+  WorkingCopyUpdate,
+  WorkingCopyRequest,
+  WorkingCopySave,
+  EditorSyncRequest,
+} from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/post-source.ts'
-import { hasAll, SavedStates, stateOf, type State } from './saved-states.ts'
+import { hasAll, SavedStates, encodeState, type State } from './saved-states.ts'
 
 /** Limit on the Yjs-encoded updates, so that their base64 form fits in one object. */
-export const sharedTextBytesMax = 720_000
+export const workingCopyBytesMax = 720_000
 /** How long an unsaved working copy is retained after its last use. */
-const sharedUnsavedMs = 2_592_000_000
+const unsavedRetentionMs = 2_592_000_000
 /** Polling interval for other servers' updates. */
 const readEveryMs = 250
 /** Minimum interval between puts. Updates in between are batched. */
@@ -59,11 +64,13 @@ const stampsMax = 16
 type Core = Pick<StoreCore, 'objects' | 'clock'> & {
   readonly history: History
 }
-type Report = Pick<WindowReport, 'account' | 'was'> & { readonly shared: SharedReport }
+type SyncRequest = Pick<EditorSyncRequest, 'account' | 'was'> & {
+  readonly shared: WorkingCopyRequest
+}
 
 interface Waiter {
-  readonly report: Report | undefined
-  readonly answer: () => void
+  readonly report: SyncRequest | undefined
+  readonly respond: () => void
   readonly fail: (error: unknown) => void
 }
 
@@ -75,7 +82,7 @@ interface Summary {
   readonly update: Uint8Array
 }
 
-export class OpenText {
+export class WorkingCopy {
   readonly #core: Core
   readonly #first: Revision
   readonly #key: string
@@ -91,7 +98,7 @@ export class OpenText {
   #summary: Summary | undefined
   #isSaved = true
   /** The heads and stamp for which `#isSaved` was computed. */
-  #followed = ''
+  #checkedVersion = ''
   /** Monotonic times of the last successful round's start, the last put, and the last put of the older object. */
   #readAtMs = -Infinity
   #putAtMs = -Infinity
@@ -117,22 +124,22 @@ export class OpenText {
   }
 
   /** @throws InvalidInputError if the request is not a valid Yjs text update. */
-  exchange(post: MergedPost, report: Report): Promise<SharedNews> {
-    checkReport(report.shared)
-    return this.#ask(post, report, () => this.#newsFor(report))
+  exchange(post: MergedPost, report: SyncRequest): Promise<WorkingCopyUpdate> {
+    validateRequest(report.shared)
+    return this.#enqueue(post, report, () => this.#buildUpdate(report))
   }
 
   /** `isCurrent`: includes the latest saves. `isLarge`: should be replaced by a new working copy once saved. */
-  standing(post: MergedPost): Promise<Record<'isCurrent' | 'isSaved' | 'isLarge', boolean>> {
-    return this.#ask(post, undefined, () => ({
+  status(post: MergedPost): Promise<Record<'isCurrent' | 'isSaved' | 'isLarge', boolean>> {
+    return this.#enqueue(post, undefined, () => ({
       isCurrent: this.#saves.includes(this.#post.view.heads) && !this.#isFull(),
       isSaved: this.#isSaved,
-      isLarge: this.#bytes() > sharedTextBytesMax / 8,
+      isLarge: this.#bytes() > workingCopyBytesMax / 8,
     }))
   }
 
-  aboutSave(post: MergedPost, mark: string, was: readonly string[]): Promise<SharedSave> {
-    return this.#ask(post, undefined, () => {
+  aboutSave(post: MergedPost, mark: string, was: readonly string[]): Promise<WorkingCopySave> {
+    return this.#enqueue(post, undefined, () => {
       const accounts = this.#saves.clientsSince(was, mark).flatMap((id) => this.#writers[id] ?? [])
       const joined = post.view.conflicts.filter((conflict) => this.#saves.hasBothSides(conflict))
       return { writers: [...new Set(accounts)].sort(), resolves: joined.map(({ id }) => id) }
@@ -147,10 +154,10 @@ export class OpenText {
     const older = await this.#readOlder()
     Y.applyUpdate(this.#doc, bytesIn(found.value.update))
     this.#post = post
-    await this.#follow()
+    await this.#applySaves()
     const atMs = clock.nowMs()
     const isSaved = this.#isSaved && hasAll(this.#doc, clocksIn(found.value.older))
-    if (!isSaved && atMs - found.value.atMs < sharedUnsavedMs) return
+    if (!isSaved && atMs - found.value.atMs < unsavedRetentionMs) return
     const empty = { schema: 1, update: noUpdate, stamp: '', writers: {}, atMs } as const
     if (older !== undefined) await objects.put(sharedTexts, this.#olderKey, empty, older)
     const { isClosed } = found.value
@@ -163,7 +170,7 @@ export class OpenText {
     isErased: (account: string) => boolean,
   ): Promise<{ accounts: ReadonlySet<string>; body: string; basedOn: readonly string[] }> {
     for (const { update } of values) Y.applyUpdate(this.#doc, bytesIn(update))
-    await this.#follow()
+    await this.#applySaves()
     const { heads, fields } = this.#post.view
     const basedOn = this.#saves.includes(heads) ? heads : [this.#first.id]
     const writers = values.flatMap((value) => Object.entries(value.writers))
@@ -173,18 +180,23 @@ export class OpenText {
     return { accounts: new Set(this.#isSaved || body === fields.body ? [] : others), body, basedOn }
   }
 
-  #ask<T>(post: MergedPost, report: Report | undefined, make: () => T): Promise<T> {
+  #enqueue<T>(
+    post: MergedPost,
+    report: SyncRequest | undefined,
+    buildResponse: () => T,
+  ): Promise<T> {
     const isFresh = this.#core.clock.monotonicMs() - this.#readAtMs < readEveryMs
     const isKnown = isFresh && post.forAuthors.revision === this.#post.forAuthors.revision
     this.#post = post
     return new Promise((resolve, fail) => {
-      if (isKnown && !this.#isBusy && report?.shared.typed === undefined) return resolve(make())
-      this.#waiters.push({ report, answer: () => resolve(make()), fail })
-      if (!this.#isBusy) void this.#work()
+      if (isKnown && !this.#isBusy && report?.shared.typed === undefined)
+        return resolve(buildResponse())
+      this.#waiters.push({ report, respond: () => resolve(buildResponse()), fail })
+      if (!this.#isBusy) void this.#drain()
     })
   }
 
-  async #work(): Promise<void> {
+  async #drain(): Promise<void> {
     const { clock } = this.#core
     this.#isBusy = true
     while (this.#waiters.length > 0) {
@@ -197,8 +209,9 @@ export class OpenText {
         this.#readAtMs = beganMs
         // Read-only requests that arrived during the round can share its result.
         const later = this.#waiters.splice(0)
-        for (const each of later) (each.report?.shared.typed ? this.#waiters : waiters).push(each)
-        for (const { answer } of waiters) answer()
+        for (const waiter of later)
+          (waiter.report?.shared.typed ? this.#waiters : waiters).push(waiter)
+        for (const { respond } of waiters) respond()
       } catch (error) {
         this.#readAtMs = -Infinity
         for (const { fail } of waiters) fail(error)
@@ -207,7 +220,7 @@ export class OpenText {
     this.#isBusy = false
   }
 
-  async #round(reports: readonly Report[]): Promise<void> {
+  async #round(reports: readonly SyncRequest[]): Promise<void> {
     if (this.#isFull()) return
     const { objects, clock } = this.#core
     const found = await objects.readSource(sharedTexts, this.#key, 'merge')
@@ -217,7 +230,7 @@ export class OpenText {
       this.#writers = {}
       return
     }
-    this.#noteOlder(stored?.older)
+    this.#setOlder(stored?.older)
     if (!this.#hasOlder()) await this.#readOlder()
     if (!this.#hasOlder()) this.#movedAtMs = -Infinity
     if (stored !== undefined && stored.stamp !== this.#summarise().stamp) {
@@ -228,12 +241,12 @@ export class OpenText {
     this.#writers = { ...this.#writers, ...stored?.writers }
     for (const { shared, account } of reports) {
       const { typed } = shared
-      if (typed === undefined || !hasAll(this.#doc, vectorIn(typed.since))) continue
+      if (typed === undefined || !hasAll(this.#doc, decodeVector(typed.since))) continue
       Y.applyUpdate(this.#doc, bytesIn(typed.update))
       const hasTyped = Y.getState(this.#doc.store, typed.client) > 0
       if (hasTyped) this.#writers = { [typed.client]: account, ...this.#writers }
     }
-    await this.#follow()
+    await this.#applySaves()
     const { stamp, state, update } = this.#summarise()
     const isEmpty = stored === undefined || stored.update === noUpdate
     if (this.#isFull() || stamp === (isEmpty ? this.#seedStamp : stored.stamp)) return
@@ -254,7 +267,7 @@ export class OpenText {
     return { schema: 1, update: asBase64(update), stamp, writers: this.#writers, atMs }
   }
 
-  #noteOlder(older: Older | undefined): void {
+  #setOlder(older: Older | undefined): void {
     if (JSON.stringify(older) !== JSON.stringify(this.#older)) this.#summary = undefined
     this.#older = older
   }
@@ -273,19 +286,19 @@ export class OpenText {
     const { objects, clock } = this.#core
     const found = await this.#readOlder()
     const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
-    if (all.length <= sharedTextBytesMax) {
+    if (all.length <= workingCopyBytesMax) {
       await objects.putUnseen(sharedTexts, this.#olderKey, this.#valueWith(all), found)
     }
     // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
-    this.#noteOlder(mergeOlder(this.#older, { clocks, bytes: all.length }))
+    this.#setOlder(mergeOlder(this.#older, { clocks, bytes: all.length }))
     this.#movedAtMs = clock.monotonicMs()
   }
 
-  async #follow(): Promise<void> {
+  async #applySaves(): Promise<void> {
     const { value, view } = this.#post
     const now = `${view.heads.join()} ${this.#summarise().stamp}`
-    if (now === this.#followed && this.#saves.includes(view.heads)) return
+    if (now === this.#checkedVersion && this.#saves.includes(view.heads)) return
     const { history } = this.#core
     const revision = (id: string): Promise<Revision | undefined> => history.snapshot(value, id)
     const viewAt = async (ids: readonly string[]): Promise<View | undefined> => {
@@ -295,9 +308,10 @@ export class OpenText {
     }
     await this.#saves.follow(view.heads, { revision, view: viewAt })
     const text = bodyIn(this.#doc)
-    const isAsPost = text.length === view.fields.body.length && text.toJSON() === view.fields.body
-    this.#followed = now
-    this.#isSaved = isAsPost || this.#isNothingNew()
+    const matchesPost =
+      text.length === view.fields.body.length && text.toJSON() === view.fields.body
+    this.#checkedVersion = now
+    this.#isSaved = matchesPost || this.#isNothingNew()
   }
 
   #isNothingNew(): boolean {
@@ -307,7 +321,7 @@ export class OpenText {
 
   #summarise(): Summary {
     if (this.#summary !== undefined) return this.#summary
-    const state = stateOf(this.#doc)
+    const state = encodeState(this.#doc)
     const since = Y.encodeStateVector(new Map([...clocksIn(this.#older), ...this.#seedVector]))
     const update = Y.encodeStateAsUpdate(this.#doc, since)
     const stamp = hashId(asBase64(state)).slice(0, 32)
@@ -321,15 +335,15 @@ export class OpenText {
 
   /** Editors leave a full document and continue with their own copy, which also suits a closed one. */
   #isFull(): boolean {
-    return this.#isClosed || this.#bytes() > sharedTextBytesMax
+    return this.#isClosed || this.#bytes() > workingCopyBytesMax
   }
 
-  #newsFor({ shared, was }: Report): SharedNews {
+  #buildUpdate({ shared, was }: SyncRequest): WorkingCopyUpdate {
     if (this.#isFull()) return { stamp: '', isFull: true, isSaved: false }
     const { stamp, state } = this.#summarise()
-    const news = { stamp, isFull: false, isSaved: this.#isSaved }
-    const start = shared.joining && this.#saves.startOf(was, shared.joining)
-    if (shared.joining !== undefined && start === undefined) return news
+    const status = { stamp, isFull: false, isSaved: this.#isSaved }
+    const start = shared.joining && this.#saves.diffFromBase(was, shared.joining)
+    if (shared.joining !== undefined && start === undefined) return status
     const { revision } = this.#post.forAuthors
     const { heads } = this.#post.view
     const isIncluded = this.#saves.includes([...was, ...heads])
@@ -338,13 +352,13 @@ export class OpenText {
     const isDue = isLater && (isIncluded ? shared.basis !== revision : this.#isSaved)
     const has = shared.has === '' ? undefined : bytesIn(shared.has)
     const changes = this.#changesSince.peek(shared.stamp)
-    const lacking = (): string =>
+    const missingUpdates = (): string =>
       asBase64(changes ? Y.mergeUpdates(changes) : Y.encodeStateAsUpdate(this.#doc, has))
     return {
-      ...news,
+      ...status,
       ...(shared.stamp === stamp
         ? {}
-        : { change: { update: lacking(), snapshot: asBase64(state) } }),
+        : { change: { update: missingUpdates(), snapshot: asBase64(state) } }),
       ...(isDue ? { basis: { post: this.#post.forAuthors, isIncluded } } : {}),
       ...(start === undefined ? {} : { start }),
     }
@@ -355,13 +369,13 @@ function clocksIn(older: Older | undefined): ReadonlyMap<number, number> {
   return new Map(Object.entries(older?.clocks ?? {}).map(([id, clock]) => [Number(id), clock]))
 }
 
-function vectorIn(base64: string): ReadonlyMap<number, number> {
+function decodeVector(base64: string): ReadonlyMap<number, number> {
   return base64 === '' ? new Map() : Y.decodeStateVector(bytesIn(base64))
 }
 
-function checkReport({ has, typed }: SharedReport): void {
+function validateRequest({ has, typed }: WorkingCopyRequest): void {
   try {
-    for (const vector of [has, typed?.since ?? '']) vectorIn(vector)
+    for (const vector of [has, typed?.since ?? '']) decodeVector(vector)
     if (typed === undefined || isTyping(typed.update)) return
   } catch {
     // Falls through to the error below.

@@ -14,65 +14,69 @@ import { eachBounded } from '../../kernel/async.ts'
 import { eachPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
-import { hashOfMark } from '../media/media.ts'
+import { resolveFileHash } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { IsErased } from './erased-entries.ts'
 
-const marksIn = (text: string): readonly string[] => filesIn(text).map(({ mark }) => mark)
+const extractFileIds = (text: string): readonly string[] => filesIn(text).map(({ mark }) => mark)
 
 /** Ids of the uploaded files whose URLs appear in a post. */
-export function filesOf({
+export function referencedFiles({
   body,
   summary,
 }: Pick<PostFields, 'body' | 'summary'>): readonly string[] {
-  return marksIn(`${body}\n${summary}`)
+  return extractFileIds(`${body}\n${summary}`)
 }
 
 /**
  * @param settings - the serialised site settings.
  * @returns hashes of the files in `fileIds` that nothing else references.
  */
-export async function ownFiles(
+export async function findUnreferencedFiles(
   core: StoreCore,
-  marks: Iterable<string>,
+  fileIds: Iterable<string>,
   isErased: IsErased,
   settings: string,
 ): Promise<readonly string[]> {
   // Compare by hash prefix, because one post may use a file's short URL and another its long URL.
-  const own = new Map([...marks].map((mark) => [digitsOf(mark), mark]))
-  const keep = (used: readonly string[]): void => {
-    for (const mark of used) own.delete(digitsOf(mark))
+  const candidates = new Map([...fileIds].map((mark) => [digitsOf(mark), mark]))
+  const markUsed = (used: readonly string[]): void => {
+    for (const mark of used) candidates.delete(digitsOf(mark))
   }
-  keep(marksIn(settings))
+  markUsed(extractFileIds(settings))
   for (const bucket of [postBucket, draftBucket]) {
-    if (own.size === 0) return []
+    if (candidates.size === 0) return []
     for await (const page of pageKeys(core.riak, { type: bucket.type, bucket: core.site })) {
       const others = page.filter((key) => !isErased(postOfKey(key)))
       await eachBounded(others, limits.storeConcurrency, async (key) => {
-        keep(await filesAt(core, bucket.type, key))
+        markUsed(await readFileReferences(core, bucket.type, key))
       })
     }
   }
-  const hashes = await eachBounded([...own.values()], limits.storeConcurrency, (mark) =>
-    hashOfMark(core, mark, 'edit'),
+  const hashes = await eachBounded([...candidates.values()], limits.storeConcurrency, (mark) =>
+    resolveFileHash(core, mark, 'edit'),
   )
   return hashes.filter((hash) => hash !== undefined)
 }
 
-async function filesAt(core: StoreCore, type: string, key: string): Promise<readonly string[]> {
+async function readFileReferences(
+  core: StoreCore,
+  type: string,
+  key: string,
+): Promise<readonly string[]> {
   const { objects } = core
   if (type === draftBucket.type) {
     const found = await objects.readSource(draftBucket, key, 'edit')
-    return (found?.value?.heads ?? []).flatMap(({ fields }) => filesOf(fields))
+    return (found?.value?.heads ?? []).flatMap(({ fields }) => referencedFiles(fields))
   }
   const found = await objects.readSource(postBucket, key, 'edit')
   const texts = await eachBounded(found?.value?.heads ?? [], 1, async (head) => {
     if (!isReference(head)) return head.fields
     return (await objects.readSource(revisionBucket, `${key}/${head.id}`, 'edit'))?.value?.fields
   })
-  return texts.flatMap((fields) => (fields === undefined ? [] : filesOf(fields)))
+  return texts.flatMap((fields) => (fields === undefined ? [] : referencedFiles(fields)))
 }
 
 /**
@@ -81,7 +85,7 @@ async function filesAt(core: StoreCore, type: string, key: string): Promise<read
  * @param erasedAtMs - erasure times by hash.
  * @returns the number of objects deleted.
  */
-export async function removeReturnedFiles(
+export async function removeResurrectedFiles(
   core: StoreCore,
   erasedAtMs: ReadonlyMap<string, number>,
   pace: Pace = unpaced,
@@ -89,15 +93,15 @@ export async function removeReturnedFiles(
   const { objects } = core
   const removed = await eachPaced(pace, [...erasedAtMs], async ([hash, atMs]) => {
     const chunks = await keysUnder(core, mediaBucket.type, hash)
-    const returned: string[] = []
+    const resurrected: string[] = []
     for (const key of [hash, ...chunks, shortNameKey(digitsOf(hash))]) {
       const found = await objects.fetch(objects.at(mediaBucket.type, key), 'edit')
       const siblings = found?.siblings.filter(({ isTombstone }) => !isTombstone) ?? []
       if (siblings.some(({ lastModifiedMs }) => lastModifiedMs >= atMs)) return 0
-      if (siblings.length > 0) returned.push(key)
+      if (siblings.length > 0) resurrected.push(key)
     }
-    await removeObjects(core, mediaBucket.type, returned)
-    return returned.length
+    await removeObjects(core, mediaBucket.type, resurrected)
+    return resurrected.length
   })
   return removed.reduce((sum: number, count) => sum + count, 0)
 }

@@ -10,17 +10,17 @@ export type { ImportStep, PostStep }
 /**
  * Write-ahead log callback. It is awaited before the steps are applied, so that an interrupted import can be undone.
  */
-export type NoteSteps = (steps: readonly ImportStep[]) => Promise<void>
+export type RecordImportSteps = (steps: readonly ImportStep[]) => Promise<void>
 
 /** What undoing an import affected, apart from posts. */
-export interface TakenBack {
+export interface ImportUndoCounts {
   readonly comments: Readonly<Record<'deleted' | 'restored' | 'kept', number>>
   readonly settings: number
   readonly subscribers: number
 }
 
 /** The exported bucket types: all source data except accounts, tokens and sessions. */
-export type CopyType =
+export type ExportRecordType =
   | 'posts'
   | 'revisions'
   | 'drafts'
@@ -31,16 +31,16 @@ export type CopyType =
   | 'quarantine'
 
 /** One stored object, its siblings merged. */
-export interface Copy {
-  readonly type: CopyType
+export interface ExportRecord {
+  readonly type: ExportRecordType
   readonly key: string
   /** One line of RFC 8785 JSON. Counters are `{"counted", "total"}`, and quarantined bytes are in base64. */
   readonly json: string
 }
 
 /** An object that is missing from the export, or could not be read. */
-export interface CopyGap {
-  readonly type: CopyType
+export interface ExportGap {
+  readonly type: ExportRecordType
   readonly key: string
   /** `absent`: referenced but not found. `unreadable`: unparsable, so the raw bytes are exported. */
   readonly kind: 'absent' | 'unreadable'
@@ -55,12 +55,12 @@ export type CopyStep =
   /** `view` is the merged post, or undefined if it cannot be read. */
   | { readonly kind: 'post'; readonly id: string; readonly view: PostView | undefined }
   | { readonly kind: 'rest' }
-  | { readonly kind: 'copy'; readonly copy: Copy }
-  | { readonly kind: 'gap'; readonly gap: CopyGap }
+  | { readonly kind: 'copy'; readonly copy: ExportRecord }
+  | { readonly kind: 'gap'; readonly gap: ExportGap }
 
-export type BroughtAs = 'created' | 'updated' | 'unchanged'
+export type RestoreOutcome = 'created' | 'updated' | 'unchanged'
 
-export interface Copies {
+export interface Backups {
   /** How many posts `walk` will return, by the index. */
   count(): Promise<number>
   /**
@@ -83,15 +83,15 @@ export interface Copies {
    *
    * @throws InvalidInputError if the record is unparsable or does not match its key; OperationError.
    */
-  bring(copy: Copy, note?: NoteSteps): Promise<BroughtAs>
+  bring(record: ExportRecord, recordSteps?: RecordImportSteps): Promise<RestoreOutcome>
   /** A dry run of `bring` or `bringMedia`. */
-  compare(copy: Copy): Promise<BroughtAs>
+  compare(record: ExportRecord): Promise<RestoreOutcome>
   /** Undoes all import steps except those for posts, skipping objects that have changed since. */
-  takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<TakenBack>
+  takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
   /** Returns a post's fields at the given heads, or undefined if a head is missing. */
   fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
   /** Restores a media file. @throws InvalidInputError if the bytes do not match the record's hash. */
-  bringMedia(copy: Copy, bytes: Uint8Array): Promise<BroughtAs>
+  bringMedia(record: ExportRecord, bytes: Uint8Array): Promise<RestoreOutcome>
   /** Start time of the last complete export on any machine, in epoch ms, if known. */
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
@@ -116,7 +116,7 @@ export interface ImportLog {
    */
   begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
   /** Records steps after `begin`. While nodes are down, no object is recorded as new, because it may exist on them. */
-  readonly note: NoteSteps
+  readonly note: RecordImportSteps
   /** The steps recorded during an import, oldest first. */
   steps(logged: LoggedImport): Promise<readonly ImportStep[]>
   /** Recent imports, newest first. */

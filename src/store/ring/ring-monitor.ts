@@ -19,8 +19,8 @@ import type { Ring, RingState } from '../blog/blog.ts'
 import { eachBounded, jittered, waitAtMost, throwLater } from '../../kernel/async.ts'
 import { HighMark, HighMarks } from '../objects/high-mark.ts'
 import { isWorthAnotherTry } from '../objects/quorums.ts'
-import { Centres } from './centres.ts'
-import { DiskMarks } from './disk-marks.ts'
+import { DataCentres } from './data-centres.ts'
+import { DiskCanaries } from './disk-canaries.ts'
 import { RingView } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -30,11 +30,11 @@ export const ringWaitMs = 500
 /** How long startup waits for the first probe. */
 export const ringFirstWaitMs = 1_500
 
-export interface RingWatchOptions extends Omit<StoreCore, 'objects' | 'queue'> {
+export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
   /** When any server last saw a node down. */
   readonly mark: HighMark
-  readonly disks: DiskMarks
-  readonly centres: Centres
+  readonly disks: DiskCanaries
+  readonly centres: DataCentres
 }
 
 /** For a single-node store, which cannot fail partially. */
@@ -51,23 +51,23 @@ export function sharedRing(ring: Ring): Ring {
   return { start: () => Promise.resolve(), stop: () => undefined, state: () => ring.state() }
 }
 
-export class RingWatch implements Ring {
-  readonly #options: RingWatchOptions
+export class RingMonitor implements Ring {
+  readonly #options: RingMonitorOptions
   readonly #view = new RingView()
-  readonly #news: TroubleNews
+  readonly #gossip: FailureGossip
   #timer: Timer | undefined
   #isStarted = false
   /** False if Riak rejects preflist requests (2.0). They are retried later. */
   #hasPreflists = true
-  #askAgainMs = -Infinity
-  #lookedMs = -Infinity
-  #looking: Promise<void> | undefined
+  #preflistRetryMs = -Infinity
+  #probedMs = -Infinity
+  #probing: Promise<void> | undefined
   #isFirst = true
-  #isAway = false
+  #isNodeDown = false
 
-  constructor(options: RingWatchOptions) {
+  constructor(options: RingMonitorOptions) {
     this.#options = options
-    this.#news = new TroubleNews(options)
+    this.#gossip = new FailureGossip(options)
   }
 
   /** Resolves after the first probe or after `ringFirstWaitMs`. Idempotent. */
@@ -76,7 +76,7 @@ export class RingWatch implements Ring {
     this.#isStarted = true
     const { clock, cluster } = this.#options
     cluster.watchedBy(() => this.#refresh())
-    await waitAtMost(clock, ringFirstWaitMs, this.#turn(), throwLater)
+    await waitAtMost(clock, ringFirstWaitMs, this.#tick(), throwLater)
   }
 
   /** Does not wait for a probe in progress. */
@@ -93,7 +93,7 @@ export class RingWatch implements Ring {
     const lateSinceMs = centres.lateSinceMs()
     return {
       isSettled: cluster.isSettled(),
-      ...(this.#lookedMs === -Infinity
+      ...(this.#probedMs === -Infinity
         ? {}
         : { nodes: this.#view.nodes(), fallbacks: this.#view.fallbacks }),
       ...(age === undefined ? {} : { troubleAgeMs: age }),
@@ -104,24 +104,24 @@ export class RingWatch implements Ring {
     }
   }
 
-  async #turn(): Promise<void> {
+  async #tick(): Promise<void> {
     const { clock, random, log, centres, disks } = this.#options
-    await this.#look()
-    const asked = {
-      trouble: () => this.#news.exchange(),
+    await this.#probe()
+    const tasks = {
+      trouble: () => this.#gossip.exchange(),
       centres: () => centres.exchange(),
-      disks: () => disks.look(),
+      disks: () => disks.check(),
     }
-    for (const [of, ask] of Object.entries(asked)) {
+    for (const [of, task] of Object.entries(tasks)) {
       // The next tick retries.
-      await ask().catch((error: unknown) => {
+      await task().catch((error: unknown) => {
         logStoreError(log, 'debug', 'cluster watermarks are unavailable', error, { of })
       })
     }
     if (!this.#isStarted) return
     const inMs = jittered(random, limits.ringLookMs)
     this.#timer = clock.after(inMs, () => {
-      this.#turn().catch(throwLater)
+      this.#tick().catch(throwLater)
     })
   }
 
@@ -130,37 +130,37 @@ export class RingWatch implements Ring {
    */
   async #refresh(): Promise<boolean> {
     if (!this.#isStarted) return true
-    const askedMs = this.#options.clock.monotonicMs()
-    const isSeen = (): boolean => this.#lookedMs >= askedMs
-    const look = async (): Promise<void> => {
+    const requestedMs = this.#options.clock.monotonicMs()
+    const isProbed = (): boolean => this.#probedMs >= requestedMs
+    const probe = async (): Promise<void> => {
       // The current probe may predate the read, so all waiters share the next one.
-      await this.#looking
-      if (!isSeen()) await this.#look()
+      await this.#probing
+      if (!isProbed()) await this.#probe()
     }
-    await waitAtMost(this.#options.clock, ringWaitMs, look(), throwLater)
-    return isSeen()
+    await waitAtMost(this.#options.clock, ringWaitMs, probe(), throwLater)
+    return isProbed()
   }
 
   /** Single-flight: concurrent calls share one probe. */
-  #look(): Promise<void> {
-    this.#looking ??= this.#lookOnce().finally(() => {
-      this.#looking = undefined
+  #probe(): Promise<void> {
+    this.#probing ??= this.#probeOnce().finally(() => {
+      this.#probing = undefined
     })
-    return this.#looking
+    return this.#probing
   }
 
-  async #lookOnce(): Promise<void> {
+  async #probeOnce(): Promise<void> {
     const { clock, cluster } = this.#options
     const startedMs = clock.monotonicMs()
-    if (startedMs >= this.#askAgainMs) this.#hasPreflists = true
+    if (startedMs >= this.#preflistRetryMs) this.#hasPreflists = true
     // Without preflists, the mapping from keys to nodes is unknown, so probe more keys.
     const isBroad = this.#isFirst || !this.#hasPreflists
     const keys = this.#view.nextKeys(isBroad ? limits.ringFirstKeys : limits.ringExploredKeys)
     try {
-      const answers = await eachBounded(keys, limits.storeConcurrency, (key) => this.#ask(key))
-      this.#judge(answers)
+      const results = await eachBounded(keys, limits.storeConcurrency, (key) => this.#probeKey(key))
+      this.#applyResults(results)
       this.#isFirst = false
-      this.#lookedMs = startedMs
+      this.#probedMs = startedMs
       cluster.noteRing(this.#view.isSingleNode())
     } catch (error) {
       // No node responded, which the client's `health()` already reports.
@@ -168,7 +168,7 @@ export class RingWatch implements Ring {
     }
   }
 
-  async #ask(key: string): Promise<KeyProbe> {
+  async #probeKey(key: string): Promise<KeyProbe> {
     const [preflist, presence] = await Promise.all([this.#preflist(key), this.#presence(key)])
     return { key, preflist, presence }
   }
@@ -182,12 +182,12 @@ export class RingWatch implements Ring {
       return await riak.preflist({ type: 'default', bucket: site, key })
     } catch (error) {
       if (!(error instanceof StoreError) || isWorthAnotherTry(error)) throw error
-      if (this.#askAgainMs === -Infinity) {
+      if (this.#preflistRetryMs === -Infinity) {
         const event = 'the cluster does not support preflists; node names are unknown'
         log.write('info', event, { error: String(error) })
       }
       this.#hasPreflists = false
-      this.#askAgainMs = clock.monotonicMs() + limits.jobRefusalMs
+      this.#preflistRetryMs = clock.monotonicMs() + limits.jobRefusalMs
       return undefined
     }
   }
@@ -206,19 +206,19 @@ export class RingWatch implements Ring {
     }
   }
 
-  #judge(answers: readonly KeyProbe[]): void {
+  #applyResults(results: readonly KeyProbe[]): void {
     const { cluster, log } = this.#options
     let hasMoved = false
-    for (const { key, preflist, presence } of answers) {
-      if (preflist !== undefined) hasMoved = this.#view.noteOwners(key, preflist) || hasMoved
+    for (const { key, preflist, presence } of results) {
+      if (preflist !== undefined) hasMoved = this.#view.recordOwners(key, preflist) || hasMoved
       if (presence === 'timeout') cluster.noteDoubt()
-      else this.#view.notePresence(key, presence)
+      else this.#view.recordPresence(key, presence)
     }
     if (hasMoved) log.write('info', 'partition ownership has changed', {})
-    const isAway = this.#view.fallbacks > 0
-    if (isAway || hasMoved) cluster.noteTrouble()
-    if (isAway !== this.#isAway) {
-      if (isAway) {
+    const isNodeDown = this.#view.fallbacks > 0
+    if (isNodeDown || hasMoved) cluster.noteTrouble()
+    if (isNodeDown !== this.#isNodeDown) {
+      if (isNodeDown) {
         const suspects = this.#view.suspects()
         log.write('warn', 'a Riak node is unreachable; "not found" results are unreliable', {
           suspects,
@@ -231,7 +231,7 @@ export class RingWatch implements Ring {
         )
       }
     }
-    this.#isAway = isAway
+    this.#isNodeDown = isNodeDown
   }
 }
 
@@ -249,34 +249,34 @@ interface KeyProbe {
 // At startup, a server computes the failure's age from it. Afterwards it watches for changes, which is independent of
 // clock skew. It never republishes a time that it read.
 
-const troubleMarkMs = 60_000
+const gossipIntervalMs = 60_000
 
-type TroubleOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: HighMark }
+type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: HighMark }
 
-class TroubleNews {
-  readonly #options: TroubleOptions
+class FailureGossip {
+  readonly #options: FailureGossipOptions
   /** The last watermark read or written, if any. */
   #knownMs: number | undefined
   /** Monotonic. */
   #readMs = -Infinity
   #writtenMs = -Infinity
   /** Monotonic time of the last failure published. */
-  #toldMs = -Infinity
+  #publishedMs = -Infinity
 
-  constructor(options: TroubleOptions) {
+  constructor(options: FailureGossipOptions) {
     this.#options = options
   }
 
   /** At most one read and one write a minute. @throws StoreError */
   async exchange(): Promise<void> {
-    await this.#hear()
-    await this.#tell()
+    await this.#receive()
+    await this.#publish()
   }
 
-  async #hear(): Promise<void> {
+  async #receive(): Promise<void> {
     const now = this.#options.clock.monotonicMs()
     const sinceMs = now - this.#readMs
-    if (sinceMs < troubleMarkMs) return
+    if (sinceMs < gossipIntervalMs) return
     const markMs = await this.#options.mark.read()
     this.#readMs = now
     const isFirst = this.#knownMs === undefined
@@ -285,20 +285,20 @@ class TroubleNews {
     if (!hasMoved) return
     const age = Math.max(0, this.#options.clock.nowMs() - markMs)
     // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
-    this.#options.cluster.noteToldTrouble(isFirst ? age : Math.min(age, sinceMs + troubleMarkMs))
+    this.#options.cluster.noteToldTrouble(isFirst ? age : Math.min(age, sinceMs + gossipIntervalMs))
   }
 
-  async #tell(): Promise<void> {
+  async #publish(): Promise<void> {
     const age = this.#options.cluster.ownTroubleAgeMs()
     if (age === undefined) return
     const now = this.#options.clock.monotonicMs()
     const atMs = now - age
-    if (atMs <= this.#toldMs || now - this.#writtenMs < troubleMarkMs) return
+    if (atMs <= this.#publishedMs || now - this.#writtenMs < gossipIntervalMs) return
     // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
     const markMs = this.#options.clock.nowMs() - Math.round(age)
     await this.#options.mark.raise(markMs)
-    this.#toldMs = atMs
+    this.#publishedMs = atMs
     this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)
   }
 }
@@ -306,7 +306,7 @@ class TroubleNews {
 /** What a server knows of the nodes behind it, their disks and the other data centres. */
 export interface OpenedRing {
   readonly ring: Ring
-  readonly centres: Centres
+  readonly centres: DataCentres
   /** Called after each write of this server. */
   readonly noteChange: () => void
 }
@@ -317,21 +317,21 @@ export function openRing(
 ): OpenedRing {
   const { objects, cluster } = core
   const { centre, isSingleNode } = options
-  const centres = new Centres({
+  const centres = new DataCentres({
     ...core,
     own: centre,
     marks: new HighMarks(objects, 'ring/centres'),
   })
-  const disks = new DiskMarks({
+  const disks = new DiskCanaries({
     ...core,
-    seen: new HighMarks(objects, centres.ownKey('ring/disks')),
+    seen: new HighMarks(objects, centres.localKey('ring/disks')),
     centre,
   })
   const ring = isSingleNode
     ? unwatchedRing(cluster)
-    : new RingWatch({
+    : new RingMonitor({
         ...core,
-        mark: new HighMark(objects, centres.ownKey('ring/trouble')),
+        mark: new HighMark(objects, centres.localKey('ring/trouble')),
         disks,
         centres,
       })

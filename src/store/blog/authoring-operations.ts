@@ -2,20 +2,20 @@
 
 import type { Shelf } from '../../../buckets/posts/bucket.ts'
 import type { PostKind, PostFields } from '../../../buckets/posts/schema.ts'
-import type { BoundedCount } from './comment-verbs.ts'
+import type { BoundedCount } from './comment-operations.ts'
 import type { PostView, PostInput } from './post-view.ts'
 
 export type { Shelf } from '../../../buckets/posts/bucket.ts'
 
 /** A row of the admin post list. */
-export interface DeskEntry extends Omit<PostView, 'body' | 'aliases' | 'conflicts'> {
+export interface AdminPostEntry extends Omit<PostView, 'body' | 'aliases' | 'conflicts'> {
   /** The account, token or system name of the last save. Empty if it is unavailable. */
   readonly savedBy: string
   /** How many conflicts are open. */
   readonly conflicts: number
 }
 
-export interface DeskRequest {
+export interface AdminPostQuery {
   /**
    * The status filter. `scheduled`: published with a future date, soonest first. `conflict`: any post with an open
    * conflict. `unlisted`: published but reachable only by URL. All but `scheduled` are sorted by last save, newest
@@ -31,8 +31,8 @@ export interface DeskRequest {
   readonly cursor?: string | undefined
 }
 
-export interface DeskPage {
-  readonly posts: readonly DeskEntry[]
+export interface AdminPostPage {
+  readonly posts: readonly AdminPostEntry[]
   /** Cursor of the next page; null at the end. A search may return a short page before the end. */
   readonly next: string | null
   /** How many posts were read for this page. */
@@ -41,15 +41,15 @@ export interface DeskPage {
   readonly unread: readonly string[]
 }
 
-export interface Desk {
+export interface AdminPostList {
   /**
    * Pagination returns each post once, unless it is saved meanwhile.
    *
    * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid for this filter.
    */
-  page(request: DeskRequest): Promise<DeskPage>
+  page(request: AdminPostQuery): Promise<AdminPostPage>
   /** Up to a few seconds old; counts posts and pages together. */
-  count(shelf: Shelf, by?: string): Promise<BoundedCount>
+  count(filter: Shelf, by?: string): Promise<BoundedCount>
 }
 
 /** One autosaved version. */

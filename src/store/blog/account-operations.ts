@@ -177,7 +177,7 @@ export interface TokenHolder {
 export interface Apps {
   /** @returns undefined if the account has since been closed or has revoked its sessions. */
   accountOf(
-    held: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+    identity: Pick<AuthorView, 'name' | 'account' | 'generation'>,
   ): Promise<AuthorView | undefined>
   /**
    * Issues a token that is revoked along with the account's sessions. `Tokens` can list and revoke it, but the JSON API

@@ -14,7 +14,7 @@ import { mapTextHashes } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { quarantineKey, type QuarantineValue } from '../../../buckets/quarantine/bucket.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Copy } from '../blog/copy-verbs.ts'
+import type { ExportRecord } from '../blog/backup-operations.ts'
 
 /**
  * Removes the IP address and user agent, unless the comment awaits moderation or an Akismet report. Also removes
@@ -22,21 +22,21 @@ import type { Copy } from '../blog/copy-verbs.ts'
  */
 export function withoutVisitor(value: CommentValue): CommentValue {
   const isNeeded = effectiveStatus(value) === 'pending' || value.report?.state === 'due'
-  return withoutMail(isNeeded ? value : visitorForgotten(value))
+  return withoutMail(isNeeded ? value : clearVisitor(value))
 }
 
 export function withoutAddresses(value: CommentValue): CommentValue {
-  return withoutMail(visitorForgotten(withEmail(value, '')))
+  return withoutMail(clearVisitor(withEmail(value, '')))
 }
 
 /** Fills in omitted personal data from the stored comment. */
-export function withKnownAddresses(copy: CommentValue, known: CommentValue): CommentValue {
-  const isBare = copy.text.email === '' && known.text.email !== ''
-  const isSameText = textHash(withoutEmail(copy.text)) === textHash(withoutEmail(known.text))
-  const full = isBare && isSameText ? withEmail(copy, known.text.email) : copy
-  const isForgotten = full.check?.visitor === null && known.check?.clock === full.check.clock
-  if (full.check === undefined || known.check === undefined || !isForgotten) return full
-  return { ...full, check: { ...full.check, visitor: known.check.visitor } }
+export function withKnownAddresses(exported: CommentValue, stored: CommentValue): CommentValue {
+  const lacksEmail = exported.text.email === '' && stored.text.email !== ''
+  const isSameText = textHash(withoutEmail(exported.text)) === textHash(withoutEmail(stored.text))
+  const full = lacksEmail && isSameText ? withEmail(exported, stored.text.email) : exported
+  const lacksVisitor = full.check?.visitor === null && stored.check?.clock === full.check.clock
+  if (full.check === undefined || stored.check === undefined || !lacksVisitor) return full
+  return { ...full, check: { ...full.check, visitor: stored.check.visitor } }
 }
 
 /** Replaces the email address and updates the text hashes. */
@@ -45,13 +45,13 @@ function withEmail(value: CommentValue, email: string): CommentValue {
   const next = { ...text, email }
   const before = textHash(text)
   const after = textHash(next)
-  const renamed = (hash: string): string => (hash === before ? after : hash)
+  const updateHash = (hash: string): string => (hash === before ? after : hash)
   return {
     ...value,
     text: next,
-    ...mapTextHashes(value, renamed),
-    ...(check === undefined ? {} : { check: { ...check, of: renamed(check.of) } }),
-    ...(report === undefined ? {} : { report: { ...report, of: renamed(report.of) } }),
+    ...mapTextHashes(value, updateHash),
+    ...(check === undefined ? {} : { check: { ...check, of: updateHash(check.of) } }),
+    ...(report === undefined ? {} : { report: { ...report, of: updateHash(report.of) } }),
   }
 }
 
@@ -59,13 +59,13 @@ function withoutEmail(text: CommentText): CommentText {
   return { ...text, email: '' }
 }
 
-function visitorForgotten(value: CommentValue): CommentValue {
+function clearVisitor(value: CommentValue): CommentValue {
   const { check } = value
   return check === undefined ? value : { ...value, check: { ...check, visitor: null } }
 }
 
 /** Encodes quarantined bytes as JSON. @param key - computed if undefined. */
-export function quarantineCopy(key: string | undefined, value: QuarantineValue): Copy {
+export function toQuarantineRecord(key: string | undefined, value: QuarantineValue): ExportRecord {
   const { bytes, ...header } = value
   const base64 = Buffer.from(bytes).toString('base64')
   return {
@@ -76,21 +76,24 @@ export function quarantineCopy(key: string | undefined, value: QuarantineValue):
 }
 
 /** @returns undefined for an invalid record. */
-export function readQuarantineCopy(copy: Copy, nowMs: number): QuarantineValue | undefined {
-  const parsed = quarantineCopySchema.safeParse(JSON.parse(copy.json))
+export function parseQuarantineRecord(
+  exported: ExportRecord,
+  nowMs: number,
+): QuarantineValue | undefined {
+  const parsed = quarantineRecordSchema.safeParse(JSON.parse(exported.json))
   if (!parsed.success) return undefined
   const { base64, ...header } = parsed.data
-  const bytes = Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0))
+  const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))
   return { ...header, copiedAtMs: header.copiedAtMs === 0 ? nowMs : header.copiedAtMs, bytes }
 }
 
 /** @returns the total number of spam comments, or undefined for an invalid record. */
-export function readCounterCopy(copy: Copy): number | undefined {
-  const parsed = counterCopySchema.safeParse(JSON.parse(copy.json))
+export function parseCounterRecord(exported: ExportRecord): number | undefined {
+  const parsed = counterRecordSchema.safeParse(JSON.parse(exported.json))
   return parsed.success ? parsed.data.total : undefined
 }
 
-const quarantineCopySchema = z.looseObject({
+const quarantineRecordSchema = z.looseObject({
   schema: z.literal(1),
   type: z.string(),
   bucket: z.string(),
@@ -101,4 +104,4 @@ const quarantineCopySchema = z.looseObject({
   copiedAtMs: timeMsSchema,
   base64: z.base64(),
 })
-const counterCopySchema = z.looseObject({ total: z.int().min(0).max(limits.spamBeforeMax) })
+const counterRecordSchema = z.looseObject({ total: z.int().min(0).max(limits.spamBeforeMax) })

@@ -26,23 +26,23 @@ import type { HighMarks } from '../objects/high-mark.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** In a ten-node cluster, each node is the first primary of some canary with 99% probability. */
-const diskMarks = 48
-const diskLookMs = 60_000
+const canaryCount = 48
+const checkIntervalMs = 60_000
 /** Applies only while the blog is changing. */
-const diskMarkMs = 600_000
+const incrementIntervalMs = 600_000
 /** A disk that lacks more increments than this was restored or replaced. */
-const diskMarksLost = 3
+const lostIncrementsMax = 3
 /** A node stops being reported after its canaries have stayed low for a week. */
-const diskLowMsMax = 604_800_000
+const reportMsMax = 604_800_000
 
-export interface DiskMarksOptions extends Omit<StoreCore, 'random' | 'objects' | 'queue'> {
+export interface DiskCanariesOptions extends Omit<StoreCore, 'random' | 'objects' | 'queue'> {
   /** The highest value observed for each canary on its first primary. */
   readonly seen: HighMarks
   /** Each data centre has separate canaries, since remote ones reveal nothing about local disks. */
   readonly centre: string | undefined
 }
 
-interface Mark {
+interface Canary {
   readonly name: string
   /** 0 if the first primary lacks the canary. */
   readonly number: number
@@ -51,7 +51,7 @@ interface Mark {
   readonly context?: CausalContext
 }
 
-interface LowMark {
+interface RegressedCanary {
   readonly owner: string
   /** Monotonic. */
   readonly sinceMs: number
@@ -59,15 +59,15 @@ interface LowMark {
 
 /** No site can have this name. */
 const bucket = '~disk-marks'
-const names = Array.from({ length: diskMarks }, (_, at) => String(at))
+const names = Array.from({ length: canaryCount }, (_, at) => String(at))
 
-export class DiskMarks {
-  readonly #options: DiskMarksOptions
-  #lookedMs = -Infinity
+export class DiskCanaries {
+  readonly #options: DiskCanariesOptions
+  #checkedMs = -Infinity
   #hasChanged = false
-  readonly #low = new Map<string, LowMark>()
+  readonly #low = new Map<string, RegressedCanary>()
 
-  constructor(options: DiskMarksOptions) {
+  constructor(options: DiskCanariesOptions) {
     this.#options = options
   }
 
@@ -82,35 +82,37 @@ export class DiskMarks {
   }
 
   /** Checks the canaries at most once a minute, ignoring unreachable ones. @throws StoreError */
-  async look(): Promise<void> {
+  async check(): Promise<void> {
     const { clock, seen } = this.#options
     const now = clock.monotonicMs()
-    if (now - this.#lookedMs < diskLookMs) return
-    this.#lookedMs = now
+    if (now - this.#checkedMs < checkIntervalMs) return
+    this.#checkedMs = now
     // Read the watermarks first, because another server may raise them while the canaries are being read.
     const highest = await seen.read()
-    const highestOf = ({ name }: Mark): number => highest.get(name) ?? 0
+    const highestSeen = ({ name }: Canary): number => highest.get(name) ?? 0
     const read = await eachBounded(names, limits.storeConcurrency, (name) => this.#read(name))
-    const marks = read.filter((mark) => mark !== undefined)
+    const canaries = read.filter((canary) => canary !== undefined)
     // Riak keeps the concurrent value with the later timestamp, which is the older one after clocks are set back.
-    const isLow = (mark: Mark): boolean =>
-      mark.ageMs >= 0 && mark.number < highestOf(mark) - diskMarksLost
-    await this.#tell(marks.filter(isLow), marks)
+    const isLow = (canary: Canary): boolean =>
+      canary.ageMs >= 0 && canary.number < highestSeen(canary) - lostIncrementsMax
+    await this.#report(canaries.filter(isLow), canaries)
 
-    const higher = marks.filter((mark) => mark.number > highestOf(mark))
+    const higher = canaries.filter((canary) => canary.number > highestSeen(canary))
     if (higher.length > 0)
       await seen.raise(new Map(higher.map(({ name, number }) => [name, number])))
-    const due = marks.filter((mark) => {
+    const due = canaries.filter((canary) => {
       // A future timestamp must not freeze the canary.
-      const isOld = Math.abs(mark.ageMs) >= diskMarkMs
-      return isLow(mark) ? this.#isLowForLong(mark) : this.#hasChanged && isOld
+      const isOld = Math.abs(canary.ageMs) >= incrementIntervalMs
+      return isLow(canary) ? this.#isLowForLong(canary) : this.#hasChanged && isOld
     })
     if (due.length > 0) this.#hasChanged = false
-    await eachBounded(due, limits.storeConcurrency, (mark) => this.#raise(mark, highestOf(mark)))
+    await eachBounded(due, limits.storeConcurrency, (canary) =>
+      this.#increment(canary, highestSeen(canary)),
+    )
   }
 
   /** @returns undefined if the first primary does not respond. */
-  async #read(name: string): Promise<Mark | undefined> {
+  async #read(name: string): Promise<Canary | undefined> {
     const { riak, clock } = this.#options
     const options = { r: 1, firstOwnerOnly: true, timeoutMs: limits.ringProbeMs }
     try {
@@ -126,7 +128,7 @@ export class DiskMarks {
     }
   }
 
-  async #raise({ name, number, context }: Mark, highest: number): Promise<void> {
+  async #increment({ name, number, context }: Canary, highest: number): Promise<void> {
     const value = Buffer.from(String(Math.max(number, highest) + 1))
     const options = { ownersOnly: true, timeoutMs: limits.ringProbeMs }
     const content = { value, contentType: 'text/plain' }
@@ -140,20 +142,20 @@ export class DiskMarks {
    * After this long, anti-entropy has compared every partition, so no replica has a higher value, as after a full
    * restore.
    */
-  #isLowForLong({ name }: Mark): boolean {
+  #isLowForLong({ name }: Canary): boolean {
     const low = this.#low.get(name)
-    return low !== undefined && this.#options.clock.monotonicMs() - low.sinceMs >= diskLowMsMax
+    return low !== undefined && this.#options.clock.monotonicMs() - low.sinceMs >= reportMsMax
   }
 
-  async #tell(low: readonly Mark[], read: readonly Mark[]): Promise<void> {
+  async #report(low: readonly Canary[], read: readonly Canary[]): Promise<void> {
     const { clock, log, cluster } = this.#options
     const before = this.incompleteNodes()
     for (const { name } of read) {
-      if (!low.some((mark) => mark.name === name)) this.#low.delete(name)
+      if (!low.some((canary) => canary.name === name)) this.#low.delete(name)
     }
     for (const { name } of low) {
       const sinceMs = this.#low.get(name)?.sinceMs ?? clock.monotonicMs()
-      this.#low.set(name, { sinceMs, owner: await this.#ownerOf(name) })
+      this.#low.set(name, { sinceMs, owner: await this.#findOwner(name) })
     }
     const nodes = this.incompleteNodes()
     cluster.noteIncompleteNodes(nodes.length > 0)
@@ -162,7 +164,7 @@ export class DiskMarks {
     else log.write('info', 'all Riak nodes have recovered their data', {})
   }
 
-  async #ownerOf(name: string): Promise<string> {
+  async #findOwner(name: string): Promise<string> {
     try {
       const [first] = await this.#options.riak.preflist(this.#at(name))
       return first?.node ?? 'a node'
@@ -176,7 +178,7 @@ export class DiskMarks {
   /** Uses the default bucket type, which always exists. */
   #at(name: string): Location {
     const { site, centre } = this.#options
-    const place = centre === undefined ? site : `${site}/${centre}`
-    return { type: 'default', bucket, key: `${place}/${name}` }
+    const prefix = centre === undefined ? site : `${site}/${centre}`
+    return { type: 'default', bucket, key: `${prefix}/${name}` }
   }
 }

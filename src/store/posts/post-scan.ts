@@ -9,24 +9,24 @@ import { eachBounded, type Listeners } from '../../kernel/async.ts'
 import { isOfOneObject } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
-import type { PostNews, PostWalk, ReadTuning } from '../blog/blog.ts'
+import type { PostUpdate, PostScan, ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { HighMark, restoredMark } from '../objects/high-mark.ts'
-import { postNews, type PostSource, type MergedPost } from './post-source.ts'
+import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
 
-export interface PostWalkOptions extends StoreCore {
+export interface PostScanOptions extends StoreCore {
   readonly source: PostSource
-  readonly listeners: Listeners<[PostNews]>
+  readonly listeners: Listeners<[PostUpdate]>
 }
 
-export function openPostWalk(options: PostWalkOptions): PostWalk {
+export function openPostScan(options: PostScanOptions): PostScan {
   const { riak, site, objects, source, log, listeners } = options
-  const look = async (id: string, tuning?: ReadTuning): Promise<PostNews | undefined> => {
+  const readUpdate = async (id: string, tuning?: ReadTuning): Promise<PostUpdate | undefined> => {
     try {
       const read = await source.read(id, 'page', tuning)
-      if (read?.merged !== undefined) return postNews(read.merged)
+      if (read?.merged !== undefined) return toPostUpdate(read.merged)
       const { value } = read?.found ?? {}
-      return value?.erased === undefined ? undefined : erasedNews(await source.merged(value))
+      return value?.erased === undefined ? undefined : toErasedUpdate(await source.merged(value))
     } catch (error) {
       if (!isOfOneObject(error)) throw error
       log.write('debug', 'a post is temporarily unavailable', { id, error: String(error) })
@@ -44,8 +44,10 @@ export function openPostWalk(options: PostWalkOptions): PostWalk {
     restoredAtMs: () => new HighMark(objects, restoredMark).read(),
 
     async look(ids, tuning) {
-      const found = await eachBounded(ids, limits.storeConcurrency, (id) => look(id, tuning))
-      return new Map(found.flatMap((news) => (news === undefined ? [] : [[news.post.id, news]])))
+      const found = await eachBounded(ids, limits.storeConcurrency, (id) => readUpdate(id, tuning))
+      return new Map(
+        found.flatMap((update) => (update === undefined ? [] : [[update.post.id, update]])),
+      )
     },
 
     onSeen: listeners.add,
@@ -53,6 +55,6 @@ export function openPostWalk(options: PostWalkOptions): PostWalk {
 }
 
 /** Tells the search index to drop an erased post's terms. */
-export function erasedNews(merged: MergedPost): PostNews {
-  return { ...postNews(merged), isErased: true }
+export function toErasedUpdate(merged: MergedPost): PostUpdate {
+  return { ...toPostUpdate(merged), isErased: true }
 }

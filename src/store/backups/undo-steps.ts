@@ -15,7 +15,7 @@ import {
 import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
-import type { TakenBack } from '../blog/copy-verbs.ts'
+import type { ImportUndoCounts } from '../blog/backup-operations.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -29,22 +29,23 @@ interface Options extends StoreCore {
 }
 
 /** High enough to batch the thread writes. */
-const commentsAtOnce = 256
+const commentConcurrency = 256
 
-export async function takeBack(
+export async function undoImportSteps(
   options: Options,
   steps: readonly ImportStep[],
   isDryRun: boolean,
-): Promise<TakenBack> {
-  const fates = await eachBounded(
+): Promise<ImportUndoCounts> {
+  const outcomes = await eachBounded(
     steps.filter((step) => step.kind === 'comment'),
-    commentsAtOnce,
-    (step) => retryWhileBusy(options.clock, () => takeComment(options, step, isDryRun)),
+    commentConcurrency,
+    (step) => retryWhileBusy(options.clock, () => undoComment(options, step, isDryRun)),
   )
-  const count = (fate: string): number => fates.filter((each) => each === fate).length
+  const count = (expected: string): number =>
+    outcomes.filter((outcome) => outcome === expected).length
   let settings = 0
   for (const step of steps.toReversed()) {
-    if (step.kind === 'settings') settings += await options.settings.takeBack(step, isDryRun)
+    if (step.kind === 'settings') settings += await options.settings.undo(step, isDryRun)
   }
   const hashes = new Set(steps.flatMap((step) => (step.kind === 'subscriber' ? [step.hash] : [])))
   return {
@@ -54,11 +55,11 @@ export async function takeBack(
   }
 }
 
-async function takeComment(
+async function undoComment(
   { commentSource, commentDeriver }: Options,
   { key, before, after }: CommentStep,
   isDryRun: boolean,
-): Promise<keyof TakenBack['comments'] | undefined> {
+): Promise<keyof ImportUndoCounts['comments'] | undefined> {
   const status = before?.status ?? 'deleted'
   const found = await commentSource.read(key, 'edit')
   if (found === undefined) return undefined

@@ -17,41 +17,48 @@ import {
 } from '../../../buckets/subscribers/reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
-import type { Answers, MailedComment, ReaderChoices, SharedWork } from '../blog/comment-verbs.ts'
+import type {
+  ReplyNotifications,
+  MailedComment,
+  ReaderChoices,
+  LeasedJob,
+} from '../blog/comment-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import type { PostAbsence, PostSource } from '../posts/post-source.ts'
-import { showComment, type CommentSource } from './comment-source.ts'
+import { toCommentView, type CommentSource } from './comment-source.ts'
 
 /** Maximum number of comments processed per minute. */
-const answerMailsMax = 30
+const dueCommentsMax = 30
 
-export interface AnswersOptions extends StoreCore {
+export interface ReplyNotificationOptions extends StoreCore {
   readonly posts: PostSource
   readonly source: CommentSource
   readonly absence: PostAbsence
-  readonly work: SharedWork
+  readonly work: LeasedJob
 }
 
-export interface OwnAnswers extends Answers {
+export interface InternalReplyNotifications extends ReplyNotifications {
   /** Call after publishing a comment that may require notifications. */
   announce(): void
 }
 
-export function openAnswers(options: AnswersOptions): OwnAnswers {
+export function openReplyNotifications(
+  options: ReplyNotificationOptions,
+): InternalReplyNotifications {
   const listeners = new Listeners()
   const { riak, site, clock, random, cluster, objects, posts, source, absence } = options
 
   const change = async (
     reader: string,
-    make: (known: ReaderValue, clock: number) => ReaderValue,
+    buildDelta: (stored: ReaderValue, clock: number) => ReaderValue,
   ): Promise<ReaderChoices> => {
     const key = readerObject(reader)
-    const known: ReaderValue = (await objects.read(readers, key, 'edit'))?.value ?? { schema: 1 }
-    const { wants, news, posts = [] } = known
-    const clocks = [wants?.clock ?? 0, news?.clock ?? 0, ...posts.map((each) => each.clock)]
-    const delta = make(known, nextClock(clock.nowMs(), clocks))
-    return showChoices((await objects.mergeInto(readers, key, delta)).value)
+    const stored: ReaderValue = (await objects.read(readers, key, 'edit'))?.value ?? { schema: 1 }
+    const { wants, news, posts = [] } = stored
+    const clocks = [wants?.clock ?? 0, news?.clock ?? 0, ...posts.map((post) => post.clock)]
+    const delta = buildDelta(stored, nextClock(clock.nowMs(), clocks))
+    return toReaderChoices((await objects.mergeInto(readers, key, delta)).value)
   }
 
   /** @throws StoreError if the comment was not found but may exist. */
@@ -73,25 +80,25 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
         // Skip older comments, which were published while the blog was not sending email.
         from: String(Math.max(0, nowMs - limits.letterMsMax)),
         to: String(nowMs),
-        maxResults: answerMailsMax,
+        maxResults: dueCommentsMax,
       })
       return [...new Set(entries.map(({ key }) => key))]
     },
 
     async read(key) {
       const value = await readComment(key)
-      if (value === undefined || showComment(value).status !== 'approved') return undefined
+      if (value === undefined || toCommentView(value).status !== 'approved') return undefined
       const postId = postOfKey(key)
       const merged = (await posts.read(postId, 'page'))?.merged
       if (merged === undefined) await absence.assertAbsent(postId)
       const post = merged && merged.post
       if (post === undefined || !isPublic(post, clock.nowMs())) return undefined
       const { parent, moderation } = value
-      const answered = parent === null ? undefined : await readComment(`${postId}/${parent}`)
+      const parentComment = parent === null ? undefined : await readComment(`${postId}/${parent}`)
       return {
-        comment: showMailed(value),
+        comment: toMailedComment(value),
         publishedMs: moderation.clock,
-        answered: answered && showMailed(answered),
+        answered: parentComment && toMailedComment(parentComment),
         postTitle: post.title,
         mailed: value.mailed,
       }
@@ -112,7 +119,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
     },
 
     async noteNews(email, progress) {
-      await change(readerOf(email), (_known, now) => ({
+      await change(readerOf(email), (_stored, now) => ({
         schema: 1,
         news: { value: progress, clock: now, by: '' },
       }))
@@ -122,7 +129,7 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
       const found = await objects.readSource(readers, readerObject(reader), 'edit')
       // Missing an opt-out would send the reader another confirmation request.
       if (found === undefined) await cluster.assertAbsent('the preference record of a reader')
-      return showChoices(found?.value ?? { schema: 1 })
+      return toReaderChoices(found?.value ?? { schema: 1 })
     },
 
     async asked(reader) {
@@ -130,20 +137,20 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
     },
 
     choose: (reader, choice, postId) =>
-      change(reader, (known, now) => {
+      change(reader, (stored, now) => {
         const nonce = random.uint32().toString(36)
-        const ofPost = known.posts?.find(({ id }) => id === postId)
+        const postChoice = stored.posts?.find(({ id }) => id === postId)
         const wants = choice === 'mail'
-        const isOfPost = choice !== 'none' && postId !== undefined
+        const appliesToPost = choice !== 'none' && postId !== undefined
         return {
           schema: 1,
           ...(choice === 'post'
             ? {}
             : {
-                wants: writeRetractable(known.wants, { value: wants, clock: now, by: '' }, nonce),
+                wants: writeRetractable(stored.wants, { value: wants, clock: now, by: '' }, nonce),
               }),
-          ...(isOfPost
-            ? { posts: [writeRetractable(ofPost, { id: postId, wants, clock: now }, nonce)] }
+          ...(appliesToPost
+            ? { posts: [writeRetractable(postChoice, { id: postId, wants, clock: now }, nonce)] }
             : {}),
         }
       }),
@@ -153,13 +160,13 @@ export function openAnswers(options: AnswersOptions): OwnAnswers {
   }
 }
 
-function showMailed(value: CommentValue): MailedComment {
+function toMailedComment(value: CommentValue): MailedComment {
   const { wantsAnswers = false, text } = value
   const reader = text.email === '' ? '' : readerOf(text.email)
-  return { ...showComment(value), wantsAnswers, reader, seenOptOut: value.seenOptOut }
+  return { ...toCommentView(value), wantsAnswers, reader, seenOptOut: value.seenOptOut }
 }
 
-function showChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {
+function toReaderChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {
   const stopped = posts.filter((post) => !post.wants)
   return {
     wants: wants?.by === byErasure ? undefined : wants?.value,

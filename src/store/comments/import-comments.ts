@@ -32,13 +32,18 @@ import { limits } from '../../kernel/limits.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isId } from '../../kernel/ids.ts'
-import type { BroughtComments, CommentToBring, NoteSteps, StoreChange } from '../blog/blog.ts'
+import type {
+  CommentImportResult,
+  CommentToImport,
+  RecordImportSteps,
+  StoreChange,
+} from '../blog/blog.ts'
 import { checkCommentInput } from '../blog/comment-input.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentSource } from './comment-source.ts'
 
-export interface BringOptions {
+export interface CommentImportOptions {
   readonly clock: Clock
   readonly source: CommentSource
   readonly deriver: CommentDeriver
@@ -47,16 +52,16 @@ export interface BringOptions {
 }
 
 /** @throws StoreError if some comments could not be stored despite retries. */
-export async function bringComments(
-  options: BringOptions,
+export async function importPostComments(
+  options: CommentImportOptions,
   postId: string,
-  comments: readonly CommentToBring[],
-  note?: NoteSteps,
-): Promise<BroughtComments> {
+  comments: readonly CommentToImport[],
+  recordSteps?: RecordImportSteps,
+): Promise<CommentImportResult> {
   const refused: { id: string; reason: string }[] = []
   const values = comments.flatMap((comment) => {
     try {
-      return [checkedComment(postId, comment)]
+      return [toImportedComment(postId, comment)]
     } catch (error) {
       if (!(error instanceof InvalidInputError)) throw error
       refused.push({ id: comment.id, reason: error.message })
@@ -68,7 +73,7 @@ export async function bringComments(
   const isNewPost = await newThreads.takeNew(postId)
   let isThreadWritten = false
   try {
-    const created = await store(options, postId, values, isNewPost, note)
+    const created = await store(options, postId, values, isNewPost, recordSteps)
     isThreadWritten = values.some((value) => effectiveStatus(value) === 'approved')
     if (created > 0) options.emit({ kind: 'comment', postId })
     return { created, unchanged: values.length - created, refused }
@@ -79,35 +84,36 @@ export async function bringComments(
 
 /** @returns how many were new. */
 async function store(
-  { clock, source, deriver }: BringOptions,
+  { clock, source, deriver }: CommentImportOptions,
   postId: string,
   values: readonly CommentValue[],
   isNewPost: boolean,
-  note: NoteSteps | undefined,
+  recordSteps: RecordImportSteps | undefined,
 ): Promise<number> {
   const planned = await eachBounded(values, limits.storeConcurrency, async (value) => {
     const key = `${postId}/${value.id}`
     const read = (): Promise<CommentValue | undefined> => source.read(key, 'expectAbsent')
     const known = isNewPost ? undefined : await retryWhileBusy(clock, read)
     if (known === undefined) return { key, known, next: value }
-    const isTakenBack = known.moderation.returnsTo === 0
-    return { key, known, next: isTakenBack ? withImported(known, value, clock.nowMs()) : known }
+    const isUndone = known.moderation.returnsTo === 0
+    return { key, known, next: isUndone ? withImported(known, value, clock.nowMs()) : known }
   })
   // Undoing a new post removes its comments too, so they need no steps.
-  if (!isNewPost) await note?.(planned.flatMap(({ known, next }) => commentSteps(known, next)))
+  if (!isNewPost)
+    await recordSteps?.(planned.flatMap(({ known, next }) => commentSteps(known, next)))
   const written = await eachBounded(
     planned,
     limits.storeConcurrency,
     async ({ key, known, next }) => {
       if (next === known) return { value: known, isWritten: false }
-      let tries = 0
-      const made = await retryWhileBusy(clock, () => {
-        tries += 1
-        if (known === undefined) return source.create(key, next, { isNew: tries === 1 })
-        return source.bring(key, (now = known) => mergeComments(now, next))
+      let attempts = 0
+      const result = await retryWhileBusy(clock, () => {
+        attempts += 1
+        if (known === undefined) return source.create(key, next, { isNew: attempts === 1 })
+        return source.restore(key, (current = known) => mergeComments(current, next))
       })
       // After a lost response, the comment may exist because of the first attempt.
-      return { value: made.value, isWritten: made.isWritten || tries > 1 }
+      return { value: result.value, isWritten: result.isWritten || attempts > 1 }
     },
   )
   if (isNewPost) deriver.begin(postId)
@@ -151,7 +157,7 @@ export function commentSteps(known: CommentValue | undefined, next: CommentValue
 }
 
 /** @throws InvalidInputError */
-function checkedComment(postId: string, comment: CommentToBring): CommentValue {
+function toImportedComment(postId: string, comment: CommentToImport): CommentValue {
   const issues = new Issues()
   if (!isId(comment.id)) issues.add('id', 'must be a comment id')
   if (!isId(postId)) issues.add('postId', 'must be a post id')

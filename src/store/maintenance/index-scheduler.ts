@@ -15,7 +15,12 @@
 
 import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { IndexDifference, Keeper, KeeperState, SharedWork } from '../blog/blog.ts'
+import type {
+  IndexDifference,
+  IndexScheduler,
+  IndexSchedulerState,
+  LeasedJob,
+} from '../blog/blog.ts'
 import {
   PaceStopped,
   restingPace,
@@ -26,57 +31,57 @@ import { jittered, recurring, type Recurring } from '../../kernel/async.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-const keeperLookMs = 60_000
+const checkIntervalMs = 60_000
 /** Start of the nightly window, as an offset from midnight UTC. */
-const keeperNightMs = 7_200_000
+const nightStartMs = 7_200_000
 /** Random delay, so that not all servers and blogs begin at the same time. */
-const keeperSpreadMs = 7_200_000
+const nightJitterMs = 7_200_000
 /** Minimum uptime before a daytime verification. */
-export const keeperFirstMs = 600_000
+export const firstVerifyDelayMs = 600_000
 /** Delay before retrying a failed verification. */
-export const keeperRetryMs = 600_000
+export const verifyRetryMs = 600_000
 
-export interface KeeperOptions extends StoreCore {
-  readonly lease: SharedWork
+export interface IndexSchedulerOptions extends StoreCore {
+  readonly lease: LeasedJob
   readonly verify: (pace: Pace) => Promise<readonly IndexDifference[]>
   /** @returns how many derived objects were written. */
   readonly heal: (pace: Pace) => Promise<number>
 }
 
 /** How many differences are logged; `index verify` shows all. */
-const shownMax = 5
+const loggedDifferencesMax = 5
 
-export class IndexKeeper implements Keeper {
-  readonly #options: KeeperOptions
-  readonly #looks: Recurring
+export class NightlyIndexScheduler implements IndexScheduler {
+  readonly #options: IndexSchedulerOptions
+  readonly #task: Recurring
   #pace: StoppablePace | undefined
   #startedMs = 0
   /** Whether the cluster was unsettled at the last check. */
   #wasUnsettled = false
   /** When nodes recovered (epoch ms), if the listings have not been verified since. */
-  #returnedMs: number | undefined
+  #recoveredMs: number | undefined
   #nightMs = Infinity
   #retryMs = -Infinity
   #verifiedMs: number | undefined
-  #last: Omit<KeeperState, 'isRunning' | 'verifiedAtMs'> = {}
+  #last: Omit<IndexSchedulerState, 'isRunning' | 'verifiedAtMs'> = {}
 
-  constructor(options: KeeperOptions) {
+  constructor(options: IndexSchedulerOptions) {
     const { clock, random } = options
     this.#options = options
-    const every = (): number => jittered(random, keeperLookMs)
-    this.#looks = recurring(clock, every, () => this.#look())
+    const nextInterval = (): number => jittered(random, checkIntervalMs)
+    this.#task = recurring(clock, nextInterval, () => this.#tick())
   }
 
   start(): void {
     const { clock } = this.#options
     this.#startedMs = clock.monotonicMs()
     this.#nightMs = this.#nextNight(clock.nowMs())
-    this.#looks.start()
+    this.#task.start()
   }
 
   async stop(): Promise<void> {
     this.#pace?.stop()
-    await this.#looks.stop()
+    await this.#task.stop()
   }
 
   async verifiedAtMs(): Promise<number | undefined> {
@@ -84,9 +89,9 @@ export class IndexKeeper implements Keeper {
     return verifiedMs === 0 ? undefined : verifiedMs
   }
 
-  state(): KeeperState {
+  state(): IndexSchedulerState {
     return {
-      isRunning: this.#looks.isUnderWay(),
+      isRunning: this.#task.isUnderWay(),
       ...(this.#verifiedMs === undefined || this.#verifiedMs === 0
         ? {}
         : { verifiedAtMs: this.#verifiedMs }),
@@ -94,35 +99,35 @@ export class IndexKeeper implements Keeper {
     }
   }
 
-  async #look(): Promise<void> {
+  async #tick(): Promise<void> {
     const { clock, log, cluster } = this.#options
     if (!cluster.isSettled()) {
       this.#wasUnsettled = true
       return
     }
-    if (this.#wasUnsettled) this.#returnedMs = clock.nowMs()
+    if (this.#wasUnsettled) this.#recoveredMs = clock.nowMs()
     this.#wasUnsettled = false
     if (clock.monotonicMs() < this.#retryMs) return
     this.#pace = restingPace(clock)
     const { pace } = this.#pace
     try {
       // Also paced as a whole, so that `stop` need not wait for a running request.
-      await pace(() => this.#keepIfDue(pace))
+      await pace(() => this.#runIfDue(pace))
     } catch (error) {
       if (error instanceof PaceStopped) return
       const event = 'index verification failed and will be retried'
       logStoreError(log, 'warn', event, error)
-      this.#retryMs = clock.monotonicMs() + keeperRetryMs
+      this.#retryMs = clock.monotonicMs() + verifyRetryMs
     }
   }
 
-  async #keepIfDue(pace: Pace): Promise<void> {
+  async #runIfDue(pace: Pace): Promise<void> {
     const { clock, lease } = this.#options
     if (await this.#isDue()) {
       if (!(await lease.take())) return
       // Another server may have done it while we waited for the lease.
       this.#verifiedMs = await lease.doneMs()
-      if (await this.#isDue()) await this.#keep(this.#renewing(pace))
+      if (await this.#isDue()) await this.#verifyAndRepair(this.#renewing(pace))
       else await lease.release()
     }
     // Done for this night, by this or another server.
@@ -136,18 +141,18 @@ export class IndexKeeper implements Keeper {
     const now = clock.nowMs()
     // The wall clock was set back.
     if (this.#nightMs - now > 2 * dayMs) this.#nightMs = this.#nextNight(now)
-    const isWarm = clock.monotonicMs() - this.#startedMs >= keeperFirstMs
+    const isWarm = clock.monotonicMs() - this.#startedMs >= firstVerifyDelayMs
     const isNight = now >= this.#nightMs
-    if (!isWarm && !isNight && this.#returnedMs === undefined) return false
+    if (!isWarm && !isNight && this.#recoveredMs === undefined) return false
     this.#verifiedMs ??= await lease.doneMs()
     const verified = this.#verifiedMs
-    if (this.#returnedMs !== undefined && verified < this.#returnedMs) return true
-    this.#returnedMs = undefined
+    if (this.#recoveredMs !== undefined && verified < this.#recoveredMs) return true
+    this.#recoveredMs = undefined
     if (isNight && verified < startOfNight(this.#nightMs)) return true
     return isWarm && now - verified >= limits.keeperOverdueMs
   }
 
-  async #keep(pace: Pace): Promise<void> {
+  async #verifyAndRepair(pace: Pace): Promise<void> {
     const { clock, log, lease, cluster, verify, heal } = this.#options
     const startedMs = clock.monotonicMs()
     const differences = await verify(pace)
@@ -156,14 +161,16 @@ export class IndexKeeper implements Keeper {
     if (differences.length > 0) {
       log.write('warn', 'listings differ from their sources; repairing', {
         count: differences.length,
-        first: differences.slice(0, shownMax).map(({ kind, object, id }) => [kind, object, id]),
+        first: differences
+          .slice(0, loggedDifferencesMax)
+          .map(({ kind, object, id }) => [kind, object, id]),
       })
     }
     const healed = differences.length === 0 ? 0 : await heal(pace)
     const tookMs = Math.round(clock.monotonicMs() - startedMs)
     this.#last = { tookMs, differences: differences.length, healed }
     this.#verifiedMs = clock.nowMs()
-    this.#returnedMs = undefined
+    this.#recoveredMs = undefined
     log.write('info', 'the listings were verified', { ...this.#last })
     await lease.done()
   }
@@ -183,13 +190,13 @@ export class IndexKeeper implements Keeper {
 
   /** A random moment of the next night, which may still be today. */
   #nextNight(nowMs: number): number {
-    const share = this.#options.random.uint32() / 2 ** 32
-    const today = startOfNight(nowMs) + share * keeperSpreadMs
+    const fraction = this.#options.random.uint32() / 2 ** 32
+    const today = startOfNight(nowMs) + fraction * nightJitterMs
     return today > nowMs ? today : today + dayMs
   }
 }
 
 /** 02:00 UTC: a verification after it counts for this night. */
 function startOfNight(atMs: number): number {
-  return atMs - (atMs % dayMs) + keeperNightMs
+  return atMs - (atMs % dayMs) + nightStartMs
 }

@@ -3,7 +3,7 @@
 import type { PostView } from './post-view.ts'
 
 /** The sync request that an editor window sends, several times a second while others are editing. */
-export interface WindowReport {
+export interface EditorSyncRequest {
   /** 16 random hex digits chosen by the window. */
   readonly window: string
   /** A sequence number. */
@@ -13,10 +13,10 @@ export interface WindowReport {
   /** The revisions that its form is based on. */
   readonly was: readonly string[]
   /** Absent if the window has not joined a working copy. */
-  readonly shared?: SharedReport | undefined
+  readonly shared?: WorkingCopyRequest | undefined
 }
 
-export interface SharedReport {
+export interface WorkingCopyRequest {
   /** The working copy's id, which is its initial revision. */
   readonly text: string
   /** The window's state vector. */
@@ -33,7 +33,7 @@ export interface SharedReport {
   readonly joining?: { readonly body: string; readonly mark: string } | undefined
 }
 
-export interface SharedNews {
+export interface WorkingCopyUpdate {
   readonly stamp: string
   /** The working copy has reached its size limit, so the windows continue independently. */
   readonly isFull: boolean
@@ -53,7 +53,7 @@ export interface SharedNews {
   }
 }
 
-export interface Meeting {
+export interface EditorSyncResult {
   readonly post: PostView
   /** The other windows that have the post open. */
   readonly others: readonly {
@@ -64,17 +64,17 @@ export interface Meeting {
   }[]
   /** The working copy to join. Absent if only one account is editing or there is no initial revision. */
   readonly offer: string | undefined
-  readonly shared: SharedNews | undefined
+  readonly shared: WorkingCopyUpdate | undefined
 }
 
-export interface SharedSave {
+export interface WorkingCopySave {
   /** Accounts that contributed since the previous save. */
   readonly writers: readonly string[]
   /** Open conflicts between earlier saves of this working copy, which already contains both sides. */
   readonly resolves: readonly string[]
 }
 
-export interface Together {
+export interface Collaboration {
   /**
    * Handles a window's sync request. Any working copy state in the response has already been stored.
    *
@@ -83,13 +83,17 @@ export interface Together {
    */
   meet(
     postId: string,
-    report: WindowReport,
-    admit: (post: PostView) => void,
-  ): Promise<Meeting | undefined>
+    report: EditorSyncRequest,
+    authorize: (post: PostView) => void,
+  ): Promise<EditorSyncResult | undefined>
   /**
    * Returns the metadata for saving a working copy based on `baseRevisions`.
    *
    * @param snapshotRef - `<working copy>.<snapshot>`, the state that the form's body equals or is based on.
    */
-  aboutSave(postId: string, mark: string, was: readonly string[]): Promise<SharedSave>
+  aboutSave(
+    postId: string,
+    snapshotRef: string,
+    baseRevisions: readonly string[],
+  ): Promise<WorkingCopySave>
 }

@@ -35,20 +35,25 @@ import { compareText } from '../../kernel/text.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { PostView } from '../blog/blog.ts'
-import type { Copy, CopyGap, CopyStep, CopyType } from '../blog/copy-verbs.ts'
+import type {
+  ExportRecord,
+  ExportGap,
+  CopyStep,
+  ExportRecordType,
+} from '../blog/backup-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { isSilence } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import { type PostSource } from '../posts/post-source.ts'
-import { quarantineCopy, withoutAddresses, withoutVisitor } from './copy-values.ts'
+import { toQuarantineRecord, withoutAddresses, withoutVisitor } from './export-records.ts'
 
-export interface CopyWalkOptions extends StoreCore {
+export interface ExportScanOptions extends StoreCore {
   readonly source: PostSource
 }
 
 /** The result of reading an object that an index or another object references. */
-interface NamedObject<T> {
+interface FetchedObject<T> {
   readonly key: string
   /** The error, if too few replicas responded. */
   readonly failure?: string
@@ -58,11 +63,11 @@ interface NamedObject<T> {
 
 type Request = { readonly addresses: boolean }
 
-export class CopyWalk {
-  readonly #options: CopyWalkOptions
+export class ExportScan {
+  readonly #options: ExportScanOptions
   readonly #riak: Pick<RiakKv, 'queryIndex'>
 
-  constructor(options: CopyWalkOptions) {
+  constructor(options: ExportScanOptions) {
     const { riak, clock } = options
     this.#options = options
     this.#riak = { queryIndex: (query) => retryWhileBusy(clock, () => riak.queryIndex(query)) }
@@ -75,13 +80,15 @@ export class CopyWalk {
   }
 
   async *steps(request: Request): AsyncGenerator<CopyStep> {
-    const posts = peekable(this.#walk(postBucket))
-    const drafts = peekable(this.#walk(draftBucket))
-    const comments = peekable(this.#walk(commentBucket))
+    const posts = peekable(this.#scan(postBucket))
+    const drafts = peekable(this.#scan(draftBucket))
+    const comments = peekable(this.#scan(commentBucket))
     try {
       for (;;) {
         const keys = await Promise.all([posts.peek(), drafts.peek(), comments.peek()])
-        const ids = keys.flatMap((asked) => (asked === undefined ? [] : [postOfKey(asked.key)]))
+        const ids = keys.flatMap((fetched) =>
+          fetched === undefined ? [] : [postOfKey(fetched.key)],
+        )
         const [id] = ids.sort(compareText)
         if (id === undefined) break
         yield* this.#post(id, { posts, drafts, comments }, request)
@@ -92,8 +99,8 @@ export class CopyWalk {
     yield { kind: 'rest' }
     yield* this.#settings()
     if (request.addresses) yield* this.#subscribers()
-    for await (const asked of this.#walk(mediaBucket, isMediaName)) {
-      yield* this.#object('media', mediaBucket, asked)
+    for await (const fetched of this.#scan(mediaBucket, isManifestKey)) {
+      yield* this.#object('media', mediaBucket, fetched)
     }
     if (request.addresses) yield* this.#quarantine()
   }
@@ -101,31 +108,31 @@ export class CopyWalk {
   /** One post, with its revisions, drafts and comments. */
   async *#post(
     id: string,
-    walks: {
-      readonly posts: Peekable<NamedObject<PostValue>>
-      readonly drafts: Peekable<NamedObject<DraftValue>>
-      readonly comments: Peekable<NamedObject<CommentValue>>
+    scans: {
+      readonly posts: Peekable<FetchedObject<PostValue>>
+      readonly drafts: Peekable<FetchedObject<DraftValue>>
+      readonly comments: Peekable<FetchedObject<CommentValue>>
     },
     request: Request,
   ): AsyncGenerator<CopyStep> {
     // Drafts are read before the post: then the revisions that they are based on are exported, too.
-    const drafts: NamedObject<DraftValue>[] = []
-    for await (const draft of takeOf(walks.drafts, id)) drafts.push(draft)
-    let asked: NamedObject<PostValue> | undefined
-    for await (const post of takeOf(walks.posts, id)) asked = post
-    asked ??= await this.#ask(postBucket, id)
-    const value = asked.found?.value
+    const drafts: FetchedObject<DraftValue>[] = []
+    for await (const draft of takeForPost(scans.drafts, id)) drafts.push(draft)
+    let fetched: FetchedObject<PostValue> | undefined
+    for await (const post of takeForPost(scans.posts, id)) fetched = post
+    fetched ??= await this.#fetch(postBucket, id)
+    const value = fetched.found?.value
     yield { kind: 'post', id, view: await this.#view(value) }
     if (value !== undefined) yield* this.#revisions(value)
     const isNew = drafts.some(({ found }) =>
       found?.value?.heads.some(({ basedOn }) => basedOn.length === 0),
     )
     // The autosave of a post that was never saved has no post object.
-    if (!isNew || asked.found !== undefined || asked.failure !== undefined) {
-      yield* this.#object('posts', postBucket, asked)
+    if (!isNew || fetched.found !== undefined || fetched.failure !== undefined) {
+      yield* this.#object('posts', postBucket, fetched)
     }
     for (const draft of drafts) yield* this.#object('drafts', draftBucket, draft)
-    yield* this.#comments(id, walks.comments, request)
+    yield* this.#comments(id, scans.comments, request)
   }
 
   async #view(value: PostValue | undefined): Promise<PostView | undefined> {
@@ -137,65 +144,65 @@ export class CopyWalk {
   /** All revisions of a post, from the latest back to the first, except heads whose text is in the post itself. */
   async *#revisions(value: PostValue): AsyncGenerator<CopyStep> {
     const known = new Set(value.heads.filter((head) => !isReference(head)).map(({ id }) => id))
-    let wave = [
+    let frontier = [
       ...value.heads.filter(isReference).map(({ id }) => id),
       ...[...value.heads, ...value.ancestors].flatMap(({ id, parents }) => [
         ...(known.has(id) ? [] : [id]),
         ...parents,
       ]),
     ]
-    while (wave.length > 0) {
-      const ids = [...new Set(wave)].filter((id) => !known.has(id))
+    while (frontier.length > 0) {
+      const ids = [...new Set(frontier)].filter((id) => !known.has(id))
       for (const id of ids) known.add(id)
-      wave = []
+      frontier = []
       const keys = ids.map((id) => `${value.id}/${id}`)
-      for await (const asked of this.#readAll(revisionBucket, keys)) {
-        const revision: Revision | undefined = asked.found?.value
+      for await (const fetched of this.#readAll(revisionBucket, keys)) {
+        const revision: Revision | undefined = fetched.found?.value
         // Revisions are never deleted alone, so a tombstone is a gap as well.
-        yield* this.#object('revisions', revisionBucket, asked, { isNeeded: true })
-        if (revision !== undefined) wave.push(...revision.parents)
+        yield* this.#object('revisions', revisionBucket, fetched, { isNeeded: true })
+        if (revision !== undefined) frontier.push(...revision.parents)
       }
     }
   }
 
   async *#comments(
     postId: string,
-    walk: Peekable<NamedObject<CommentValue>>,
+    scan: Peekable<FetchedObject<CommentValue>>,
     { addresses }: Request,
   ): AsyncGenerator<CopyStep> {
     const seen = new Set<string>()
-    const answered = new Set<string>()
+    const parentKeys = new Set<string>()
     const trim = (value: CommentValue): CommentValue =>
       addresses ? withoutVisitor(value) : withoutAddresses(value)
-    const one = (asked: NamedObject<CommentValue>): Generator<CopyStep> => {
-      const { key, found } = asked
+    const exportComment = (fetched: FetchedObject<CommentValue>): Generator<CopyStep> => {
+      const { key, found } = fetched
       seen.add(key)
       const value = found?.value && trim(found.value)
-      if (value && value.parent !== null) answered.add(`${postId}/${value.parent}`)
-      const trimmed = found && value ? { key, found: { ...found, value } } : asked
+      if (value && value.parent !== null) parentKeys.add(`${postId}/${value.parent}`)
+      const trimmed = found && value ? { key, found: { ...found, value } } : fetched
       return this.#object('comments', commentBucket, trimmed, { addresses })
     }
-    for await (const comment of takeOf(walk, postId)) yield* one(comment)
+    for await (const comment of takeForPost(scan, postId)) yield* exportComment(comment)
     // The scan may have seen a reply but missed a parent written during the export.
-    for (const key of answered) {
+    for (const key of parentKeys) {
       if (seen.has(key)) continue
-      const asked = await this.#ask(commentBucket, key)
+      const fetched = await this.#fetch(commentBucket, key)
       // An imported reply's parent may never have existed in the source.
-      if (asked.found?.value !== undefined) yield* one(asked)
+      if (fetched.found?.value !== undefined) yield* exportComment(fetched)
     }
   }
 
   async *#settings(): AsyncGenerator<CopyStep> {
-    const asked = await this.#ask(siteBucket, 'settings')
-    if (asked.found !== undefined) yield* this.#object('sites', siteBucket, asked)
-    const others = await this.#ask(otherSites, othersKey)
+    const fetched = await this.#fetch(siteBucket, 'settings')
+    if (fetched.found !== undefined) yield* this.#object('sites', siteBucket, fetched)
+    const others = await this.#fetch(otherSites, othersKey)
     if (others.found !== undefined) yield* this.#object('sites', otherSites, others)
   }
 
   /** Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a copy sends none. */
   async *#subscribers(): AsyncGenerator<CopyStep> {
     const isSubscriber = (key: string): boolean => key.startsWith(`${subscribersPrefix}/`)
-    for await (const { key, found, ...rest } of this.#walk(subscribers, isSubscriber)) {
+    for await (const { key, found, ...rest } of this.#scan(subscribers, isSubscriber)) {
       if (found?.value === undefined) {
         yield* this.#object('sites', subscribers, { key, found, ...rest }, { addresses: false })
       } else if (
@@ -203,29 +210,29 @@ export class CopyWalk {
         (found.value.subscription !== undefined && found.value.email !== '')
       ) {
         const { question: _question, delivery: _delivery, missed: _missed, ...value } = found.value
-        yield { kind: 'copy', copy: copyOf('sites', subscribers, key, value) }
+        yield { kind: 'copy', copy: toExportRecord('sites', subscribers, key, value) }
       }
     }
   }
 
   /** Unreadable bytes in quarantine, of exported bucket types. */
   async *#quarantine(): AsyncGenerator<CopyStep> {
-    for await (const { key, found } of this.#walk(quarantineBucket)) {
+    for await (const { key, found } of this.#scan(quarantineBucket)) {
       const value = found?.value
-      if (value !== undefined && copied.test(value.type)) {
-        yield { kind: 'copy', copy: quarantineCopy(key, value) }
+      if (value !== undefined && exportedTypes.test(value.type)) {
+        yield { kind: 'copy', copy: toQuarantineRecord(key, value) }
       }
     }
   }
 
   /** Yields an object's record, and gaps for missing or unreadable data. */
   *#object<T>(
-    type: CopyType,
+    type: ExportRecordType,
     bucket: Bucket<T>,
-    { key, found, failure }: NamedObject<T>,
+    { key, found, failure }: FetchedObject<T>,
     { isNeeded = false, addresses = true }: { isNeeded?: boolean; addresses?: boolean } = {},
   ): Generator<CopyStep> {
-    const gap = (kind: CopyGap['kind'], reason: string): CopyStep => ({
+    const gap = (kind: ExportGap['kind'], reason: string): CopyStep => ({
       kind: 'gap',
       gap: { type, key, kind, reason },
     })
@@ -239,32 +246,32 @@ export class CopyWalk {
       const { contentType, value: bytes } = sibling
       const at = this.#options.objects.at(type, key)
       const copy = { schema: 1 as const, ...at, contentType, reason, copiedAtMs: 0, bytes }
-      yield { kind: 'copy', copy: quarantineCopy(undefined, copy) }
+      yield { kind: 'copy', copy: toQuarantineRecord(undefined, copy) }
     }
     if (found.value !== undefined) {
-      yield { kind: 'copy', copy: copyOf(type, bucket, key, found.value) }
+      yield { kind: 'copy', copy: toExportRecord(type, bucket, key, found.value) }
     } else if (isNeeded && found.unreadable.length === 0) {
       yield gap('absent', 'only a tombstone was found')
     }
   }
 
-  #walk<T>(
+  #scan<T>(
     bucket: Bucket<T>,
     isWanted: (key: string) => boolean = () => true,
-  ): AsyncGenerator<NamedObject<T>> {
+  ): AsyncGenerator<FetchedObject<T>> {
     const riak = this.#riak
-    const of = this.#bucket(bucket.type)
+    const location = this.#bucket(bucket.type)
     const keys = async function* (): AsyncGenerator<string> {
-      for await (const page of pageKeys(riak, of)) yield* page.filter(isWanted)
+      for await (const page of pageKeys(riak, location)) yield* page.filter(isWanted)
     }
-    return ahead(keys(), limits.storeConcurrency, (key) => this.#ask(bucket, key))
+    return ahead(keys(), limits.storeConcurrency, (key) => this.#fetch(bucket, key))
   }
 
-  #readAll<T>(bucket: Bucket<T>, keys: readonly string[]): AsyncGenerator<NamedObject<T>> {
-    return ahead(keys, limits.storeConcurrency, (key) => this.#ask(bucket, key))
+  #readAll<T>(bucket: Bucket<T>, keys: readonly string[]): AsyncGenerator<FetchedObject<T>> {
+    return ahead(keys, limits.storeConcurrency, (key) => this.#fetch(bucket, key))
   }
 
-  async #ask<T>(bucket: Bucket<T>, key: string): Promise<NamedObject<T>> {
+  async #fetch<T>(bucket: Bucket<T>, key: string): Promise<FetchedObject<T>> {
     try {
       const read = (): Promise<MergedObject<T> | undefined> =>
         this.#options.objects.read(bucket, key, 'edit')
@@ -280,28 +287,33 @@ export class CopyWalk {
   }
 }
 
-const copied = /^(?:posts|revisions|drafts|comments|media|sites)$/
+const exportedTypes = /^(?:posts|revisions|drafts|comments|media|sites)$/
 
 const decoder = new TextDecoder()
 
-function copyOf<T>(type: CopyType, bucket: Bucket<T>, key: string, value: T): Copy {
+function toExportRecord<T>(
+  type: ExportRecordType,
+  bucket: Bucket<T>,
+  key: string,
+  value: T,
+): ExportRecord {
   return { type, key, json: decoder.decode(bucket.encode(value)) }
 }
 
 /** Consumes the scan's next objects while they belong to this post. */
-async function* takeOf<T>(
-  walk: Peekable<NamedObject<T>>,
+async function* takeForPost<T>(
+  scan: Peekable<FetchedObject<T>>,
   postId: string,
-): AsyncGenerator<NamedObject<T>> {
+): AsyncGenerator<FetchedObject<T>> {
   for (;;) {
-    const next = await walk.peek()
+    const next = await scan.peek()
     if (next === undefined || postOfKey(next.key) !== postId) return
-    walk.take()
+    scan.take()
     yield next
   }
 }
 
 /** Keys with a slash are chunks of a file. */
-function isMediaName(key: string): boolean {
+function isManifestKey(key: string): boolean {
   return !key.includes('/')
 }

@@ -15,7 +15,7 @@ import type { LRUCache } from 'lru-cache'
 
 import type { Pace } from '../../kernel/background-pace.ts'
 import { freshId } from '../../kernel/ids.ts'
-import type { IndexJobs, Keeper, SharedWork, Sweeper } from '../blog/blog.ts'
+import type { IndexJobs, IndexScheduler, LeasedJob, Sweeper } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
@@ -25,73 +25,73 @@ import { Lease } from '../objects/lease.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import type { Slugs } from '../posts/slugs.ts'
-import type { Centres } from '../ring/centres.ts'
-import type { IndexJobsOptions } from './index-look.ts'
-import { IndexKeeper } from './index-keeper.ts'
+import type { DataCentres } from '../ring/data-centres.ts'
+import type { IndexJobsOptions } from './index-compare.ts'
+import { NightlyIndexScheduler } from './index-scheduler.ts'
 import { openRederiver } from './rederiver.ts'
 import { RowJobs } from './row-jobs.ts'
 import { openSweeper } from './sweeper.ts'
 import { rebuildIndexes } from './index-rebuild.ts'
 import { verifyIndexes } from './index-verify.ts'
 
-export interface UpkeepOptions extends StoreCore, Lists {
+export interface MaintenanceOptions extends StoreCore, Lists {
   readonly source: PostSource
   readonly commentSource: CommentSource
   readonly slugs: Slugs
   readonly derivers: { readonly posts: PostDeriver; readonly comments: CommentDeriver }
   /** `<type>/<key>` → the `changed_int` that this server has derived. */
   readonly derived: LRUCache<string, number>
-  readonly centres: Centres
+  readonly centres: DataCentres
   readonly settle: () => Promise<void>
   /** Erases data that an old disk has reintroduced. @returns the number of objects written. */
   readonly eraseAgain: (pace: Pace) => Promise<number>
   readonly reconcileSubscribers: (pace: Pace) => Promise<void>
 }
 
-export interface Upkeep {
+export interface Maintenance {
   readonly jobs: IndexJobs
   readonly sweeper: Sweeper
-  readonly keeper: Keeper
-  readonly mailing: SharedWork
-  readonly answering: SharedWork
+  readonly keeper: IndexScheduler
+  readonly mailing: LeasedJob
+  readonly replyLease: LeasedJob
 }
 
-export function openUpkeep(options: UpkeepOptions): Upkeep {
+export function openMaintenance(options: MaintenanceOptions): Maintenance {
   const { objects, clock, random, log, centres, derivers } = options
   const rederiver = openRederiver({ ...derivers, clock, log })
   const indexes: IndexJobsOptions = {
     ...options,
     rowJobs: new RowJobs(options),
     rederiver,
-    mayBeElsewhere: () => centres.areSeveral(),
+    mayBeElsewhere: () => centres.isReplicated(),
   }
-  const quiet = (): void => undefined
+  const ignoreProgress = (): void => undefined
   const jobs: IndexJobs = {
-    rebuild: (progress = quiet) => rebuildIndexes(indexes, progress),
-    verify: (progress = quiet) => verifyIndexes(indexes, progress),
+    rebuild: (progress = ignoreProgress) => rebuildIndexes(indexes, progress),
+    verify: (progress = ignoreProgress) => verifyIndexes(indexes, progress),
   }
   const sweeper = openSweeper({
     ...options,
     rederiver,
     jobs,
-    mark: new HighMark(objects, centres.ownKey('sweep/mark')),
+    mark: new HighMark(objects, centres.localKey('sweep/mark')),
     lateSinceMs: () => centres.lateSinceMs(),
   })
   const holder = freshId(clock, random)
-  const keeper = new IndexKeeper({
+  const scheduler = new NightlyIndexScheduler({
     ...options,
     // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
-    lease: new Lease({ objects, clock, holder, key: centres.ownKey('keeper/lease-2') }),
+    lease: new Lease({ objects, clock, holder, key: centres.localKey('keeper/lease-2') }),
     async verify(pace) {
       const written = await options.eraseAgain(pace)
       if (written > 0) log.write('warn', 'erased data reappeared and was erased again', { written })
       await options.reconcileSubscribers(pace)
-      return verifyIndexes(indexes, quiet, pace)
+      return verifyIndexes(indexes, ignoreProgress, pace)
     },
-    heal: async (pace) => (await rebuildIndexes(indexes, quiet, pace)).written,
+    heal: async (pace) => (await rebuildIndexes(indexes, ignoreProgress, pace)).written,
   })
   // The leases span all data centres, which share the same moderators and readers.
   const mailing = new Lease({ objects, clock, holder, key: 'mail/lease' })
   const answering = new Lease({ objects, clock, holder, key: 'mail/answers' })
-  return { jobs, sweeper, keeper, mailing, answering }
+  return { jobs, sweeper, keeper: scheduler, mailing, replyLease: answering }
 }

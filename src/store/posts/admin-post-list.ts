@@ -10,7 +10,14 @@ import {
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
 import { namesOfTags } from '../../../buckets/names.ts'
-import type { Blog, BoundedCount, Desk, DeskEntry, DeskRequest, PostView } from '../blog/blog.ts'
+import type {
+  Blog,
+  BoundedCount,
+  AdminPostList,
+  AdminPostEntry,
+  AdminPostQuery,
+  PostView,
+} from '../blog/blog.ts'
 import { limits } from '../../kernel/limits.ts'
 import { containsAll, wordsOf } from '../../kernel/text.ts'
 import {
@@ -23,19 +30,19 @@ import {
 import type { PostSource, ReadPost, MergedPost } from './post-source.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-export interface DeskOptions extends StoreCore {
+export interface AdminPostListOptions extends StoreCore {
   readonly source: PostSource
   readonly onChange: Blog['onChange']
 }
 
-export function openDesk(options: DeskOptions): Desk {
+export function openAdminPostList(options: AdminPostListOptions): AdminPostList {
   const { riak, site, clock } = options
   const index = { type: postBucket.type, bucket: site, field: deskField }
 
-  const page: Desk['page'] = async (request) => {
+  const page: AdminPostList['page'] = async (request) => {
     const { shelf, by, kind, limit, cursor } = request
-    const words = wordsOf(request.find ?? '')
-    const walked = await walkPlaces({
+    const terms = wordsOf(request.find ?? '')
+    const result = await walkPlaces({
       riak,
       clock,
       index,
@@ -43,26 +50,26 @@ export function openDesk(options: DeskOptions): Desk {
       from: shelf === 'scheduled' ? scheduledFrom(clock.nowMs(), by) : undefined,
       limit,
       cursor,
-      isSearch: words.length > 0 || kind !== undefined,
-      read: (place) => readAt(options, request, words, place),
+      isSearch: terms.length > 0 || kind !== undefined,
+      read: (position) => readEntry(options, request, terms, position),
     })
-    const { found: posts, next, searched, unread } = walked
+    const { found: posts, next, searched, unread } = result
     return { posts, next, searched, unread }
   }
-  const countOf = async (shelf: Shelf, by: string | undefined): Promise<BoundedCount> => {
+  const countPosts = async (shelf: Shelf, by: string | undefined): Promise<BoundedCount> => {
     if (shelf === 'conflict') {
       // Conflicts are rare, so read the posts. The index may still list a resolved conflict, which the menu would then
       // flag.
       const { posts, unread, next } = await page({ shelf, by, limit: limits.deskPagePosts })
       return { count: posts.length + unread.length, isMore: next !== null }
     }
-    const ahead = (): Promise<BoundedCount> =>
+    const countScheduled = (): Promise<BoundedCount> =>
       countPlaces(riak, index, shelfOf('scheduled', by), scheduledFrom(clock.nowMs(), by))
-    if (shelf === 'scheduled') return ahead()
+    if (shelf === 'scheduled') return countScheduled()
     const all = await countPlaces(riak, index, shelfOf(shelf, by))
     if (shelf !== 'published' || all.isMore) return all
     // Scheduled posts are also indexed under `published`.
-    return { count: Math.max(0, all.count - (await ahead()).count), isMore: false }
+    return { count: Math.max(0, all.count - (await countScheduled()).count), isMore: false }
   }
   const counts = keptCounts(clock)
   options.onChange(({ kind }) => {
@@ -71,32 +78,32 @@ export function openDesk(options: DeskOptions): Desk {
 
   return {
     page,
-    count: (shelf, by) => counts.of(`${shelf} ${by ?? ''}`, () => countOf(shelf, by)),
+    count: (shelf, by) => counts.of(`${shelf} ${by ?? ''}`, () => countPosts(shelf, by)),
   }
 }
 
 /** Reads a quorum, so that authors see what they just saved. */
-async function readAt(
-  { source, cluster, clock }: DeskOptions,
-  request: DeskRequest,
-  words: readonly string[],
+async function readEntry(
+  { source, cluster, clock }: AdminPostListOptions,
+  request: AdminPostQuery,
+  terms: readonly string[],
   { key, term }: IndexPosition,
-): Promise<DeskEntry | 'nothing' | 'unread'> {
+): Promise<AdminPostEntry | 'nothing' | 'unread'> {
   const read = await readPlaced(cluster, async () => {
     const { found, merged } = (await source.read(key, 'edit')) ?? {}
     return found && merged && { found, merged }
   })
   if (typeof read === 'string') return read
   const post = read.merged.post
-  const isHere =
-    isOn(request.shelf, post, clock.nowMs()) &&
+  const matches =
+    matchesFilter(request.shelf, post, clock.nowMs()) &&
     (request.kind === undefined || post.kind === request.kind) &&
-    !wasMetBefore(read, request, term) &&
-    contains(post, words)
-  return isHere ? showEntry(post, read.merged) : 'nothing'
+    !wasOnEarlierPage(read, request, term) &&
+    matchesSearch(post, terms)
+  return matches ? toAdminEntry(post, read.merged) : 'nothing'
 }
 
-function isOn(shelf: Shelf, post: PostView, nowMs: number): boolean {
+function matchesFilter(shelf: Shelf, post: PostView, nowMs: number): boolean {
   if (shelf === 'conflict') return post.conflicts.length > 0
   if (shelf === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
   if (post.status !== 'published') return shelf === post.status
@@ -104,9 +111,9 @@ function isOn(shelf: Shelf, post: PostView, nowMs: number): boolean {
 }
 
 /** Whether an earlier page included the post, which can have several index entries after a save or with siblings. */
-function wasMetBefore(
+function wasOnEarlierPage(
   { found }: ReadPost,
-  { shelf, by, cursor }: DeskRequest,
+  { shelf, by, cursor }: AdminPostQuery,
   term: string,
 ): boolean {
   if (cursor === undefined) return false
@@ -117,20 +124,20 @@ function wasMetBefore(
   )
 }
 
-function showEntry(post: PostView, { value }: MergedPost): DeskEntry {
+function toAdminEntry(post: PostView, { value }: MergedPost): AdminPostEntry {
   const last = value.heads.at(-1)
   const savedBy = last === undefined || isReference(last) ? '' : last.author
-  return { ...withoutText(post), savedBy, conflicts: post.conflicts.length }
+  return { ...withoutBody(post), savedBy, conflicts: post.conflicts.length }
 }
 
-function withoutText(post: PostView): Omit<PostView, 'body' | 'aliases'> {
+function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
   const shown: Partial<PostView> & Omit<PostView, 'body' | 'aliases'> = { ...post }
   delete (shown as { body?: string }).body
   delete (shown as { aliases?: readonly string[] }).aliases
   return shown
 }
 
-function contains(post: PostView, words: readonly string[]): boolean {
+function matchesSearch(post: PostView, terms: readonly string[]): boolean {
   const { id, title, slug, summary, author, body } = post
-  return containsAll([id, title, slug, summary, ...namesOfTags(post), author, body], words)
+  return containsAll([id, title, slug, summary, ...namesOfTags(post), author, body], terms)
 }

@@ -1,0 +1,371 @@
+/**
+ * Restores an export. Each object is merged with the stored one like a sibling, and its derived objects are updated. A
+ * new object is stored byte for byte.
+ *
+ * Invariants: no stored data is lost; restoring a record again writes nothing; a revision is stored before it is
+ * removed from its post (`../posts/post-writer.ts`).
+ *
+ * See `export-scan.ts` for reading, and `src/export` and `src/import` for the file format.
+ */
+
+import type { Erasures } from '../blog/erasure-operations.ts'
+import type { Bucket } from '../../../buckets/bucket.ts'
+import { comments as commentBucket, effectiveStatus } from '../../../buckets/comments/bucket.ts'
+import type { CommentValue } from '../../../buckets/comments/schema.ts'
+import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
+import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
+import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
+import { isGenuine, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
+import {
+  quarantine as quarantineBucket,
+  quarantineKey,
+} from '../../../buckets/quarantine/bucket.ts'
+import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
+import { isReader, readerOf } from '../../../buckets/subscribers/reader.ts'
+import {
+  isErasedSubscriber,
+  subscriberObject,
+  subscribers,
+  subscribersPrefix,
+  subscriptionHash,
+} from '../../../buckets/subscribers/subscriber.ts'
+import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
+import { ownNames } from '../../kernel/own-names.ts'
+import { sha256, isId } from '../../kernel/ids.ts'
+import type {
+  RestoreOutcome,
+  Backups,
+  ExportRecord,
+  ExportRecordType,
+  RecordImportSteps,
+} from '../blog/backup-operations.ts'
+import type { PostView } from '../blog/post-view.ts'
+import { commentSteps, withImported } from '../comments/import-comments.ts'
+import type { CommentDeriver } from '../comments/comment-deriver.ts'
+import type { CommentSource } from '../comments/comment-source.ts'
+import type { SpamCounter } from '../comments/spam-counter.ts'
+import type { StoredMedia } from '../media/media.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import { idOfKey } from '../objects/keys.ts'
+import { isSame } from '../objects/merged-object.ts'
+import type { PostDeriver } from '../posts/deriver.ts'
+import type { History } from '../posts/history.ts'
+import type { PostSource } from '../posts/post-source.ts'
+import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
+import { mergeSettings, type StoredSite } from '../site/sites.ts'
+import { parseCounterRecord, parseQuarantineRecord, withKnownAddresses } from './export-records.ts'
+import { ExportScan } from './export-scan.ts'
+import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
+import { undoImportSteps } from './undo-steps.ts'
+
+export interface BackupOptions extends StoreCore {
+  readonly history: History
+  readonly source: PostSource
+  readonly writer: PostWriter
+  readonly deriver: PostDeriver
+  readonly commentSource: CommentSource
+  readonly commentDeriver: CommentDeriver
+  readonly media: StoredMedia
+  readonly settings: StoredSite
+  readonly counter: SpamCounter
+  readonly erasures: Pick<Erasures, 'erase'>
+  /** Excludes a post from the newsletter. */
+  readonly skipAnnouncement: (post: PostView) => Promise<void>
+}
+
+export function openBackups(options: BackupOptions): Backups {
+  const { objects, clock, counter } = options
+  const scan = new ExportScan(options)
+  const exportWatermark = new HighMark(objects, 'export/mark')
+  return {
+    count: () => scan.count(),
+
+    async *walk(request) {
+      yield* scan.steps(request)
+      const killed = await counter.read()
+      if (killed === undefined) {
+        const reason = 'the spam counter is unavailable'
+        yield {
+          kind: 'gap',
+          gap: { type: 'counters', key: spamCounterKey, kind: 'absent', reason },
+        }
+        return
+      }
+      const { spamBefore } = await options.settings.settings()
+      const json = JSON.stringify({ counted: killed.killed, total: killed.killed + spamBefore })
+      yield { kind: 'copy', copy: { type: 'counters', key: spamCounterKey, json } }
+    },
+
+    mediaChunks: (value) => options.media.chunks(value),
+
+    bring: (record, recordSteps) => selectRestorer(record).restore(options, record, recordSteps),
+
+    compare: (record) => selectRestorer(record).compare(options, record),
+
+    takeBack: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
+
+    async fieldsAt(id, heads) {
+      const value = (await options.source.read(id, 'edit'))?.merged?.value
+      const view = value && (await options.writer.viewAt(value, heads).catch(ignoreUnsettled))
+      return view?.fields
+    },
+
+    async bringMedia(record, bytes) {
+      const value = parse(mediaBucket, record)
+      if (value.hash !== record.key || sha256(bytes) !== value.hash) {
+        throw invalidRecord(record, 'the file content does not match its hash')
+      }
+      const { isNew, isWritten } = await options.media.restore(bytes, value)
+      return toOutcome(isNew, isWritten)
+    },
+
+    async exportedAtMs() {
+      const atMs = await exportWatermark.read()
+      return atMs === 0 ? undefined : atMs
+    },
+
+    noteExport: (begunMs) => exportWatermark.raise(Math.min(begunMs, clock.nowMs())),
+
+    noteRestored: () => new HighMark(objects, restoredMark).raise(clock.nowMs()),
+  }
+}
+
+const spamCounterKey = 'spam-killed'
+
+function toOutcome(isNew: boolean, isWritten: boolean): RestoreOutcome {
+  if (isNew) return 'created'
+  return isWritten ? 'updated' : 'unchanged'
+}
+
+/** Restores one type of object. `compare` is the dry run. */
+interface Restorer {
+  readonly restore: (
+    options: BackupOptions,
+    record: ExportRecord,
+    recordSteps?: RecordImportSteps,
+  ) => Promise<RestoreOutcome>
+  readonly compare: (options: BackupOptions, record: ExportRecord) => Promise<RestoreOutcome>
+}
+
+const restorers: Readonly<Record<ExportRecordType | 'subscribers' | 'otherSites', Restorer>> = {
+  posts: {
+    restore: restorePost,
+    compare: compareByMerge(postBucket, undefined, (stored, value) => {
+      const earlier = headsBeforeUndone(stored, value)
+      return earlier && toOutcome(earlier.length === 0, true)
+    }),
+  },
+  revisions: { restore: restoreRevision, compare: compareByMerge(revisionBucket) },
+  comments: { restore: restoreComment, compare: compareByMerge(commentBucket, mergeComment) },
+  drafts: { restore: restoreDraft, compare: compareByMerge(draftBucket) },
+  sites: { restore: restoreSettings, compare: compareByMerge(siteBucket, mergeSettings) },
+  otherSites: { restore: restoreOtherSites, compare: compareByMerge(otherSites) },
+  subscribers: {
+    restore: restoreSubscriber,
+    compare: compareByMerge(subscribers, mergeImportedSubscriber),
+  },
+  counters: {
+    restore: restoreCounter,
+    compare: async (options, record) =>
+      toOutcome(false, (await requiredSpamOffset(options, record)) !== undefined),
+  },
+  quarantine: { restore: restoreQuarantine, compare: () => Promise.resolve('unchanged') },
+  media: {
+    restore: (_options, record) =>
+      Promise.reject(
+        invalidRecord(record, 'a media record must be restored with its file content'),
+      ),
+    compare: compareByMerge(mediaBucket),
+  },
+}
+
+function selectRestorer({ type, key }: ExportRecord): Restorer {
+  if (type !== 'sites') return restorers[type]
+  if (key.startsWith(`${subscribersPrefix}/`)) return restorers.subscribers
+  return key === othersKey ? restorers.otherSites : restorers.sites
+}
+
+function compareByMerge<T>(
+  bucket: Bucket<T>,
+  merge: (stored: T, value: T, nowMs: number) => T = (a, b) => bucket.merge(a, b),
+  reimportOutcome?: (stored: T, value: T) => RestoreOutcome | undefined,
+): Restorer['compare'] {
+  return async ({ objects, clock }, record) => {
+    const value = parse(bucket, record)
+    const stored = (await objects.read(bucket, record.key, 'edit'))?.value
+    if (stored === undefined) return 'created'
+    const isUnchanged = isSame(bucket, stored, merge(stored, value, clock.nowMs()))
+    return reimportOutcome?.(stored, value) ?? toOutcome(false, !isUnchanged)
+  }
+}
+
+async function restorePost(
+  options: BackupOptions,
+  record: ExportRecord,
+  recordSteps?: RecordImportSteps,
+): Promise<RestoreOutcome> {
+  const { source, writer, deriver, erasures } = options
+  const value = parse(postBucket, record)
+  if (value.id !== record.key || !isId(value.id))
+    throw invalidRecord(record, 'the post id does not match the key')
+  if (await source.isErased(value.id)) return 'unchanged'
+  if (value.erased !== undefined) {
+    // The post was erased after the backup that this store was restored from.
+    await erasures.erase({ kind: 'post', id: value.id }, ownNames.importer)
+    // Write the tombstone even if this store never had the post, because an older export may follow.
+    await options.objects.mergeInto(postBucket, value.id, value)
+    return 'updated'
+  }
+  const heads = value.heads.filter((head) => 'fields' in head)
+  if (!heads.every(isGenuine)) throw invalidRecord(record, 'a revision does not match its hash')
+  const written = await writer.restore(value, recordSteps)
+  if (written.isFresh) await options.skipAnnouncement(written.merged.post)
+  await deriver.derive(written.merged, written.isFresh)
+  return toOutcome(written.isFresh, written.changed)
+}
+
+async function restoreRevision(
+  { history, source }: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  const value = parse(revisionBucket, record)
+  const [postId = '', id] = record.key.split('/')
+  if (id !== value.id || !isId(postId))
+    throw invalidRecord(record, 'the revision does not match the key')
+  if (!isGenuine(value)) throw invalidRecord(record, 'the content does not match its hash')
+  if (await source.isErased(postId)) return 'unchanged'
+  return (await history.restore(postId, value)) ? 'created' : 'unchanged'
+}
+
+function mergeComment(stored: CommentValue, value: CommentValue, nowMs: number): CommentValue {
+  return withImported(stored, withKnownAddresses(value, stored), nowMs)
+}
+
+async function restoreComment(
+  options: BackupOptions,
+  record: ExportRecord,
+  recordSteps?: RecordImportSteps,
+): Promise<RestoreOutcome> {
+  const { commentSource, commentDeriver, clock } = options
+  const value = parse(commentBucket, record)
+  const matchesKey = record.key === `${value.postId}/${value.id}`
+  if (!matchesKey || !isId(value.postId) || !isId(value.id)) {
+    throw invalidRecord(record, 'the comment does not match the key')
+  }
+  if (await isByErasedPerson(options, value)) return 'unchanged'
+  const { isFresh, isWritten, ...written } = await commentSource.restore(
+    record.key,
+    async (stored) => {
+      const next = stored === undefined ? value : mergeComment(stored, value, clock.nowMs())
+      await recordSteps?.(commentSteps(stored, next))
+      return next
+    },
+  )
+  const isSeen = effectiveStatus(written.value) === 'approved' || !isFresh
+  await commentDeriver.derive(written.value, 'cached', { isSeen })
+  return toOutcome(isFresh, isWritten)
+}
+
+async function restoreDraft(options: BackupOptions, record: ExportRecord): Promise<RestoreOutcome> {
+  const { objects, source } = options
+  const value = parse(draftBucket, record)
+  if (record.key !== `${value.postId}/${value.author}`)
+    throw invalidRecord(record, 'the autosave does not match the key')
+  if (await source.isErased(value.postId)) return 'unchanged'
+  if (await isErasedAccount(options, value.author)) return 'unchanged'
+  return mergeOutcome(await objects.mergeInto(draftBucket, record.key, value))
+}
+
+async function restoreOtherSites(
+  { objects }: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  return mergeOutcome(await objects.mergeInto(otherSites, othersKey, parse(otherSites, record)))
+}
+
+async function restoreSettings(
+  { settings }: BackupOptions,
+  record: ExportRecord,
+  recordSteps?: RecordImportSteps,
+): Promise<RestoreOutcome> {
+  if (record.key !== 'settings') throw invalidRecord(record, 'unexpected key for site settings')
+  return (await settings.restore(parse(siteBucket, record), recordSteps)) ? 'updated' : 'unchanged'
+}
+
+async function restoreSubscriber(
+  { objects }: BackupOptions,
+  record: ExportRecord,
+  recordSteps?: RecordImportSteps,
+): Promise<RestoreOutcome> {
+  const value = parse(subscribers, record)
+  const reader = isErasedSubscriber(value) ? idOfKey(record.key) : readerOf(value.email)
+  if (!isReader(reader) || record.key !== subscriberObject(reader)) {
+    throw invalidRecord(record, 'the subscriber does not match the key')
+  }
+  const stored = (await objects.read(subscribers, record.key, 'edit'))?.value
+  // Undoing the import must not delete the tombstone of an erased person.
+  if (stored === undefined && !isErasedSubscriber(value)) {
+    await recordSteps?.([{ kind: 'subscriber', hash: subscriptionHash(value) }])
+  }
+  const merged = stored === undefined ? value : mergeImportedSubscriber(stored, value)
+  return mergeOutcome(await objects.mergeInto(subscribers, record.key, merged))
+}
+
+/**
+ * Computes the `spamBefore` needed to reach the export's total. Counts are not summed, so that restoring is idempotent.
+ */
+async function requiredSpamOffset(
+  { counter, settings }: BackupOptions,
+  record: ExportRecord,
+): Promise<number | undefined> {
+  const total = parseCounterRecord(record)
+  if (total === undefined || record.key !== spamCounterKey)
+    throw invalidRecord(record, 'invalid counter record')
+  const local = await counter.read()
+  const { spamBefore } = await settings.settings()
+  return local === undefined || local.killed + spamBefore >= total
+    ? undefined
+    : total - local.killed
+}
+
+async function restoreCounter(
+  options: BackupOptions,
+  record: ExportRecord,
+  recordSteps?: RecordImportSteps,
+): Promise<RestoreOutcome> {
+  const value = await requiredSpamOffset(options, record)
+  if (value === undefined) return 'unchanged'
+  const spamBefore = { value, clock: nextClock(options.clock.nowMs(), []), by: ownNames.importer }
+  return toOutcome(false, await options.settings.restore({ schema: 1, spamBefore }, recordSteps))
+}
+
+async function restoreQuarantine(
+  { objects, clock }: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  const value = parseQuarantineRecord(record, clock.nowMs())
+  if (value === undefined || quarantineKey(value) !== record.key) {
+    throw invalidRecord(record, 'the content does not match its hash')
+  }
+  return mergeOutcome(await objects.mergeInto(quarantineBucket, record.key, value))
+}
+
+function parse<T>(bucket: Bucket<T>, record: ExportRecord): T {
+  const parsed = bucket.parse(new TextEncoder().encode(record.json))
+  if (parsed.kind === 'unreadable') throw invalidRecord(record, parsed.reason)
+  return parsed.value
+}
+
+function invalidRecord(record: ExportRecord, message: string): InvalidInputError {
+  return new InvalidInputError([{ field: `${record.type}/${record.key}`, message }])
+}
+
+function mergeOutcome(merged: {
+  readonly isWritten: boolean
+  readonly before: { readonly value: unknown } | undefined
+}): RestoreOutcome {
+  if (!merged.isWritten) return 'unchanged'
+  return merged.before?.value === undefined ? 'created' : 'updated'
+}
