@@ -1,24 +1,24 @@
 /**
- * Around `npm pack`: the package takes basho-riak-client along, with the packages below it as `overrides` chooses them.
- * Those who install the package have no `overrides`, and would get old versions with known weaknesses.
+ * Runs before and after `npm pack` to bundle basho-riak-client with the dependency versions that `overrides` selects.
+ * npm ignores the `overrides` of an installed package, so users would otherwise get versions with known vulnerabilities.
  *
- * `bundleDependencies` cannot stay in package.json: `npm install` then never ends.
+ * `bundleDependencies` is added only while packing, because it makes `npm install` hang.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 
 const file = 'package.json'
-const kept = '.package.json'
+const backup = '.package.json'
 
-// Also after a run that was broken off.
-if (existsSync(kept)) renameSync(kept, file)
+// Restore the original, including after an interrupted run.
+if (existsSync(backup)) renameSync(backup, file)
 if (process.argv[2] === 'before') {
   const text = readFileSync(file, 'utf8')
-  const given = JSON.parse(text)
-  const bundleDependencies = Object.keys(given.overrides).filter(
-    (name) => name in given.dependencies,
+  const manifest = JSON.parse(text)
+  const bundleDependencies = Object.keys(manifest.overrides).filter(
+    (name) => name in manifest.dependencies,
   )
-  writeFileSync(kept, text)
-  // Of the scripts only the one that npm runs next: it would warn whoever installs the package of `prepare`.
-  const scripts = { postpack: given.scripts.postpack }
-  writeFileSync(file, `${JSON.stringify({ ...given, scripts, bundleDependencies }, null, 2)}\n`)
+  writeFileSync(backup, text)
+  // Keep only the script that npm runs next. `prepare` would cause a warning when the package is installed.
+  const scripts = { postpack: manifest.scripts.postpack }
+  writeFileSync(file, `${JSON.stringify({ ...manifest, scripts, bundleDependencies }, null, 2)}\n`)
 }

@@ -1,4 +1,4 @@
-/** Adds up vitest's JSON reports, names what failed and what was skipped, and prints the closing line of the gate. */
+/** Sums the JSON reports of vitest, lists failed and skipped tests, and prints the final line of CI. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
@@ -11,14 +11,14 @@ for (const name of readdirSync(folder)) {
     report.numFailedTests + (report.numFailedTestSuites > 0 && report.numFailedTests === 0 ? 1 : 0)
   sum.skipped += report.numPendingTests
   for (const file of report.testResults) {
-    tellSkipped(file)
-    tellFailures(file)
+    printSkipped(file)
+    printFailures(file)
   }
 }
 console.log(`${sum.passed} passed, ${sum.failed} failed, ${sum.skipped} skipped`)
 process.exit(sum.failed > 0 || sum.passed === 0 ? 1 : 0)
 
-function tellSkipped(file) {
+function printSkipped(file) {
   const skipped = file.assertionResults.filter(({ status }) =>
     ['skipped', 'pending'].includes(status),
   )
@@ -27,8 +27,8 @@ function tellSkipped(file) {
   console.log(`skipped in ${relative('.', file.name)}: ${skipped[0].fullName}${more}`)
 }
 
-/** The last lines of a long log are what is read first. */
-function tellFailures(file) {
+/** Repeats the failures at the end of the log, where people look first. */
+function printFailures(file) {
   const failed = file.assertionResults.filter(({ status }) => status === 'failed')
   for (const { fullName, failureMessages } of failed) {
     console.log(`FAILED ${file.name}: ${fullName}\n${failureMessages.join('\n').slice(0, 2_000)}`)

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 import module from 'node:module'
 import { buildIfMissing } from './build-if-missing.js'
-import { heedSignals } from './heed-signals.js'
-import { needNode } from './need-node.js'
+import { handleEarlySignals } from './handle-signals.js'
+import { checkNodeVersion } from './check-node-version.js'
 
-heedSignals()
-needNode()
-// From Node 22 on, what was compiled is kept for the next start.
+handleEarlySignals()
+checkNodeVersion()
+// Node.js 22 and later cache compiled code for the next start.
 module.enableCompileCache?.()
 buildIfMissing()
 await import('../dist/program/main-admin.js')

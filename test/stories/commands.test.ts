@@ -345,7 +345,7 @@ describe('ringpost', () => {
     const needed = engines.node.replace('>=', '')
     expect([ended.code, ended.output]).toEqual([
       2,
-      expect.stringContaining(`this is Node.js 18.19.0, and ${needed} or later is needed`),
+      expect.stringContaining(`Node.js ${needed} or later is required, but this is 18.19.0`),
     ])
   })
 

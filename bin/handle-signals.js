@@ -1,8 +1,8 @@
 /**
- * The first process of a container ignores each signal that it does not listen for. Until the program listens itself, a
- * signal ends it here: nothing is open yet.
+ * PID 1 in a container ignores signals that have no handler. Exit on them until the application installs its own
+ * handlers; before that, there is nothing to clean up.
  */
-export function heedSignals() {
+export function handleEarlySignals() {
   if (process.pid !== 1) return
   for (const [signal, number] of Object.entries({ SIGHUP: 1, SIGINT: 2, SIGTERM: 15 })) {
     process.on(signal, () => {
