@@ -4,6 +4,8 @@
  */
 const mayImport = {
   'src/kernel': [],
+  'src/bundler': [],
+  'src/browser': ['src/http/locales'],
   'src/runtime': ['src/kernel'],
   'src/wire': ['src/kernel'],
   'src/terminal': ['src/kernel'],
@@ -17,6 +19,8 @@ const mayImport = {
   // The editor takes HTML from the clipboard as an import takes it from a file. Formulas are escaped as imports do it.
   // It writes the letters to readers that `src/mail/letters.ts` asks for.
   'src/http': [
+    'src/bundler',
+    'src/browser',
     'src/kernel',
     'src/store',
     'src/spam',
@@ -39,6 +43,7 @@ const mayImport = {
     ...['src/mail', 'src/http', 'src/export', 'src/import', 'src/bootstrap', 'buckets'],
   ],
   'src/commands': [
+    'src/bundler',
     'src/bootstrap',
     'src/server',
     'src/kernel',
@@ -239,7 +244,8 @@ const doors = {
     'markdown/(markdown|render-worker-pool)\\.ts',
     'comments/answer-letters',
     'admin/editor/window-report',
-    'files/shared-text-scripts',
+    'files/assets',
+    'locales/en\\.json',
   ],
 }
 /** The only layer that may import each package. */
@@ -354,8 +360,20 @@ module.exports = {
     {
       name: 'no dev dependency in the program',
       severity: 'error',
-      from: { path: '^(src|buckets|mapreduce)/' },
+      from: { path: '^(src|buckets|mapreduce)/', pathNot: '^src/bundler/' },
       to: { dependencyTypes: ['npm-dev'] },
+    },
+    {
+      name: 'the bundler imports only types from dev dependencies',
+      severity: 'error',
+      from: { path: '^src/bundler/' },
+      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'server code does not import browser code',
+      severity: 'error',
+      from: { path: '^src/(?!browser/|http/assets/)' },
+      to: { path: '^src/browser/' },
     },
   ],
   options: {

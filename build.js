@@ -1,7 +1,7 @@
 /**
- * Builds `dist`: compiled TypeScript, and the few files that are read as they are.
+ * Builds `dist`: compiled TypeScript, the server and browser bundles, and static files.
  *
- * It is made aside and put in place when it is whole, so that a server that runs from the old one misses no file.
+ * The output is staged in a temporary folder and then moved into place, so a running server never misses a file.
  */
 import { spawnSync } from 'node:child_process'
 import {
@@ -15,15 +15,17 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const at = (path) => fileURLToPath(new URL(path, import.meta.url))
-const dist = at('dist')
-/** Beside `dist`, as deep as it: source maps lead from there to the sources. */
-const asidePrefix = '.dist-'
+const fromRoot = (path) => fileURLToPath(new URL(path, import.meta.url))
+const dist = fromRoot('dist')
+/** At the same depth as `dist`, so that the relative paths in source maps stay valid. */
+const staging = fromRoot(`.dist-${process.pid}`)
+const temporaryTools = `${staging}-tools`
 
-/** Packages that read files of their own: Node.js finds them where npm has put them. */
+/** These packages load files relative to their own location, so they cannot be bundled. */
 const external = [
   '@jitl/quickjs-wasmfile-release-sync',
   'classic-level',
@@ -31,88 +33,104 @@ const external = [
   'sharp',
 ]
 
-// The first `npx ringpost` of a checkout prepares it again. It is built already; if not, `bin` says so and does it.
+// The first `npx ringpost` in a checkout runs `prepare` again. Skip it: `bin` builds `dist` if it is missing.
 const { npm_command: command, npm_lifecycle_event: event } = process.env
-// An installed package has no sources, and is built.
-const hasSources = existsSync(at('tsconfig.json'))
+// An installed package is already built and has no sources.
+const hasSources = existsSync(fromRoot('tsconfig.json'))
 if (hasSources && !(command === 'exec' && event === 'prepare')) await build()
 
 async function build() {
-  removeLeftovers()
-  const aside = at(`${asidePrefix}${process.pid}`)
-  const compiled = compile(aside)
-  if (compiled.status !== 0) {
-    rmSync(aside, { recursive: true, force: true })
-    process.exit(compiled.status ?? 1)
+  removeAbandonedBuilds()
+  process.on('exit', () => {
+    remove(staging)
+    remove(temporaryTools)
+  })
+  const hasDevDependencies = existsSync(fromRoot('node_modules/typescript-7'))
+  const toolsRoot = hasDevDependencies ? fromRoot('.') : installTools()
+  const esbuild = createRequire(join(toolsRoot, 'package.json'))('esbuild')
+  // Type checking needs the `@types` packages, which are dev dependencies.
+  compile(toolsRoot, hasDevDependencies ? [] : ['--noCheck', '--types', ''])
+  copyStaticFiles()
+  await bundleBrowserCode(esbuild)
+  await bundleServer(esbuild)
+  publish()
+}
+
+/** After `npm ci --omit=dev`, installs TypeScript and esbuild for this build only. */
+function installTools() {
+  const { devDependencies } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'))
+  const packages = ['typescript-7', 'esbuild'].map((name) => `${name}@${devDependencies[name]}`)
+  // Override settings inherited from the parent npm. The tools ship their binaries as optional dependencies.
+  const overrides = ['--include=optional', '--no-global', '--no-dry-run']
+  const flags = ['--prefix', temporaryTools, '--ignore-scripts', '--no-audit', '--no-fund']
+  const { status } = spawnSync('npm', ['install', ...flags, ...overrides, ...packages], {
+    stdio: 'inherit',
+  })
+  if (status !== 0) {
+    console.error(
+      'ringpost: cannot build without TypeScript and esbuild. Run: npm ci --include=dev',
+    )
+    process.exit(status ?? 1)
   }
-  // The JavaScript pieces are taken as text; the Erlang module is compiled by operators for their cluster.
-  const assets = [
-    'src/http/assets',
+  return temporaryTools
+}
+
+function compile(toolsRoot, flags) {
+  const tsc = join(toolsRoot, 'node_modules/typescript-7/bin/tsc')
+  const args = [tsc, '-p', '.', '--outDir', staging, ...flags]
+  const { status } = spawnSync(process.execPath, args, { cwd: fromRoot('.'), stdio: 'inherit' })
+  if (status !== 0) process.exit(status ?? 1)
+}
+
+function copyStaticFiles() {
+  const paths = [
+    'src/http/assets/fonts',
+    'src/http/assets/icon.svg',
     'src/http/locales',
     'src/embedded/laboratory/assets',
+    // The JavaScript is sent to Riak as source text. Operators compile the Erlang module for their cluster.
     'mapreduce/javascript',
     'mapreduce/ringpost_mapreduce.erl',
   ]
-  for (const asset of assets) {
-    if (existsSync(at(asset))) cpSync(at(asset), `${aside}/${asset}`, { recursive: true })
+  for (const path of paths) {
+    if (existsSync(fromRoot(path))) cpSync(fromRoot(path), join(staging, path), { recursive: true })
   }
-  await bundle(aside)
-  putInPlace(aside)
 }
 
-function compile(aside) {
-  const options = { cwd: at('.'), stdio: 'inherit' }
-  const tsc = at('node_modules/typescript-7/bin/tsc')
-  const args = ['-p', '.', '--outDir', aside]
-  if (existsSync(tsc)) return spawnSync(process.execPath, [tsc, ...args], options)
-  // After `npm ci --omit=dev`: npm fetches the compiler for this once. What it would check types with is not there.
-  const { devDependencies } = JSON.parse(readFileSync(at('package.json'), 'utf8'))
-  const compiler = devDependencies['typescript-7'].replace('npm:', '')
-  const unchecked = [...args, '--noCheck', '--types', '']
-  const compiled = spawnSync(
-    'npm',
-    ['exec', '--yes', `--package=${compiler}`, '--', 'tsc', ...unchecked],
-    options,
-  )
-  if (compiled.status !== 0) {
-    console.error(
-      'ringpost: nothing was built, as TypeScript is not installed: npm ci --include=dev',
-    )
+/** Builds `dist/browser`: the minified scripts and stylesheets. */
+async function bundleBrowserCode(esbuild) {
+  if (!existsSync(fromRoot('src/browser'))) return
+  const compiler = pathToFileURL(join(staging, 'src/bundler/compile.js'))
+  const { bundleNames, compileBundle } = await import(compiler.href)
+  mkdirSync(join(staging, 'browser'))
+  for (const name of bundleNames) {
+    writeFileSync(join(staging, 'browser', name), compileBundle(esbuild, fromRoot('.'), name))
   }
-  return compiled
 }
 
 /**
- * `dist/program`: the program, the Riak for tests and their libraries in few files, which start in half the time. Threads,
- * and programs that import the blog's functions, load `dist/src`.
+ * Builds `dist/program`: the CLIs and `ringpost/riak`, bundled with their dependencies, which halves start-up time.
+ * Worker threads and applications that import the package load `dist/src` instead.
  */
-async function bundle(aside) {
+async function bundleServer(esbuild) {
   const entries = { main: 'main', 'main-admin': 'main-admin', riak: 'embedded/testing/index' }
-  const named = Object.entries(entries).filter(([, source]) =>
-    existsSync(`${aside}/src/${source}.js`),
-  )
-  const program = join(aside, 'program')
-  const esbuild = await import('esbuild').catch(() => undefined)
-  if (esbuild === undefined) {
-    mkdirSync(program)
-    for (const [name, source] of named) {
-      writeFileSync(`${program}/${name}.js`, `export * from '../src/${source}.js'\n`)
-    }
-    return
-  }
+  const entryPoints = Object.entries(entries)
+    .map(([name, source]) => ({ in: `${staging}/src/${source}.js`, out: name }))
+    .filter((entry) => existsSync(entry.in))
+  const outdir = join(staging, 'program')
   await esbuild.build({
-    entryPoints: named.map(([name, source]) => ({ in: `${aside}/src/${source}.js`, out: name })),
-    // The names of files tell paths, too: seen from here, they are those of the last build.
-    absWorkingDir: aside,
-    outdir: program,
+    entryPoints,
+    // Chunk hashes depend on source paths. Paths relative to the staging folder are the same in every build.
+    absWorkingDir: staging,
+    outdir,
     bundle: true,
     splitting: true,
     format: 'esm',
     platform: 'node',
     external,
-    // sanitize-html would bring a second copy of it, in CommonJS.
+    // Otherwise sanitize-html pulls in a second, CommonJS copy.
     alias: { htmlparser2: fileURLToPath(import.meta.resolve('htmlparser2')) },
-    // V8 reads every character before the first page. Lines end, so that a stack names more than a file.
+    // Less source to parse at start-up. The line limit keeps stack traces useful.
     minifyWhitespace: true,
     lineLimit: 160,
     sourcemap: true,
@@ -121,70 +139,70 @@ async function bundle(aside) {
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [{ name: 'modules', setup: prepareModules(program) }],
+    plugins: [{ name: 'modules', setup: prepareModules(outdir) }],
   })
 }
 
-/** Files that a module names by its own place are still found from `program`, and V8 reads the rest sooner. */
-function prepareModules(program) {
+/** Points `import.meta.url` at the unbundled module, so that relative paths still resolve, and reduces parse time. */
+function prepareModules(outdir) {
   return (build) => {
     build.onLoad({ filter: /[\\/]\.dist-\d+[\\/].*\.js$/ }, ({ path }) => {
-      const place = JSON.stringify(relative(program, path).replaceAll('\\', '/'))
-      const own = `new URL(${place}, import.meta.url).href`
+      const modulePath = JSON.stringify(relative(outdir, path).replaceAll('\\', '/'))
+      const moduleUrl = `new URL(${modulePath}, import.meta.url).href`
       const contents = readFileSync(path, 'utf8')
-        .replaceAll('import.meta.url', own)
+        .replaceAll('import.meta.url', moduleUrl)
         // esbuild drops the unused parts of a namespace import: half of zod.
         .replace("import { z } from 'zod'", "import * as z from 'zod'")
-        // Node 20 makes a new hidden class for every `{ ...a, b }` whose `a` has no `b`, unless the spread is not the first:
-        // 8 µs instead of 0.2, and a tenth of an import's CPU time. `test/tidy.test.ts` keeps the pattern out of strings.
-        .replace(/\{\s+\.\.\./g, '$&null, ...')
-        // One character beyond Latin-1, and V8 keeps the whole file with two bytes for each.
-        .replace(/[^\0-\x7f]/g, escaped)
+        // A single character outside Latin-1 makes V8 store the whole source as a two-byte string.
+        .replace(/[^\0-\x7f]/g, escapeCodeUnit)
       return { contents }
     })
   }
 }
 
-function escaped(unit) {
+function escapeCodeUnit(unit) {
   return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
 }
 
-/** File by file over those of before: at no moment one is missing. */
-function putInPlace(aside) {
+/** Replaces the files in `dist` one atomic rename at a time, then deletes the obsolete ones. */
+function publish() {
   try {
-    renameSync(aside, dist)
+    renameSync(staging, dist)
     return
   } catch (error) {
     if (!['ENOTEMPTY', 'EEXIST'].includes(error.code)) throw error
   }
-  const made = new Set(readdirSync(aside, { recursive: true }))
-  for (const name of made) {
-    if (statSync(join(aside, name)).isDirectory()) mkdirSync(join(dist, name), { recursive: true })
-    else renameSync(join(aside, name), join(dist, name))
+  const built = new Set(readdirSync(staging, { recursive: true }))
+  for (const name of built) {
+    if (statSync(join(staging, name)).isDirectory())
+      mkdirSync(join(dist, name), { recursive: true })
+    else renameSync(join(staging, name), join(dist, name))
   }
   const yesterdayMs = Date.now() - 86_400_000
   for (const name of readdirSync(dist, { recursive: true })) {
-    // Their names change with what is in them: a server that runs may still want them.
+    // Chunk names contain a content hash, and a running server may still import the old ones.
     if (name.startsWith('program') && statSync(join(dist, name)).mtimeMs > yesterdayMs) continue
-    if (!made.has(name)) rmSync(join(dist, name), { recursive: true, force: true })
+    if (!built.has(name)) remove(join(dist, name))
   }
-  rmSync(aside, { recursive: true, force: true })
 }
 
 /** Removes the folders of builds that were killed. */
-function removeLeftovers() {
-  for (const name of readdirSync(at('.'))) {
+function removeAbandonedBuilds() {
+  for (const name of readdirSync(fromRoot('.'))) {
     const [, pid] = /^\.dist-(\d+)/.exec(name) ?? []
-    if (pid !== undefined && !isAlive(Number(pid)))
-      rmSync(at(name), { recursive: true, force: true })
+    if (pid !== undefined && !isRunning(Number(pid))) remove(fromRoot(name))
   }
 }
 
-function isAlive(pid) {
+function isRunning(pid) {
   try {
     process.kill(pid, 0)
     return true
   } catch (error) {
     return error.code === 'EPERM'
   }
+}
+
+function remove(path) {
+  rmSync(path, { recursive: true, force: true })
 }

@@ -1,6 +1,5 @@
 /** Rules of the house that no linter knows. One pass over the sources. */
 import { readdirSync, readFileSync } from 'node:fs'
-import { transformSync } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { limits } from '../src/kernel/limits.ts'
 
@@ -27,19 +26,10 @@ describe('tidy', () => {
   })
 
   test('only the program itself takes time and random numbers from Node.js', () => {
-    const program = /^src\/(main|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/)/
+    const program =
+      /^src\/(main|browser\/|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/)/
     const own = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !program.test(file) && own.test(text(file)))).toEqual([])
-  })
-
-  test('no string has a brace followed by three dots, which the build would take for a spread', () => {
-    const spread = /\{\s+\.\.\./
-    const hasItInString = (file: string): boolean => {
-      const loader = file.endsWith('x') ? 'tsx' : 'ts'
-      // Only strings keep their blanks.
-      return spread.test(transformSync(text(file), { loader, minifyWhitespace: true }).code)
-    }
-    expect(sources.filter((file) => spread.test(text(file)) && hasItInString(file))).toEqual([])
   })
 
   test('the lock file names no registry host', () => {

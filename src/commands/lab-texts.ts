@@ -1,6 +1,7 @@
 /** The text on the page of the Lab: a post in the blog's store, saved through the node that the reader chose. */
 
 import { postType } from '../../buckets/bucket-types.ts'
+import { loadBundle } from '../bundler/load.ts'
 import {
   readNodeFiles,
   shortName,
@@ -17,7 +18,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import type { Opened } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
 import { readReport } from '../http/admin/editor/window-report.ts'
-import { sharedTextModules } from '../http/files/shared-text-scripts.ts'
+import { loadCollaborationScript } from '../http/files/assets.ts'
 
 const textId = '01J0000000000000000000TEXT'
 const site = 'lab'
@@ -80,6 +81,7 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
   return {
     at: { type: postType.type, bucket: site, key: textId },
     forget,
+    script: findScript,
     together: openLabTogether(blogAt),
     merge: async (name) => {
       merging = (await blogAt(name)).sweeper.sweepOnce(0)
@@ -168,7 +170,6 @@ const togetherText = { title: 'Together', body: 'For the picnic\n\nAna brings\n\
 
 function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
   return {
-    script: (path) => sharedTextModules().sources.get(path),
     async meet(node, by, fields) {
       const { together, posts } = await blogAt(node)
       const report = readReport(new URLSearchParams(fields), by)
@@ -178,7 +179,14 @@ function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
         (await meet().catch(ignoreUnsettled)) ??
         (await posts.create(togetherText, { by: 'lab', id: togetherId }).then(meet))
       const { post, others, shared } = demandText(meeting)
-      return { revision: post.revision, others, shared, script: sharedTextModules().entry }
+      return { revision: post.revision, others, shared, script: loadCollaborationScript().path }
     },
   }
+}
+
+function findScript(path: string): string | undefined {
+  if (path === '/lab.js') return loadBundle('lab.js')
+  if (path === '/together.js') return loadBundle('lab-collaboration.js')
+  const collaboration = loadCollaborationScript()
+  return path === collaboration.path ? collaboration.bytes.toString() : undefined
 }

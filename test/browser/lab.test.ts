@@ -57,8 +57,10 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
         await area.fill((await area.inputValue()).replace(above, `${above}\n${line}`))
         await page.locator('form', { has: area }).getByRole('button').click()
       }
-      await page.getByRole('button', { name: 'Cut the network in two' }).click()
-      await expect.poll(() => page.locator('#nodes').textContent(), patient).toContain('cut off')
+      await page.getByRole('button', { name: 'Partition the network' }).click()
+      await expect
+        .poll(() => page.locator('#nodes').textContent(), patient)
+        .toContain('partitioned from')
       await type(ana, 'Ana writes here.', 'Ana was on this side.')
       await type(ben, 'Ben writes here.', 'Ben was on the other.')
       const log = page.locator('#log')
@@ -79,8 +81,10 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
     await atTheLab(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
       await expect.poll(() => ben.inputValue(), patient).toContain('A text that both')
-      await page.getByRole('button', { name: 'Cut the network in two' }).click()
-      await expect.poll(() => page.locator('#nodes').textContent(), patient).toContain('cut off')
+      await page.getByRole('button', { name: 'Partition the network' }).click()
+      await expect
+        .poll(() => page.locator('#nodes').textContent(), patient)
+        .toContain('partitioned from')
       const log = page.locator('#log')
       for (const [area, who] of [
         [ana, 'Ana'],
@@ -120,8 +124,8 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
       }
       await type(ana, 'Tea. ')
       await expect.poll(() => ben.inputValue(), patient).toContain('Tea. ')
-      await page.getByRole('button', { name: 'Cut the network in two' }).click()
-      await page.getByText('The network is cut').waitFor()
+      await page.getByRole('button', { name: 'Partition the network' }).click()
+      await page.getByText('The network is partitioned').waitFor()
       await type(ana, 'Bread. ')
       await type(ben, 'Apples. ')
       await page.getByRole('button', { name: 'Heal the network' }).click()

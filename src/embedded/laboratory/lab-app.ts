@@ -84,8 +84,6 @@ export interface LabNodes {
 export interface LabTogether {
   /** Takes what an editor reports, as fields of a form. @returns its answer, for JSON. */
   meet(node: string, by: string, report: string): Promise<unknown>
-  /** One of the modules that an answer names. */
-  script(path: string): string | undefined
 }
 
 /** The text that two people write, each through a node: an object that the nodes' tenant stores. */
@@ -96,6 +94,8 @@ export interface LabTexts {
   write(node: string, body: string, revision: string, by: string): Promise<LabText>
   /** Ends a clash; one that is settled already changes nothing. */
   settle(node: string, clash: string, choice: LabChoice): Promise<LabText>
+  /** Returns the browser script at a URL path. The host application bundles them. */
+  script(path: string): string | undefined
   readonly together?: LabTogether
   /** Merges the siblings. */
   merge(node: string): Promise<void>
@@ -106,9 +106,7 @@ export interface LabTexts {
 
 const files: ReadonlyMap<string, readonly [name: string, type: string]> = new Map([
   ['/', ['lab.html', 'text/html; charset=utf-8']],
-  ['/lab.js', ['lab.js', 'text/javascript; charset=utf-8']],
   ['/together', ['together.html', 'text/html; charset=utf-8']],
-  ['/together.js', ['together.js', 'text/javascript; charset=utf-8']],
   ['/lab.css', ['lab.css', 'text/css; charset=utf-8']],
 ])
 
@@ -142,7 +140,7 @@ export function openLab(
 /** @param port - this page's own. @returns what answers its requests. */
 export function createLab(
   nodes: LabNodes,
-  texts: Pick<LabTexts, 'read' | 'write' | 'settle' | 'together'>,
+  texts: Pick<LabTexts, 'read' | 'write' | 'settle' | 'script' | 'together'>,
   port: number,
 ): (request: HttpRequest) => Promise<HttpAnswer> {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
@@ -180,7 +178,7 @@ export function createLab(
         return json({ said: await nodes.act(form.verb, form.nodes) })
       }
       default: {
-        const script = texts.together?.script(url.pathname)
+        const script = texts.script(url.pathname)
         return script === undefined
           ? answer(404, 'text/plain', Buffer.from('The Lab has no such page.'))
           : answer(200, 'text/javascript; charset=utf-8', Buffer.from(script))

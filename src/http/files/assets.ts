@@ -9,10 +9,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
 import { presetNames, type PresetName } from '../../../buckets/sites/theme.ts'
+import { loadBundle } from '../../bundler/load.ts'
 import { assert } from '../../kernel/errors.ts'
 import { hashTag } from '../../kernel/ids.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'
-import { modulesPrefix, sharedTextModules } from './shared-text-scripts.ts'
 
 export interface Asset {
   readonly path: string
@@ -59,26 +59,6 @@ export interface Assets {
   find(path: string): Asset | undefined
 }
 
-function squeezeCss(source: string): string {
-  return source
-    .replace(/\/\*[\s\S]*?\*\//g, '')
-    .replace(/\s+/g, ' ')
-    .replace(/ ?([{};,>]) ?/g, '$1')
-    .replace(/: /g, ':')
-    .replace(/;}/g, '}')
-    .replace(/(?<=[ :(,-])0\./g, '.')
-    .trim()
-}
-
-/** Removes whole lines of comments, and indentation: safe, because no string in our scripts spans lines. */
-function squeezeScript(source: string): string {
-  return source
-    .replace(/^export /gm, '')
-    .replace(/^\s*(?:\/\/.*|\/\*[\s\S]*?\*\/\s*)$/gm, '')
-    .replace(/^\s+/gm, '')
-    .trim()
-}
-
 function asset(
   name: string,
   extension: string,
@@ -102,11 +82,13 @@ function asset(
   }
 }
 
-const postParts = 'words code players enlarging sharing comments'.split(' ')
-const adminParts = 'editor merging media people cluster docs appearance views'.split(' ')
-/** Joined to one file in this order: each part uses names of those before it. */
-const editorParts =
-  'text keeping form saving preview typing files pasting together others begin'.split(' ')
+function script(name: string, bundle = name): Asset {
+  return asset(name, 'js', 'text/javascript; charset=utf-8', loadBundle(`${bundle}.js`))
+}
+
+function css(name: string): Asset {
+  return asset(name, 'css', 'text/css; charset=utf-8', loadBundle(`${name}.css`))
+}
 
 let loadedFonts: ReadonlyMap<string, Asset> | undefined
 
@@ -126,17 +108,19 @@ function findFont(path: string): Asset | undefined {
   return [...loadFonts().values()].find((font) => font.path === path)
 }
 
-let loadedModules: readonly Asset[] | undefined
+const collaborationAssetName = 'together-0'
+let collaborationScript: Asset | undefined
 
-function findModule(path: string): Asset | undefined {
-  loadedModules ??= [...sharedTextModules().sources].map(([at, source]) =>
-    Object.assign(asset('', 'js', 'text/javascript; charset=utf-8', source), { path: at }),
-  )
-  return loadedModules.find((each) => each.path === path)
+/** Yjs and its textarea binding, which the editor imports when a second author joins. Loaded on first use. */
+export function loadCollaborationScript(): Asset {
+  return (collaborationScript ??= script(collaborationAssetName, 'collaboration'))
 }
 
 function findLate(path: string): Asset | undefined {
-  if (path.startsWith(modulesPrefix)) return findModule(path)
+  if (path.startsWith(`/assets/${collaborationAssetName}.`)) {
+    const found = loadCollaborationScript()
+    return found.path === path ? found : undefined
+  }
   return path.endsWith('.woff2') ? findFont(path) : undefined
 }
 
@@ -150,34 +134,20 @@ export function loadAssets(): Assets {
 function readAssets(): Assets {
   const read = (name: string): string =>
     readFileSync(new URL(`../assets/${name}`, import.meta.url), 'utf8')
-  const css = (name: string, ...parts: readonly string[]): Asset => {
-    const source = ['palette', name, ...parts].map((part) => read(`${part}.css`)).join('')
-    return asset(name, 'css', 'text/css; charset=utf-8', squeezeCss(source))
-  }
-  const script = (name: string, ...parts: readonly string[]): Asset => {
-    const source = (parts.length === 0 ? [name] : parts).map((part) => read(`${part}.js`))
-    return asset(name, 'js', 'text/javascript; charset=utf-8', squeezeScript(source.join('\n')))
-  }
   const files = {
     stylesheet: css('style'),
-    adminStylesheet: css('admin', ...adminParts),
-    codeScript: script('code', 'words', 'code', 'players', 'enlarging'),
-    commentScript: script('comments', ...postParts),
-    mediaScript: script('media', 'words', 'filling', 'copy', 'uploading', 'dropping', 'media'),
-    importScript: script('import', 'words', 'filling', 'uploading', 'dropping', 'import'),
-    copyScript: script('copy', 'words', 'copy'),
+    adminStylesheet: css('admin'),
+    codeScript: script('code'),
+    commentScript: script('comments'),
+    mediaScript: script('media'),
+    importScript: script('import'),
+    copyScript: script('copy'),
     setupScript: script('setup'),
     passkeyScript: script('passkey'),
-    appearanceScript: script('appearance', 'words', 'uploading', 'choosing', 'appearance'),
-    pictureScript: script('picture', 'words', 'uploading', 'choosing'),
-    editorScript: script(
-      'editor',
-      'words',
-      'filling',
-      'uploading',
-      ...editorParts.map((part) => `editor/${part}`),
-    ),
-    listingScript: script('listing', 'editor/keeping', 'editor/listing'),
+    appearanceScript: script('appearance'),
+    pictureScript: script('picture'),
+    editorScript: script('editor'),
+    listingScript: script('listing'),
     icon: asset('icon', 'svg', 'image/svg+xml', read('icon.svg').trim()),
   }
   const style = files.stylesheet.bytes.toString()
@@ -185,7 +155,7 @@ function readAssets(): Assets {
   const looks = Object.fromEntries(
     [...presetNames, 'home', 'logo'].map((name) => [
       name,
-      name === 'quiet' ? '' : squeezeCss(read(`looks/${name}.css`)),
+      name === 'quiet' ? '' : loadBundle(`theme-${name}.css`),
     ]),
   ) as Assets['looks']
   const byPath = new Map(Object.values(files).map((each) => [each.path, each]))

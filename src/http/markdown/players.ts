@@ -1,6 +1,6 @@
 /**
  * Videos, sounds, maps, posts and code of other sites: their address, alone on its line, becomes a card. The reader's
- * browser asks the other site only after a click (`assets/players.js`).
+ * browser asks the other site only after a click (`src/browser/blog/embeds.ts`).
  *
  *     https://youtu.be/ID?t=90  ──▶  Video on YouTube, in https://www.youtube-nocookie.com/embed/ID?start=90
  *     ![Boats](https://youtu.be/ID)  ──▶  the same, with the title "Boats"

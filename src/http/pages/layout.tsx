@@ -170,7 +170,7 @@ export function documentLanguage(language: string): {
   return isRightToLeft(language) ? { lang: language, dir: 'rtl' } : { lang: language }
 }
 
-/** Phrases for `assets/words.js`; undefined: it has the English ones. */
+/** Phrases for `src/browser/shared/messages.ts`; undefined: it has the English ones. */
 function scriptWords({ isEnglish, words }: Speech): string | undefined {
   return isEnglish ? undefined : JSON.stringify(words.scripts)
 }

@@ -19,6 +19,7 @@ function openLab() {
     },
   }
   const texts = {
+    script: (path: string) => (path === '/lab.js' ? 'export {}' : undefined),
     read: async () => text,
     write: async (_node: string, body: string) => ({ ...text, body }),
     settle: async (_node: string, clash: string, choice: string) => ({

@@ -190,7 +190,7 @@ export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): P
   return barePage({ web, c, speech: await speechTo([], 'UTC') }, page)
 }
 
-/** Phrases for `assets/words.js`, which has the English ones of readers' pages. */
+/** Phrases for `src/browser/shared/messages.ts`, which has the English ones of readers' pages. */
 function wordsOfScript(
   { script, scriptWords = [] }: AdminPage,
   { isEnglish, words, admin }: AdminSpeech,

@@ -6,7 +6,7 @@
  * from stopping or takes one of a browser's six connections.
  */
 
-import { sharedTextModules } from '../../files/shared-text-scripts.ts'
+import { loadCollaborationScript } from '../../files/assets.ts'
 import { existing } from '../../request/problem.ts'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
@@ -32,7 +32,8 @@ export async function meet(visit: AdminForm): Promise<Response> {
     others,
     names: unnamed.map(({ by }) => [by, whose(by)]),
     offer,
-    script: offer !== undefined || form.has('together') ? sharedTextModules().entry : undefined,
+    script:
+      offer !== undefined || form.has('together') ? loadCollaborationScript().path : undefined,
   }
   if (shared?.basis === undefined) return c.json({ ...answer, shared })
   const { zone } = readTyped(form)

@@ -23,7 +23,7 @@ const mediaAddedShown = 20
 
 export const path = '/admin/media'
 
-/** Types that the browser's file dialog offers, as in `assets/uploading.js`; the server looks at the bytes. */
+/** Types that the browser's file dialog offers, as in `src/browser/admin/upload.ts`; the server looks at the bytes. */
 const accepted =
   'image/jpeg,image/png,image/gif,image/webp,image/avif,image/svg+xml,application/pdf,video/mp4,video/webm,audio/mpeg,audio/mp4,audio/ogg'
 

@@ -1,4 +1,4 @@
-/** The form that `assets/passkey.js` fills in and sends. Without scripts, or without passkeys in the browser, it is hidden. */
+/** The form that `src/browser/entries/passkey.ts` fills in and sends. Without scripts, or without passkeys in the browser, it is hidden. */
 
 import type { Child } from 'hono/jsx'
 

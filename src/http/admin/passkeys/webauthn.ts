@@ -86,7 +86,7 @@ export function creationOptions(
   }
 }
 
-/** What `assets/passkey.js` sends. */
+/** What `src/browser/entries/passkey.ts` sends. */
 function credentialSchema<Response extends z.ZodRawShape>(response: Response) {
   return z.object({ id: z.base64url().max(1_400), response: z.object(response) })
 }

@@ -61,7 +61,7 @@ const describe = (url, before, words) =>
 /** @param isNext - whether the writer waits for it: then the question has the focus. */
 function askWhatItShows({ name, url }, isNext) {
   const words = make('input', { type: 'text', autocomplete: 'off' })
-  const label = make('label', {}, filled(phrases.whatItShows, { name }) + ' ', words)
+  const label = make('label', {}, formatMessage(phrases.whatItShows, { name }) + ' ', words)
   const end = () => {
     // On to the next picture, or back to the text.
     line.remove()
@@ -93,16 +93,20 @@ async function addFile(file, place, how) {
   const line = make('li', {}, make('strong', {}, file.name), ' ', bar)
   onTheirWay.append(line)
   const answer = await upload(filesPath, file, (share) => (bar.value = share))
-  if (isTaken(answer)) {
+  if (isUploaded(answer)) {
     line.remove()
-    return insertFile(answer.said, place, how)
+    return insertFile(answer.body, place, how)
   }
   const away = makeButton(phrases.leaveOut, () => line.remove())
   const again = makeButton(phrases.tryAgain, () => {
     line.remove()
     addFiles([file], place, how)
   })
-  bar.replaceWith(uploadFault(answer) + ' ', ...(mayRetry(answer) ? [again, ' '] : []), away)
+  bar.replaceWith(
+    describeUploadError(answer) + ' ',
+    ...(isRetryable(answer) ? [again, ' '] : []),
+    away,
+  )
 }
 
 let upToHere = Promise.resolve()
@@ -140,7 +144,7 @@ function placeOfDrop({ clientX: x, clientY: y }) {
 
 const chosen = make('input', {
   type: 'file',
-  accept: pictureTypes + ',application/pdf,video/*,audio/*',
+  accept: imageTypes + ',application/pdf,video/*,audio/*',
   multiple: '',
   hidden: '',
   'aria-label': phrases.files,
@@ -158,7 +162,7 @@ addTool(phrases.picture, 'M2 3h12v10H2zM2.5 11.5l3.5-4 3 3 2-2 2.5 3M10.5 6v0', 
 /** The picture that a text begins with is also in excerpts, and where the post is shared. */
 const chosenCover = make('input', {
   type: 'file',
-  accept: pictureTypes,
+  accept: imageTypes,
   hidden: '',
   'aria-label': phrases.cover,
 })

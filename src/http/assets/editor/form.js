@@ -2,7 +2,7 @@
 
 const form = document.getElementById('writing')
 const names = form.dataset.fields.split(' ')
-const phrases = words.writing
+const phrases = messages.writing
 const field = (name) => form.elements.namedItem(name)
 const byId = (id) => document.getElementById(id)
 const body = field('body')
@@ -40,7 +40,7 @@ function showTimes(root) {
     const hour = at.toLocaleTimeString(locale, { timeStyle: 'short', timeZone })
     const day = dayOf(at)
     const said = day === dayOf(new Date()) ? phrases.today : day
-    time.textContent = filled(phrases.time, { day: said, time: hour })
+    time.textContent = formatMessage(phrases.time, { day: said, time: hour })
   }
 }
 

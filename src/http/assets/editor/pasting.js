@@ -86,7 +86,7 @@ function bringPictures(markdown) {
 
 async function bringPicture(address) {
   const { host } = new URL(address)
-  const line = make('li', {}, filled(phrases.pictureFrom, { host }) + ' ', make('progress'))
+  const line = make('li', {}, formatMessage(phrases.pictureFrom, { host }) + ' ', make('progress'))
   onTheirWay.append(line)
   try {
     const { url } = await send('/admin/pasted/picture', { address }, {})
@@ -96,7 +96,7 @@ async function bringPicture(address) {
   } catch ({ problem }) {
     const why = problem?.detail || problem?.title || phrases.noAnswer
     line.replaceChildren(
-      filled(phrases.pictureStays, { host, why }) + ' ',
+      formatMessage(phrases.pictureStays, { host, why }) + ' ',
       makeButton(phrases.leaveThere, () => line.remove()),
     )
   }

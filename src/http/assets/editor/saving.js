@@ -343,7 +343,9 @@ function explain({ status, problem = {}, message }, isOrder = false) {
       tell(phrases.keptHere)
       const why = errorsOf(problem).map(({ field: name, message: fault }) => name + ': ' + fault)
       return trouble(
-        filled(phrases.serverRefuses, { why: why.join('; ') || (problem.detail ?? message) }),
+        formatMessage(phrases.serverRefuses, {
+          why: why.join('; ') || (problem.detail ?? message),
+        }),
       )
     }
     order = undefined
@@ -352,7 +354,7 @@ function explain({ status, problem = {}, message }, isOrder = false) {
     trouble(
       errorsOf(problem).length
         ? phrases.seeBelow
-        : filled(phrases.notSavedWhy, { why: problem.detail ?? message }),
+        : formatMessage(phrases.notSavedWhy, { why: problem.detail ?? message }),
     )
     return
   }
@@ -361,7 +363,7 @@ function explain({ status, problem = {}, message }, isOrder = false) {
   later(retryMs)
   if (status === 401) {
     const signIn = (said) => make('a', { href: '/admin/login', target: '_blank' }, said)
-    trouble(...filledWith(phrases.signedOut, { signIn }))
+    trouble(...formatToParts(phrases.signedOut, { signIn }))
   } else trouble((status === undefined ? phrases.unreachable : phrases.storeAway) + ' ', again)
 }
 
@@ -409,7 +411,9 @@ async function switchMenu(button) {
     button.outerHTML = answer.button
     byId('in-menu').focus()
   } catch (fault) {
-    trouble(filled(phrases.menuUnchanged, { why: fault.problem?.detail ?? phrases.tryLater }))
+    trouble(
+      formatMessage(phrases.menuUnchanged, { why: fault.problem?.detail ?? phrases.tryLater }),
+    )
   }
 }
 

@@ -186,7 +186,7 @@ function showOthers() {
   }
   const phrase = phrases.alsoHere[new Intl.PluralRules(lang).select(all.length)]
   const list = new Intl.ListFormat(lang).format(all)
-  const line = make('p', {}, filled(phrase ?? phrases.alsoHere.other, { names: list }), ' ')
+  const line = make('p', {}, formatMessage(phrase ?? phrases.alsoHere.other, { names: list }), ' ')
   if (isTogether) line.append(phrases.together)
   const share = () => {
     maySharePrivate = true

@@ -209,7 +209,7 @@ for (const [name, face, key] of [
 const count = make('span', { class: 'words' })
 tools.append(toolbar, count)
 const showCount = () => {
-  count.textContent = counted(phrases.words, countWords(body.value))
+  count.textContent = formatPlural(phrases.words, countWords(body.value))
 }
 
 /** Enter and Tab in the title move to the text, past the buttons. */

@@ -105,7 +105,7 @@ describe('every page', () => {
 
   test('the colours that a browser shows around a page are those of the page', async () => {
     const css = loadAssets().stylesheet.bytes.toString()
-    const papers = [...css.matchAll(/--paper:(#[0-9a-f]+)/g)].map((match) => match[1])
+    const papers = [...css.matchAll(/--paper: (#[0-9a-f]+)/g)].map((match) => match[1])
     const named = [...(await read('/')).matchAll(/name="theme-color"[^>]*content="([^"]*)"/g)]
     expect(named.map((match) => match[1])).toEqual(papers.slice(0, 2))
   })

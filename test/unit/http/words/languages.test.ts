@@ -1,8 +1,8 @@
 /** Which language a blog speaks, and how its phrases are filled. */
 
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
+import { loadBundle } from '../../../../src/bundler/load.ts'
 import { counted, speechFor } from '../../../../src/http/words/speech.ts'
 import { nearest, spokenIn, english, fill } from '../../../../src/http/words/words.ts'
 
@@ -85,11 +85,10 @@ test('each count has its form: 21 is as 1 in Russian, and as 5 in Polish', async
   expect(await say('pl')).toEqual(['1 komentarz', '2 komentarze', '5 komentarzy', '21 komentarzy'])
 })
 
-test('scripts say in English what the pages of other languages tell them', () => {
-  const script = readFileSync(
-    new URL('../../../../src/http/assets/words.js', import.meta.url),
-    'utf8',
-  )
-  const said = [...script.matchAll(/(\w+): '([^']*)'/g)].map(([, name, words]) => [name, words])
-  expect(Object.fromEntries(said)).toEqual(english.scripts)
+test('public scripts bundle their English messages, but not the rest of the locale', () => {
+  const script = loadBundle('comments.js')
+  for (const [key, message] of Object.entries(english.scripts)) {
+    expect(script).toContain(`${key}:${JSON.stringify(message)}`)
+  }
+  expect(script).not.toContain('mediaScript')
 })

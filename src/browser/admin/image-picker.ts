@@ -1,0 +1,32 @@
+import { createElement } from '../shared/dom.ts'
+import { messages } from '../shared/messages.ts'
+import { describeUploadError, imageTypes, isUploaded, upload } from './upload.ts'
+
+/** Adds a button to each image URL field, which uploads an image and fills in its URL. */
+export function addImagePickers(): void {
+  for (const field of document.querySelectorAll<HTMLInputElement>(
+    '#logo,#icon,#card,#aboutPicture',
+  )) {
+    const input = createElement('input', { type: 'file', accept: imageTypes, hidden: true })
+    const button = createElement('button', {
+      type: 'button',
+      textContent: messages.choosing.choose,
+    })
+    button.addEventListener('click', () => input.click())
+    input.onchange = async () => {
+      const file = input.files?.[0]
+      if (!file) return
+      button.disabled = true
+      const response = await upload('/admin/media', file)
+      button.disabled = false
+      if (!isUploaded(response)) {
+        button.textContent = describeUploadError(response)
+        return
+      }
+      button.textContent = messages.choosing.another
+      field.value = response.body?.url ?? ''
+      field.dispatchEvent(new Event('input', { bubbles: true }))
+    }
+    field.after(button, input)
+  }
+}

@@ -1,0 +1,5 @@
+/** The settings page. */
+
+import { addImagePickers } from '../admin/image-picker.ts'
+
+addImagePickers()

@@ -1,0 +1,70 @@
+/** Client for the Lab's JSON API, which is served by `src/embedded`. */
+
+export interface ClusterNode {
+  readonly name: string
+  readonly state: 'up' | 'paused' | 'down' | 'silent'
+  /** The nodes that it is partitioned from. */
+  readonly cut: readonly string[]
+  /** The number of fallback partitions that it holds. */
+  readonly hints: number
+  readonly handoffs: readonly { readonly kind: string; readonly to: string }[]
+}
+
+export interface Replica {
+  readonly node: string
+  readonly partition: number
+  readonly isPrimary: boolean
+  readonly clock: Readonly<Record<string, number>>
+  readonly siblings: number
+}
+
+export interface ClusterState {
+  readonly nodes: readonly ClusterNode[]
+  /** Node names, indexed by partition. */
+  readonly owners: readonly string[]
+  readonly isReady: boolean
+  readonly replicas: readonly Replica[]
+}
+
+export type Action = 'kill' | 'start' | 'pause' | 'resume' | 'wipe' | 'cut' | 'heal'
+export type Resolution = 'shown' | 'hidden' | 'both'
+
+export interface Edit {
+  readonly by: string
+  readonly text: string
+}
+
+export interface Conflict {
+  readonly id: string
+  readonly shown: Edit
+  readonly hidden: Edit
+  readonly choices: readonly Resolution[]
+}
+
+export interface Post {
+  readonly body: string
+  readonly revision: string
+  readonly merge: string
+  readonly clashes: readonly Conflict[]
+}
+
+/** Sends a POST if there is a body, otherwise a GET. @throws with the server's message on an error status. */
+export async function request<T>(path: string, body?: object): Promise<T> {
+  const response = await fetch(path, body && { method: 'POST', body: JSON.stringify(body) })
+  const json = (await response.json()) as T & { said?: string }
+  if (!response.ok) throw new Error(json.said ?? `status ${response.status}`)
+  return json
+}
+
+export const fetchState = () => request<ClusterState>('/state')
+
+/** @returns a description of what was done. */
+export async function runAction(action: Action, nodes: readonly string[]): Promise<string> {
+  return (await request<{ said: string }>('/act', { verb: action, nodes })).said
+}
+
+export const errorMessage = (error: unknown) =>
+  error instanceof Error ? error.message : String(error)
+
+/** `dev1@127.0.0.1` becomes `dev1`. */
+export const shortName = (node: string) => node.split('@')[0] ?? node

@@ -1,0 +1,100 @@
+/** Defines the scripts and stylesheets that browsers load, and compiles them with esbuild. */
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { BuildOptions, buildSync } from 'esbuild'
+
+/** Passed in by the caller, because esbuild is not installed in production. */
+export interface Esbuild {
+  readonly buildSync: typeof buildSync
+}
+
+/** Returns a bundle's build options, given the repository root. */
+type Bundle = (root: string) => BuildOptions
+
+const assets = 'src/http/assets'
+
+/** Public pages load classic scripts (`iife`); the admin pages and the Lab load modules (`esm`). */
+function script(name: string, format: 'iife' | 'esm'): Bundle {
+  return () => ({ entryPoints: [`src/browser/entries/${name}.ts`], format })
+}
+
+/** The editor's files share one scope, so they are concatenated in the given order. */
+function editorScript(...names: readonly string[]): Bundle {
+  return (root) => {
+    const resolveDir = join(root, assets, 'editor')
+    const sources = names.map((name) => readFileSync(join(resolveDir, `${name}.js`), 'utf8'))
+    return { stdin: { contents: sources.join('\n'), resolveDir }, format: 'esm' }
+  }
+}
+
+function stylesheet(...names: readonly string[]): Bundle {
+  const contents = names.map((name) => `@import './${name}.css';`).join('')
+  return (root) => ({ stdin: { contents, resolveDir: join(root, assets), loader: 'css' } })
+}
+
+const bundles: Readonly<Record<string, Bundle>> = {
+  'code.js': script('code', 'iife'),
+  'comments.js': script('comments', 'iife'),
+  'copy.js': script('copy', 'iife'),
+  'appearance.js': script('appearance', 'esm'),
+  'import.js': script('import', 'esm'),
+  'media.js': script('media', 'esm'),
+  'passkey.js': script('passkey', 'esm'),
+  'picture.js': script('picture', 'esm'),
+  'setup.js': script('setup', 'esm'),
+  'lab.js': script('lab', 'esm'),
+  'lab-collaboration.js': script('lab-collaboration', 'esm'),
+  'editor.js': editorScript(
+    'imports',
+    'text',
+    'keeping',
+    'form',
+    'saving',
+    'preview',
+    'typing',
+    'files',
+    'pasting',
+    'together',
+    'others',
+    'begin',
+  ),
+  'listing.js': editorScript('keeping', 'listing'),
+  'collaboration.js': () => ({ entryPoints: [`${assets}/together/shared-text.js`], format: 'esm' }),
+  'style.css': stylesheet('palette', 'style'),
+  'admin.css': stylesheet(
+    'palette',
+    'admin',
+    'editor',
+    'merging',
+    'media',
+    'people',
+    'cluster',
+    'docs',
+    'appearance',
+    'views',
+  ),
+  'theme-home.css': stylesheet('looks/home'),
+  'theme-letter.css': stylesheet('looks/letter'),
+  'theme-logo.css': stylesheet('looks/logo'),
+  'theme-magazine.css': stylesheet('looks/magazine'),
+  'theme-poster.css': stylesheet('looks/poster'),
+  'theme-workshop.css': stylesheet('looks/workshop'),
+}
+
+/** @public Used by `build.js`. */
+export const bundleNames: readonly string[] = Object.keys(bundles)
+
+export function compileBundle(esbuild: Esbuild, root: string, name: string): string {
+  const bundle = bundles[name]
+  if (bundle === undefined) throw new Error(`Unknown browser bundle: ${name}`)
+  const { outputFiles } = esbuild.buildSync({
+    ...bundle(root),
+    absWorkingDir: root,
+    bundle: true,
+    minify: true,
+    target: 'es2022',
+    write: false,
+  })
+  return outputFiles.map(({ text }) => text.trimEnd()).join('')
+}
