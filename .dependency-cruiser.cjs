@@ -231,7 +231,12 @@ const doors = {
     '(export-to|workspace|graph/graph-export)\\.ts',
   ],
   'src/import': [
-    ...['open-import', 'own/own-(archive|run)', 'run/import-run', 'source/import-source'],
+    ...[
+      'open-import',
+      'restore/(export-archive|restore-run)',
+      'run/import-run',
+      'source/import-source',
+    ],
     'html/(formulas|pasted)',
     'csv/subscriber-csv',
   ],

@@ -1,4 +1,4 @@
-/** How the formats of `ringpost import` are told from one another, and what opens them. */
+/** Detects the format of an import and opens the matching source. */
 
 import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
@@ -19,35 +19,35 @@ import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
 import { unpackedAlone, isZipName, openFolder } from './source/zip-folder.ts'
 
 export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
-  /** Undefined: told from what the path is. */
+  /** Detected from the path if undefined. */
   readonly format: ImportFormat | undefined
-  /** Files of the old site that are not there are fetched from it; `tell`: only named. Default: neither. */
+  /** Downloads missing media from the old site. `tell` only lists the files. By default neither happens. */
   readonly fetchMedia?: Downloads | 'tell' | undefined
 }
 
 /** An import that is ready to begin. */
 export interface OpenedImport {
-  /** What the first pass counts. */
+  /** The unit of the first pass's progress. */
   readonly readsIn: ImportSource['readsIn']
-  /** What is stored and counted. */
+  /** The type of item that is stored and counted. */
   readonly brings: 'posts' | 'comments'
   /** @throws ImportStoppedError, SourceError */
   run(options: ImportOptions): Promise<ImportReport>
   close(): Promise<void>
 }
 
-/** RSS, Atom or JSON Feed, behind what may stand above the first element. */
+/** Matches RSS or Atom after any XML prolog, or a JSON Feed. */
 const feed =
   /^\uFEFF?(?:\s|<\?[^>]*>|<!--(?:(?!-->)[^])*-->|<!DOCTYPE[^>]*>)*(?:<(?:rss|rdf:RDF|feed)[\s>]|\{[^]*jsonfeed\.org\/version)/i
 
-/** A copy of MySQL or MariaDB says so, or has the quotes that no other has. */
+/** A MySQL or MariaDB dump has an identifying header or backtick-quoted names. */
 const databaseCopy =
   /^\uFEFF?(?:\/\*[^\n]*\n)?-- (?:MySQL|MariaDB) dump\b|^\uFEFF?\s*(?:--|#|\/\*|SET |CREATE |DROP |INSERT |START )[^]*(?:CREATE TABLE|INSERT INTO)[^\n(]*`/i
 
-/** An export of Movable Type begins with names and values, a line, and a part. */
+/** A Movable Type export starts with header fields, a separator and a section name. */
 const movableType = /^\s*(?:[A-Z][A-Z ]*:[^\n]*\n)+-----[ \t]*\n(?:BODY|EXTENDED BODY|EXCERPT):/
 
-/** @throws SourceError where the path is nothing to import. */
+/** @throws SourceError if the path cannot be imported. */
 export async function openImport(path: string, options: SourceOptions): Promise<OpenedImport> {
   const opened: (Pick<ImportSource, 'close'> | undefined)[] = []
   const close = async (): Promise<void> => {
@@ -91,7 +91,7 @@ export async function openImport(path: string, options: SourceOptions): Promise<
 
 type Open = (path: string, options: FormatOptions) => Promise<ImportSource>
 
-/** Each is loaded only where it is needed. */
+/** Importers are loaded lazily. */
 const formats: Readonly<Record<Exclude<ImportFormat, 'disqus'>, () => Promise<Open>>> = {
   markdown: () => Promise.resolve(openMarkdown),
   wxr: async () => (await import('./wordpress/wxr-source.ts')).openWxr,
@@ -111,18 +111,18 @@ function siteAddress(text: string | undefined): string | undefined {
   if (text === undefined) return undefined
   const address = parseUrl(/^https?:\/\//i.test(text) ? text : `https://${text}`)
   if (address !== undefined) return address.href
-  throw new SourceError(`"${text.slice(0, 200)}" is no address of a site, such as blog.example`)
+  throw new SourceError(`"${text.slice(0, 200)}" is not a valid site URL, such as blog.example`)
 }
 
 async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<ImportSource> {
   const facts = await stat(path)
   if (encoding !== undefined && !isEncoding(encoding)) {
     throw new SourceError(
-      `--encoding ${encoding} is not known: windows-1252, windows-1251, gb18030 and shift_jis are, among others`,
+      `unknown --encoding ${encoding}: supported encodings include windows-1252, windows-1251, gb18030 and shift_jis`,
     )
   }
   if (facts.isFile() && !isTextName(path) && !isZipName(path)) {
-    throw new SourceError(`${path} is no Markdown file (.md, .mdx), and no folder or .zip of them`)
+    throw new SourceError(`${path} is not a Markdown file (.md, .mdx), a folder or a .zip`)
   }
   const { markdownSource } = await import('./markdown/markdown-source.ts')
   return markdownSource(await openFolder(path, encoding))
@@ -149,18 +149,18 @@ async function formatOf(path: string): Promise<ImportFormat> {
   if (packed !== undefined) return packed
   const bytes = await firstBytes(path)
   if (bytes.length === 0) throw new SourceError(`${path} is empty: there is nothing to import`)
-  // A zip that is here is none of our own exports; gzip packs one file alone.
+  // Ringpost's own zip exports never reach this point. A gzip file holds a single file.
   const isPacked = /^(?:504b0304|1f8b)/.test(bytes.toString('hex', 0, 4))
   return formatOfText(path, isPacked ? await unpackedBeginning(path) : bytes, isPacked)
 }
 
-/** The files of a whole site, as backup programs pack them. Its plugins have Markdown files. */
+/** Identifies a full site backup, which would otherwise be detected as Markdown because of its plugins' READMEs. */
 const wordPressFile = /(?:^|\/)wp-(?:config\.php$|includes(?:\/|$)|content\/(?:plugins|themes)\/)/
 
 function databaseIn(path: string, isThere: boolean): 'database' {
   if (isThere) return 'database'
   throw new SourceError(
-    `${path} has the files of a WordPress site without its posts, which are in its database: put a copy of that (.sql) among them, or import the file of Tools → Export`,
+    `${path} contains a WordPress site without its database: add a database dump (.sql), or import the file from Tools → Export`,
   )
 }
 
@@ -168,10 +168,10 @@ function databaseIn(path: string, isThere: boolean): 'database' {
 function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportFormat {
   const beginning = decoderOf(bytes).decode(bytes)
   if (/<disqus[\s>]/i.test(beginning)) return 'disqus'
-  // Written for Disqus to take: comments alone.
+  // Disqus's import format, which contains only comments.
   if (/<dsq:thread_identifier>/.test(beginning) && !beginning.includes('<wp:post_type>'))
     return 'disqus'
-  // The feed of such a blog names them, too.
+  // A Blogger feed uses the same namespace, so also require entry types.
   if (beginning.includes('schemas.google.com/blogger') && /<blogger:type>|kind#/.test(beginning))
     return 'blogger'
   if (/<tumblr\s/.test(beginning)) return 'tumblr'
@@ -186,7 +186,7 @@ function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportF
   if (/^\uFEFF?\/\/\/DOTCLEAR\|[2-9]/.test(beginning)) return 'dotclear'
   if (/^\uFEFF?\s*<(?:\?xml|!DOCTYPE (?!html))/i.test(beginning)) {
     throw new SourceError(
-      `${path} is XML, but neither a feed nor an export of WordPress (WXR), Blogger, Tumblr, LiveJournal or Disqus`,
+      `${path} is XML, but not a feed or a WordPress (WXR), Blogger, Tumblr, LiveJournal or Disqus export`,
     )
   }
   if (movableType.test(beginning.replace(/\r\n?/g, '\n'))) return 'movabletype'
@@ -199,14 +199,14 @@ function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportF
 
 function unknown(path: string): SourceError {
   return new SourceError(
-    `${path} is nothing that is known here: give a folder or .zip of Markdown files, one of them, what another blog program ` +
-      'has exported, a copy of its database (.sql), a table (.csv), a saved feed, or an export of Ringpost. docs/import.md lists them',
+    `${path} has an unknown format. Expected Markdown (a file, folder or .zip), an export from another blog platform,\x20` +
+      'a database dump (.sql), a .csv file, a saved feed or a Ringpost export. See docs/import.md',
   )
 }
 
 const ghostName = /(?:^|\/)[^/]*\.ghost\.[^/]*\.json$/i
 
-/** A page for each post, and in newer ones a zip of them. */
+/** Tumblr exports have one HTML page per post, zipped in newer exports. */
 const tumblrFile = /^(?:[^/]+\/)?posts(?:\/html\/\d+\.html|\.zip)$/
 
 async function isTumblrFolder(path: string): Promise<boolean> {
@@ -217,7 +217,7 @@ async function isTumblrFolder(path: string): Promise<boolean> {
   )
 }
 
-/** @returns undefined for one with XML files, which tell their format. @throws SourceError */
+/** @returns undefined if the zip has XML files, whose content determines the format. @throws SourceError */
 async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
   const zip = await openZip(path).catch(() => undefined)
   await zip?.close()
@@ -226,7 +226,7 @@ async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
   if (has(ghostName)) return 'ghost'
   if (has(wordPressFile)) return databaseIn(path, has(/\.sql(?:\.gz)?$/i))
   if (has(/(?:^|\/)feed\.atom$/i)) return 'blogger'
-  // Sites have XML files, too: their feeds.
+  // Check Markdown first, because static sites also contain XML feeds.
   if (names.some(isMarkdownName)) return 'markdown'
   if (names.some((name) => tumblrFile.test(name))) return 'tumblr'
   if (has(/\.sql$/i)) return 'database'
@@ -236,7 +236,10 @@ async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
   throw unknown(path)
 }
 
-/** The beginning of the first XML file in a zip; empty if it is damaged: the import of its format reports that. */
+/**
+ * Reads the start of the first XML file in an archive. Returns no bytes if it is corrupt, which the importer reports
+ * later.
+ */
 async function unpackedBeginning(path: string): Promise<Uint8Array> {
   try {
     const [file] = await xmlFiles(path)
@@ -247,64 +250,64 @@ async function unpackedBeginning(path: string): Promise<Uint8Array> {
   return new Uint8Array()
 }
 
-/* Files in which people have their blogs, and which are not read: what each is, and what to do instead. */
+/* Recognised but unsupported formats, with advice for each. */
 
 const unread: readonly (readonly [beginning: RegExp, text: string])[] = [
   [
     /^(?:--|\/\*|SET |BEGIN|PRAGMA |DROP |CREATE |INSERT )[^]*(?:CREATE TABLE|INSERT INTO)|^SQLite format/i,
-    'it is a database of which only copies by MySQL and MariaDB are read: export the blog with its own program (in WordPress: Tools → Export), or save its feed and import that',
+    'only MySQL and MariaDB dumps are supported. Use the export function of your CMS (in WordPress: Tools → Export), or save its feed and import that',
   ],
   [
     /^\/\/\/DOTCLEAR\|[01]/,
-    'it is a backup of Dotclear 1: Dotclear 2 reads it, and makes one that can be imported',
+    'it is a Dotclear 1 backup. Load it into Dotclear 2 and export it again',
   ],
   [
     // 7z and rar, bzip2, xz, zstd, tar.
     /^(?:Rar!|7z\W|BZh\d|\uFFFD7zXZ|\(\uFFFD\/\uFFFD)|^[^]{257}ustar/,
-    'it is packed in a way that is not read here: unpack it, and import what was in it',
+    'this archive format is not supported: unpack it and import its contents',
   ],
   [
     /xmlns:b=["']http:\/\/www\.google\.com\/2005\/gml\/b/,
-    'it is the theme of a blog at Blogger, without its posts: there, Settings → Back up content gives them',
+    'it is a Blogger theme without posts. In Blogger, use Settings → Back up content',
   ],
-  [/<(?:mysqldump|pma_xml_export)\b/, 'it is a copy of a database as XML: make one as SQL'],
+  [/<(?:mysqldump|pma_xml_export)\b/, 'it is an XML database dump: export the database as SQL'],
   [
     /schemas\.openxmlformats\.org\/package|urn:oasis:names:tc:opendocument/,
-    'it is a file of an office program: save a table of posts as CSV there, and a text as Markdown with pandoc',
+    'it is an office document: save a spreadsheet as CSV, or convert a document to Markdown with pandoc',
   ],
   [
     /<en-export\b/,
-    'it is an export of Evernote: the importers of Obsidian and Joplin make Markdown of it, which can be imported',
+    'it is an Evernote export: convert it to Markdown with Obsidian or Joplin first',
   ],
   [
     /^\s*\[\s*\{[^]*"(?:create-time|edit-time|:block\/uid)"/,
-    'it is an export of Roam as JSON: export it as Markdown',
+    'it is a Roam JSON export: export it as Markdown',
   ],
   [
     /^package\.json\0/,
-    'it is a backup of All-in-One WP Migration: in WordPress, use Tools → Export instead',
+    'it is an All-in-One WP Migration backup: in WordPress, use Tools → Export instead',
   ],
 ]
 
-/** @param beginning - the first text of a file that is none of the formats that are read. */
+/** @param beginning - the start of the file. */
 function adviceFor(beginning: string): string | undefined {
   return unread.find(([pattern]) => pattern.test(beginning.replace(/^\uFEFF/, '')))?.[1]
 }
 
 const media: readonly (readonly [type: string, name: string])[] = [
-  ['image/', 'a picture'],
-  ['video/', 'a film'],
-  ['audio/', 'a sound'],
+  ['image/', 'an image'],
+  ['video/', 'a video'],
+  ['audio/', 'an audio file'],
   ['application/pdf', 'a PDF'],
 ]
-/** Programs of Linux, Windows and macOS. */
+/** Magic numbers of Linux, Windows and macOS executables. */
 const program = /^(?:\x7fELF|MZ[^]{6}|\xcf\xfa\xed\xfe|\xca\xfe\xba\xbe)/
 
-/** What a file without texts is; undefined for one that may be anything. */
+/** Describes a media file or executable. Returns undefined for anything else. */
 function otherKind(path: string, beginning: Uint8Array): string | undefined {
   const type = realTypeOf(beginning) ?? contentTypeOf(path) ?? ''
   const found = media.find(([start]) => type.startsWith(start))
-  if (found !== undefined) return `${found[1]}, and no blog: upload it at /admin/media`
+  if (found !== undefined) return `${found[1]}, not a blog export: upload it at /admin/media`
   const isProgram = program.test(Buffer.from(beginning.subarray(0, 8)).toString('latin1'))
-  return isProgram ? 'a program, and no blog' : undefined
+  return isProgram ? 'an executable, not a blog export' : undefined
 }

@@ -82,7 +82,7 @@ describe('an import of WordPress', () => {
     writeFileSync(source(), whole.slice(0, whole.indexOf('Post 2') + 100))
     const cut = await runToEnd(['import', source()], env())
     expect([cut.code, cut.stdout]).toEqual([1, 'created 2, updated 0, unchanged 0, failed 1\n'])
-    expect(cut.output).toContain('failed: "Post 2": the file ends within it')
+    expect(cut.output).toContain('failed: "Post 2": the file ends in the middle of it')
     expect(cut.output).toContain('the export is cut off')
     writeFileSync(source(), '<html><body>Are you sure you want to do this?</body></html>')
     const none = await runToEnd(['import', '--format', 'wxr', source()], env())

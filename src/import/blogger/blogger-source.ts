@@ -1,10 +1,10 @@
 /**
- * The Atom of a Blogger export.
+ * Reads a Blogger export, which is an Atom feed.
  *
  *     <entry> POST │ PAGE ─────────────────────▶ post
  *     <entry> COMMENT ─ by its post, in memory ──┘
  *
- * Both forms are read: `feed.atom` of Google Takeout, and the `.xml` that Blogger wrote before.
+ * Supports both Google Takeout's `feed.atom` and Blogger's legacy `.xml` export.
  *
  * Source: schemas.google.com/blogger/2018 and 2008, as in exports that people have published; RFC 4287, RFC 4685.
  */
@@ -22,7 +22,7 @@ const atom = { around: ['feed'], records: ['entry'] }
 
 interface BloggerComment {
   readonly kind: 'comment'
-  /** The number of the post. */
+  /** The numeric id of the post. */
   readonly post: string
   readonly comment: OldComment
 }
@@ -57,7 +57,7 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   SOFT_TRASHED: 'in the trash',
 }
 
-/** The older form has live comments only, and no status. */
+/** The legacy export contains only live comments and omits their status. */
 const moderated: Readonly<Record<string, OldComment['status']>> = {
   '': 'approved',
   LIVE: 'approved',
@@ -74,7 +74,7 @@ function dateOf(entry: XmlElement, name: string = 'published'): string {
   return Number.isNaN(written) ? '' : new Date(written).toISOString().slice(0, 19)
 }
 
-/** @returns nothing for templates and settings. */
+/** @returns no records for templates and settings. */
 function recordOf(entry: XmlElement): readonly (OldRecord | BloggerComment)[] {
   const { rel, href = '' } = entry.attribs
   if (entry.name !== 'entry') return rel === 'alternate' ? [{ kind: 'site', address: href }] : []
@@ -111,7 +111,7 @@ function postOf(entry: XmlElement, type: 'post' | 'page', tags: readonly string[
   const isDraft = stated('app:control', 'app:draft') === 'yes'
   const status = isDraft ? 'draft' : (statuses[stated('blogger:status')] ?? 'published')
   const path = stated('blogger:filename')
-  // Takeout does not say where the blog was.
+  // Takeout does not include the blog's host name.
   const link = elementsIn(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')
   const address = link?.attribs['href'] ?? (path && `https://www.blogger.com${path}`)
   return {
@@ -127,7 +127,7 @@ function postOf(entry: XmlElement, type: 'post' | 'page', tags: readonly string[
     author: stated('author', 'name'),
     published: {
       utc: dateOf(entry),
-      // With an offset it tells the time zone of the blog.
+      // A UTC offset helps to infer the blog's time zone.
       local: /[+-]\d\d:\d\d$/.test(published) ? published.slice(0, 19) : '',
     },
     changed: { utc: dateOf(entry, 'updated') },

@@ -39,8 +39,9 @@ const leftoverSyntax = new RegExp(
 )
 
 /**
- * @param post - with the notes of its conversion. @param html - its rendered body.
- * @returns one note for all differences, and one for each file that the post shows but the import did not find.
+ * @param post - includes the notes from its conversion.
+ * @param html - the rendered body.
+ * @returns one note listing all differences, and one for each referenced file that the import did not find.
  */
 export function checkContent(
   original: OriginalPost,

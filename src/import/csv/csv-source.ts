@@ -1,6 +1,6 @@
 /**
- * A table of posts as CSV, from Webflow, HubSpot, Wix or a spreadsheet: each row is a text, and its columns are its front
- * matter.
+ * Reads posts from a CSV file exported by Webflow, HubSpot, Wix or a spreadsheet. Each row becomes a post, with its
+ * columns as front matter.
  *
  *     Name,Slug,Published On,Post Body             ---json
  *     To Porto,to-porto,2021-04-14,<p>…     ──▶    {"title": "To Porto", "slug": "to-porto", "published on": …}
@@ -21,9 +21,9 @@ import type { FormatOptions } from '../source/resolve-files.ts'
 
 type CsvRow = ReadonlyMap<string, string>
 
-/** `Post Body` and `Body HTML` are `body`. */
+/** Stripped from column names, so that `Post Body` and `Body HTML` both become `body`. */
 const around = /^(?:(?:blog|post|article|page) )+| html$/g
-/** What front matter calls `title`, `body` and so on. */
+/** Alternative column names for each front matter field. */
 const others: Readonly<Record<string, readonly string[]>> = {
   title: ['web title', 'name', 'headline', 'subject'],
   body: ['content', 'text', 'plain content', 'article', 'post', 'entry', 'html'],
@@ -41,7 +41,7 @@ export async function openCsv(
   path: string,
   { encoding }: Partial<FormatOptions>,
 ): Promise<ImportSource> {
-  const bytes = await wholeFile(path, 'a table')
+  const bytes = await wholeFile(path, 'a CSV file')
   const text = decodeText(bytes, encoding)?.replace(/^\uFEFF/, '')
   if (text === undefined) {
     const fault = notUtf8(bytes)
@@ -50,16 +50,16 @@ export async function openCsv(
   return markdownSource(folderOfTexts(postsOf(path, text), (await stat(path)).mtimeMs))
 }
 
-/** @throws SourceError for a table of something else. */
+/** @throws SourceError if there are no title and body columns. */
 function postsOf(path: string, csv: string): ReadonlyMap<string, string> {
   const rows = csvRows(csv, separatorOf(csv))
-  // Some people write a title above the names.
+  // Spreadsheets may have a caption above the header row.
   const heads = rows.slice(0, 5).map(columnsOf)
   const at = heads.findIndex((names) => names.includes('title') && names.includes('body'))
   if (at < 0) {
     const shown = rows[0]?.join(', ').slice(0, 300) ?? ''
     throw new SourceError(
-      `${path} has the columns ${shown}: call that of the titles "title" and that of the texts "body"; "date", "tags", "slug" and "status" are read, too`,
+      `${path} has the columns ${shown}. Name the title column "title" and the content column "body"; "date", "tags", "slug" and "status" are optional`,
     )
   }
   const posts = new Map<string, string>()
@@ -74,7 +74,7 @@ function postsOf(path: string, csv: string): ReadonlyMap<string, string> {
   return posts
 }
 
-/** Wix has the rich text beside the plain one, and ids in place of names of tags. */
+/** Wix exports rich text in a separate column, and tag ids instead of tag names. */
 function fromWix(cells: Map<string, string>): void {
   const rich = htmlOfRicos(cells.get('rich content') ?? '')
   if (rich !== undefined) cells.set('body', rich)
@@ -85,7 +85,7 @@ function fromWix(cells: Map<string, string>): void {
   if (id !== undefined) cells.set('cover_image', wixFile(id))
 }
 
-/** The names of the columns, as front matter has them. */
+/** Maps a header row to front matter field names. */
 function columnsOf(row: readonly string[]): readonly string[] {
   const names = row.map((name) =>
     name.trim().toLowerCase().replace(/[_-]/g, ' ').replace(around, ''),
@@ -107,13 +107,13 @@ function frontMatterText(row: CsvRow): string {
   const isOld = /^true$/i.test(row.get('archived') ?? '')
   const head = [...row].filter(([name, value]) => value !== '' && name !== 'body')
   if (isNew || isOld) head.push(['status', isOld ? 'archived' : 'unpublished'])
-  // Each on a line of its own, as front matter is written.
+  // Write one field per line, as in ordinary front matter.
   const lines = JSON.stringify(Object.fromEntries(head), null, ' ').replace(/^ /gm, '')
   return `---json\n${lines}\n---\n${row.get('body') ?? ''}`
 }
 
 /*
- * Rich text of Wix (Ricos) → HTML: a tree of nodes, whose facts stand in a field named after their type.
+ * Converts Wix rich text (Ricos) to HTML. It is a tree of nodes, each with its data in a field named after its type.
  *
  *     {type: "HEADING", headingData: {level: 2}, nodes: [{type: "TEXT", textData: {text: "To Porto", decorations: []}}]}
  *
@@ -148,7 +148,7 @@ const marks: Readonly<Record<string, string>> = {
   SUBSCRIPT: 'sub',
 }
 
-/** @returns undefined where it is none, such as the older form of Wix. */
+/** @returns undefined if the JSON is not Ricos, such as Wix's older format. */
 function htmlOfRicos(json: string): string | undefined {
   const { nodes } = objectOf(parsedJson(json))
   return Array.isArray(nodes) && nodes.length > 0 ? inside(nodes, 0) : undefined
@@ -205,7 +205,7 @@ function htmlOf(node: JsonObject, depth: number): string {
   }
 }
 
-/** The tags of a mark are around those of the marks before it. */
+/** Each decoration wraps the previous ones. */
 function words({ text, decorations }: JsonObject): string {
   const plain = escapeText(stringOf(text)).replace(/\n/g, '<br>')
   return listOf(decorations)
@@ -220,13 +220,13 @@ function words({ text, decorations }: JsonObject): string {
     }, plain)
 }
 
-/** An address alone in a paragraph is a player. */
+/** A URL alone in a paragraph is rendered as an embed. */
 const place = (address: string): string => (address === '' ? '' : `<p>${linkHtml(address)}</p>`)
 
 const picture = ({ image, altText, title }: JsonObject): string =>
   imageHtml(addressOf(image), stringOf(altText) || stringOf(title))
 
-/** Files at Wix have a name, and others an address. */
+/** Files hosted by Wix have an id; external files have a URL. */
 function addressOf(file: unknown): string {
   const { url, id } = objectOf(objectOf(file)['src'])
   return stringOf(url) || wixFile(stringOf(id))

@@ -50,7 +50,7 @@ const dateCharsMax = 64
 /** Substack's placeholder for somebody who had their data deleted. */
 const deletedAtSubstack = /@deletion-request\.substack\.com$/i
 
-/** @returns undefined unless the date shows it: 01/02/2024 can be either. */
+/** @returns undefined if the date is ambiguous, like 01/02/2024. */
 function detectDayFirst(cell: string): boolean | undefined {
   const [, first, second] = /^(\d\d?)[-/](\d\d?)[-/]\d{4}/.exec(cell) ?? []
   return Number(first) > 12 ? true : Number(second) > 12 ? false : undefined
@@ -156,7 +156,7 @@ export async function openSubscriberFile(
 
 export const subscriberColumns = 'email,subscribed_to_emails,created_at,status\r\n'
 
-/** No address has a comma or a quote (`isPlainMailAddress`). */
+/** No quoting is needed: a valid email address contains no commas or quotes. */
 export function subscriberLine({ email, state, createdMs }: Subscriber): string {
   const cells = [
     formula.test(email) ? `'${email}` : email,

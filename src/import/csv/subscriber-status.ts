@@ -7,7 +7,7 @@
 import type { Subscription } from '../../store/blog/blog.ts'
 
 export type RowStatus = Subscription | 'unclear'
-/** @param value - of `normalizeLabel`. */
+/** @param value - normalised with `normalizeLabel`. */
 export type StatusReader = (value: string) => RowStatus
 
 /** `emailDisabled` and `EMAIL_DISABLED` become `email disabled`. */
@@ -45,7 +45,7 @@ export const emailTopic: RegExp = /mail|newsletter|marketing|contact|consent/i
 const consentName =
   /^(?:(?:is|has|to|e ?mails?|mails?|mailing|list|status|at|on|date|gdpr|given|double|accepts?|wants?|receives?|sends?|allow(?:s|ed)?|can|ok|subscribed?|subscription|consent(?:ed)?|permission|opt(?:ed)? ?in|marketing|newsletters?|updates|active|confirmed|verified|enabled)(?:\??$| ))+$/
 const statusName = /^status$|\b(?:e ?mail|list|global|subscri\w+|marketing) (?:status|state)$/
-/** Columns that can look like a status and are none. `active subscription` is Substack's paid plan. */
+/** Columns that only look like a status. `active subscription` is Substack's paid plan. */
 const unrelatedName =
   /^(?:active subscription|complimentary plan|gmtoff|dstoff|gender|sex)$|(?:\b(?:id|ip|url|link|token|sent|opens|clicks|rating|country|cc|language|locale)|name)$|\b(?:sms|stripe)\b/
 
@@ -76,12 +76,12 @@ export class ColumnProfile {
   readonly #name: string
   readonly #kinds = new Set<ValueKind>()
 
-  /** @param name - of `normalizeLabel`. */
+  /** @param name - normalised with `normalizeLabel`. */
   constructor(name: string) {
     this.#name = name
   }
 
-  /** @param value - of `normalizeLabel`. */
+  /** @param value - normalised with `normalizeLabel`. */
   add(value: string): void {
     if (blank.test(value)) return
     if (yes.test(value) || no.test(value)) this.#kinds.add('boolean')
@@ -92,7 +92,7 @@ export class ColumnProfile {
     else this.#kinds.add(date.test(value) ? 'date' : 'other')
   }
 
-  /** Whether it has only yes and no, under a name that does not say which of them means email. */
+  /** Whether the column is boolean, but its name does not indicate which value means subscribed. */
   isAmbiguous(): boolean {
     const isBoolean = this.#kinds.size === 1 && this.#kinds.has('boolean')
     return isBoolean && !unrelatedName.test(this.#name) && this.statusReader() === undefined
@@ -115,7 +115,7 @@ export class ColumnProfile {
     if (consentName.test(name) && (kinds.has('boolean') || isConsentDate)) return readConsent
     if (kinds.has('subscribed') || (kinds.has('excluded') && kinds.has('plan'))) return readStatus
     if (!kinds.has('excluded') && !kinds.has('remark')) return undefined
-    // Notes, tags and the like: only the cells that speak against email count.
+    // In free-text columns such as notes and tags, only cells that suggest an opt-out count.
     return (value) => {
       const status = readStatus(value)
       return status !== 'unclear' || mayOptOut(value) ? status : 'each'
@@ -126,7 +126,7 @@ export class ColumnProfile {
 /**
  * Many providers export one file for each status.
  *
- * @param titles - the file's name, any title rows and the name of its email column, of `normalizeLabel`.
+ * @param titles - the file's name, any title rows and the name of its email column, all normalised.
  * @param columns - Mailchimp's files differ by one column.
  */
 export function readFileStatus(

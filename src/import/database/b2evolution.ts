@@ -1,7 +1,8 @@
 /**
- * The database of b2evolution 2 and later. Tags such as `[image:7:The sea]` stand for files that are linked to the text.
+ * Reads the database of b2evolution 2 and later. Tags such as `[image:7:The sea]` refer to files attached to the post.
  *
- * Source: github.com/b2evolution/b2evolution (inc/collections/model/_collections.install.php, inc/items/model, plugins).
+ * Source: github.com/b2evolution/b2evolution (inc/collections/model/_collections.install.php, inc/items/model,
+ * plugins).
  */
 
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'
@@ -54,7 +55,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   )
   const tagged = tables.all('items__itemtag', 'itag_itm_ID')
   const placed = tables.all('postcats', 'postcat_post_ID')
-  // Authors write these to each other.
+  // Skip internal comments between authors.
   const comments = tables.all(
     'comments',
     'comment_item_ID',
@@ -104,11 +105,11 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   }
 }
 
-/** Version 6 says what a type is for; before, its number did. */
+/** Before version 6 added `ityp_usage`, the type id determined the usage. */
 const typeByNumber = (id: string): string =>
   id === '1000' ? 'page' : /^1[45]\d\d$|^1600$/.test(id) ? 'intro' : 'post'
 
-/** `url` is empty where the file is gone. */
+/** `url` is empty if the file has been deleted. */
 type LinkedFile = Row<typeof schema.links> & { readonly url: string; readonly alt: string }
 
 function linkedFiles(tables: Tables<typeof schema>): (item: string) => readonly LinkedFile[] {

@@ -1,6 +1,5 @@
 /**
- * A blog from a copy of its database, as hosts give it out and as is left of sites that no longer run. The program is
- * told by its tables.
+ * Reads a blog from a MySQL or MariaDB dump. The CMS is detected from the table names.
  *
  *     wp_posts, wp_postmeta …  ──▶  wordpress.ts      abc_content  ──▶  joomla.ts
  */
@@ -38,7 +37,7 @@ const programs: readonly Program[] = [
   b2evolution,
 ]
 
-/** Names of tables without prefix → columns that some program reads. */
+/** The columns that any adapter reads, keyed by table name without its prefix. */
 const wanted = new Map<string, Set<string>>()
 for (const { schema, texts } of programs) {
   for (const [table, names] of [...Object.entries(schema), texts]) {
@@ -47,14 +46,14 @@ for (const { schema, texts } of programs) {
     for (const name of names.split(' ')) known.add(name)
   }
 }
-/** The prefix is as short as it can be: `wp_term_taxonomy`. */
+/** Matches the shortest possible prefix: `wp_` in `wp_term_taxonomy`. */
 const named = new RegExp(`^((?:.*?_)??)(${[...wanted.keys()].join('|')})$`)
 
 interface Copy {
-  /** Keyed by their whole names. */
+  /** Keyed by full table name, including the prefix. */
   readonly tables: ReadonlyMap<string, readonly SqlRow[]>
   readonly isWhole: boolean
-  /** It has rows whose columns have no names. */
+  /** Whether the dump has rows for a table whose column names are unknown. */
   readonly isNameless: boolean
 }
 
@@ -67,22 +66,22 @@ export async function openDatabase(path: string, options: FormatOptions): Promis
     const [found, ...others] = blogsIn(tables)
     if (found === undefined && isNameless) {
       throw new SourceError(
-        `${path} has rows without the names of their columns: copy the database again, with the structure of its tables`,
+        `${path} contains rows without column names: dump the database again, including the table structure`,
       )
     }
     if (found === undefined) {
       const known =
         'WordPress, Joomla, Drupal 7 and later, Textpattern, Serendipity, Typecho and b2evolution'
       throw new SourceError(
-        `${path} is a database without a blog that is known here: those of ${known} are read. Export the blog with its own program, or save its feed and import that`,
+        `${path} contains no tables of a supported CMS (${known}). Use the export function of your CMS, or save its feed and import that`,
       )
     }
     const { program, prefix } = found
-    const text = `it is a database of ${program.name}, whose tables begin with "${prefix}"`
-    listener?.noted(path, { kind: 'programs recognised', text })
+    const text = `detected a ${program.name} database with the table prefix "${prefix}"`
+    listener?.noted(path, { kind: 'CMS detected', text })
     for (const other of others) {
-      const left = `that of ${other.program.name} whose tables begin with "${other.prefix}": import a copy of these alone`
-      listener?.noted(path, { kind: 'left out: other blogs in the same database', text: left })
+      const left = `${other.program.name} blog with the table prefix "${other.prefix}": dump and import these tables separately`
+      listener?.noted(path, { kind: 'skipped: other blogs in the same database', text: left })
     }
     const rows = (table: string): readonly SqlRow[] => tables.get(prefix + table) ?? []
     for (const record of program.records(rows, nowMs)) yield withSchedule(record, nowMs)
@@ -107,13 +106,13 @@ async function copyOf(
     for (const value of row.values()) chars += value.length
     if (chars > limits.jsonExportBytesMax)
       throw new SourceError(
-        `${path} has more text than the memory takes: copy the tables of one blog`,
+        `${path} is too large to load into memory: dump only the tables of one blog`,
       )
     const rows = tables.get(table)
     if (rows === undefined) tables.set(table, [row])
     else rows.push(row)
   }
-  // Some programs write the columns and the rows of a table into two files.
+  // Some tools write a table's schema and its rows to separate files.
   const columns = new Map<string, readonly string[]>()
   for (const file of files) {
     const rows = new SqlRows((table) => wanted.get(named.exec(table)?.[2] ?? ''), columns)
@@ -139,7 +138,7 @@ async function copyOf(
   return { tables, isWhole, isNameless }
 }
 
-/** Only some programs have a state for texts that are to appear later. */
+/** Marks published posts with a future date as scheduled, because not every CMS has such a status. */
 function withSchedule(record: OldRecord, nowMs: number): OldRecord {
   if (record.kind !== 'post' || record.post.status !== 'published') return record
   const date = utcOf(record.post.published)
@@ -147,7 +146,7 @@ function withSchedule(record: OldRecord, nowMs: number): OldRecord {
   return { kind: 'post', post: { ...record.post, status: 'scheduled' } }
 }
 
-/** The one with the most texts is first. */
+/** The blog with the most posts comes first. */
 function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: string }[] {
   const found = [...tables].flatMap(([whole, rows]) => {
     const [, prefix = '', table] = named.exec(whole) ?? []
@@ -160,9 +159,9 @@ function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: s
 }
 
 /**
- * The letters of a copy of a database, which mostly names its encoding at the beginning: `SET NAMES utf8mb4`.
+ * Chooses the decoder for a dump, which usually declares its encoding near the start: `SET NAMES utf8mb4`.
  *
- * @returns undefined for `latin1`, whose values are decoded one by one (`fromLatin1`).
+ * @returns undefined for `latin1`, whose values are decoded individually by `decodeLatin1`.
  */
 function decoderOfCopy(beginning: Uint8Array): TextDecoder | undefined {
   const head = Buffer.from(beginning.subarray(0, 4_096)).toString('latin1')
@@ -172,7 +171,7 @@ function decoderOfCopy(beginning: Uint8Array): TextDecoder | undefined {
   return name === 'latin1' && decoder.encoding === 'utf-8' ? undefined : decoder
 }
 
-/** MySQL's names for what was used before UTF-8 → the web's. */
+/** Maps MySQL's legacy character sets to WHATWG encoding names. */
 const encodings: Readonly<Record<string, string>> = {
   latin2: 'iso-8859-2',
   latin5: 'iso-8859-9',
@@ -199,15 +198,15 @@ const encodings: Readonly<Record<string, string>> = {
 
 const windows1252 = new TextDecoder('windows-1252')
 
-/** Many old blogs have UTF-8 in tables that are called latin1, some beside texts that are really so. */
+/** Many old blogs store UTF-8 in tables declared as latin1, sometimes mixed with real Latin-1 values. */
 function fromLatin1(value: string): string {
   const bytes = Buffer.from(value, 'latin1')
   return isUtf8(bytes) ? bytes.toString() : windows1252.decode(bytes)
 }
 
 /*
- * A backup of a whole WordPress site, as its plugins and hosts make one: a copy of the database among the files of the
- * site, as a folder or a zip.
+ * Full WordPress site backups, as created by plugins and hosts: a folder or zip with a database dump among the site's
+ * files.
  *
  *     dup-installer/dup-database__1.sql     wp-config.php     wp-content/uploads/2020/05/cat.jpg
  */
@@ -220,14 +219,14 @@ export async function copyNamesIn(folder: string): Promise<readonly string[]> {
   return names.filter((name) => copy.test(name)).sort()
 }
 
-/** The copies of databases at a path: one file, or all in a folder or zip. */
+/** Lists the dumps at a path: the file itself, or every dump in a folder or zip. */
 async function copiesAt(path: string): Promise<readonly XmlFile[]> {
   if (!(await stat(path)).isDirectory()) return xmlFiles(path, copy)
   const names = await copyNamesIn(path)
   return (await Promise.all(names.map((name) => xmlFiles(join(path, name))))).flat()
 }
 
-/** The uploaded files of the site, where they are in its backup. */
+/** Opens the site's uploads, if the backup includes them. */
 async function uploadsIn(path: string): Promise<Uploads | undefined> {
   if ((await stat(path)).isDirectory()) return openUploads(join(path, 'wp-config.php'), undefined)
   if (!isZipName(path)) return undefined

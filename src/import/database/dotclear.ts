@@ -1,11 +1,12 @@
 /**
- * A backup of Dotclear.
+ * Reads a Dotclear backup.
  *
  *     ///DOTCLEAR|2.27|single
  *     [post post_id,post_dt,post_url,post_title,…]      a table: its columns, then a row on each line
  *     "1","2010-05-12 09:00:00","2010/05/12/Porto","Porto",…
  *
- * Only a backup of a whole installation has names of authors. Dates are those of a clock in the zone beside them.
+ * Only a backup of a full installation includes author names. Dates are local times, with the time zone in a separate
+ * column.
  *
  * Source: github.com/dotclear/dotclear (plugins/importExport, src/Core/Blog.php, src/Helper/Date.php).
  */

@@ -1,5 +1,5 @@
 /**
- * The database of Drupal: its nodes. Version 8 and all later ones have other names than version 7.
+ * Reads the nodes of a Drupal database. The table names changed in version 8.
  *
  *     node, field_data_body, url_alias          7
  *     node_field_data, node__body, path_alias   8 to 11
@@ -14,7 +14,7 @@ import type { OldPost, OldRecord } from '../old-blog/old-post.ts'
 import { Tables, termsOf, type Program } from './program.ts'
 import type { Row } from '../text/csv.ts'
 
-/** Version 7. */
+/** The Drupal 7 schema. */
 const schema = {
   node: 'nid type title uid status created changed langcode default_langcode',
   field_data_body: 'entity_type entity_id langcode body_value body_summary body_format',
@@ -34,7 +34,7 @@ const schema = {
   variable: 'name value data',
 } as const
 
-/** What later versions call these tables. */
+/** The equivalent table names in Drupal 8 and later. */
 const laterNames: Readonly<Record<string, string>> = {
   node: 'node_field_data',
   field_data_body: 'node__body',
@@ -126,10 +126,12 @@ function* records(tables: Tables<typeof schema>, isLater: boolean): Iterable<Old
   }
 }
 
-/** Whether everybody could read a node: a site may be closed, and modules close some of its nodes. */
+/**
+ * Returns a predicate for whether anonymous visitors could read a node. Access can be restricted site-wide or per node.
+ */
 function openTo(tables: Tables<typeof schema>): (node: string) => boolean {
   const [role] = tables.all('variable', 'name')('user.role.anonymous')
-  // The role of visitors without an account is the first.
+  // Role 1 is the anonymous role.
   const permissions = tables
     .all(
       'role_permission',
@@ -150,14 +152,17 @@ function openTo(tables: Tables<typeof schema>): (node: string) => boolean {
   return (node) => grants('0').length > 0 || grants(node).length > 0
 }
 
-/** `s:13:"Europe/Berlin";` */
+/** Finds the time zone in PHP-serialised settings: `s:13:"Europe/Berlin";`. */
 function zoneIn(settings: readonly Row<'value data'>[]): string {
   const text = settings.map((row) => row.value + row.data).join()
   const [, zone] = /"([A-Z][a-z]+\/[\w+/-]+)"/.exec(text) ?? []
   return isZone(zone) ? zone : 'UTC'
 }
 
-/** @param hasBreaks - a filter of the format makes a line feed a line break. Later versions keep that elsewhere: there the names tell. */
+/**
+ * @param hasBreaks - whether the text format has the filter that converts newlines to line breaks. Drupal 8 stores that
+ *   elsewhere, so the format's name is checked too.
+ */
 function htmlOf(text: string, format: string, hasBreaks: boolean): string {
   const html =
     format === 'plain_text' ? escapeText(text) : text.replace('<!--break-->', '<!--more-->')
@@ -165,7 +170,7 @@ function htmlOf(text: string, format: string, hasBreaks: boolean): string {
   return withPlainBrackets(isLined ? html : withWordPressBreaks(html))
 }
 
-/** @param uri - `public://2020-01/see.jpg`; what is private has no address. */
+/** @param uri - such as `public://2020-01/see.jpg`. Private files have no URL. */
 function pictureAt(uri: string, alt: string): string {
   const [, path] = /^public:\/\/(.+)$/.exec(uri) ?? []
   return path === undefined ? '' : leadHtml(`/sites/default/files/${path}`, alt)

@@ -1,5 +1,6 @@
 /**
- * The database of Joomla: its articles. Their address hangs on the menu; without one for them it is that of the category.
+ * Reads the articles of a Joomla database. An article's URL depends on the menus; this uses the default, its category
+ * path.
  *
  * Source: github.com/joomla/joomla-cms (installation/sql/mysql, components/com_content).
  */
@@ -66,7 +67,7 @@ function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRec
   }
 }
 
-/** Only the levels "Public" and "Guest" are for everybody, and a category hides what is in it. */
+/** Only the access levels "Public" and "Guest" are public. A hidden category hides its articles. */
 function statusOf(
   article: Article,
   category: Row<typeof schema.categories>,
@@ -79,14 +80,14 @@ function statusOf(
   return states[article.state] ?? (isOpen && isShown ? shown : 'private')
 }
 
-/** The picture above the whole text, then its two parts. */
+/** Joins the lead image, the intro text and the full text. */
 function contentOf(article: Article): string {
   const images = objectOf(parsedJson(article.images))
   const source = stringOf(images['image_fulltext']) || stringOf(images['image_intro'])
   const alt = stringOf(images['image_fulltext_alt']) || stringOf(images['image_intro_alt'])
-  // Since Joomla 4 its size and folder stand behind a `#`.
+  // Joomla 4 and later append the image's size and folder after a `#`.
   const picture = leadHtml(source.replace(/#.*$/, '').replace(/^\/?(?=.)/, '/'), alt)
-  // An editor writes addresses from the root without the slash.
+  // The editor writes root-relative URLs without the leading slash.
   const parts = [article.introtext, article.fulltext].map((part) =>
     asWordPressHtml(part).replace(/(\s(?:src|href)=")(?=images\/)/g, '$1/'),
   )

@@ -1,4 +1,4 @@
-/** What the programs whose databases are read have in common: their tables, and the terms of a post. */
+/** The interface that each CMS adapter implements, and typed access to the tables of a dump. */
 
 import { escapeText } from '../html/escape-html.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -6,17 +6,17 @@ import type { OldRecord, OldTerm } from '../old-blog/old-post.ts'
 import type { SqlRow } from './sql-rows.ts'
 import { rowOf, type Row, type Column } from '../text/csv.ts'
 
-/** The columns that are read of each table, with blanks between them. Tables are named without the prefix that people choose. */
+/** Space-separated column names, keyed by table name without the installation's prefix. */
 type Schema = Readonly<Record<string, string>>
 
 export interface Program {
   readonly name: string
-  /** Its table of texts, and a column that only this program has. */
+  /** The posts table, and a column in it that identifies this CMS. */
   readonly texts: readonly [table: string, column: string]
   readonly schema: Schema
-  /** Tables such as that of revisions may be much larger than the blog. Other programs' tables have the same names. */
+  /** Filters out bulky rows such as revisions. It also receives rows of other CMSs that use the same table names. */
   readonly isNeeded?: (table: string, row: SqlRow) => boolean
-  /** @param nowMs - for texts that were shown until a day. */
+  /** @param nowMs - used to detect expired posts. */
   readonly records: (
     rows: (table: string) => readonly SqlRow[],
     nowMs: number,
@@ -25,7 +25,7 @@ export interface Program {
 
 export type Lookup<List extends string> = (key: string) => Row<List>
 
-/** The rows of a database, by the names in its schema. */
+/** The rows of a database, typed by its schema. */
 export class Tables<S extends Schema> {
   readonly #schema: S
   readonly #rows: (table: keyof S & string) => readonly SqlRow[]
@@ -41,7 +41,7 @@ export class Tables<S extends Schema> {
     )
   }
 
-  /** Finds the last row with a value in a column; where there is none, an empty one. */
+  /** Returns a lookup for the last row with a given value in `column`. It yields an empty row if none matches. */
   by<T extends keyof S & string>(
     table: T,
     column: Column<S[T]>,
@@ -52,7 +52,7 @@ export class Tables<S extends Schema> {
     return (key) => found(key).at(-1) ?? empty
   }
 
-  /** Finds all rows with a value in a column. */
+  /** Returns a lookup for all rows with a given value in `column`. */
   all<T extends keyof S & string>(
     table: T,
     column: Column<S[T]>,
@@ -63,7 +63,7 @@ export class Tables<S extends Schema> {
   }
 }
 
-/** @param names - plain words, with the last part of its address where a tag has one of its own. */
+/** @param names - plain-text names, each optionally paired with a slug. */
 export const termsOf = (
   names: readonly (string | readonly [name: string, slug: string])[],
 ): readonly OldTerm[] =>

@@ -1,5 +1,5 @@
 /**
- * The database of Serendipity. Which plugins turn its texts into HTML is known by their names.
+ * Reads a Serendipity database. The installed plugins determine the markup language of the posts.
  *
  * Source: github.com/s9y/Serendipity (sql/db.sql, plugins/serendipity_event_s9ymarkup, …_entryproperties).
  */
@@ -72,7 +72,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   }
 }
 
-/** Feeds have the address with a word in place of the title, where the number is in it. */
+/** If the permalink contains the entry id, feeds use it with `guid` in place of the title. */
 const guidOf = (id: string, address: string): string =>
   address.startsWith(`archives/${id}-`) ? `{site}/archives/${id}-guid.html` : ''
 

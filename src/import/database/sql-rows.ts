@@ -1,16 +1,16 @@
 /**
- * Reads the rows of a database from the file that mysqldump, mariadb-dump or phpMyAdmin made of it:
+ * A streaming parser for the rows in a dump written by mysqldump, mariadb-dump or phpMyAdmin:
  *
  *     CREATE TABLE `wp_posts` (          INSERT INTO `wp_posts` VALUES (1,'It\'s late',NULL),
  *       `ID` bigint(20) NOT NULL,                                      (2,'One\nTwo',0x416e6e);
  *
- * Linear in the length of the file: what is cut off at the end of a chunk is read again once the text is twice as long.
+ * Runs in linear time: an incomplete statement at the end of a chunk is parsed again only once the buffer has doubled.
  */
 
 import { limits } from '../../kernel/limits.ts'
 import { SourceError } from '../source/import-source.ts'
 
-/** Columns → values, as text; without those that are NULL. */
+/** Values as strings, keyed by column. NULL values are omitted. */
 export type SqlRow = ReadonlyMap<string, string>
 
 export interface RowOfTable {
@@ -24,7 +24,7 @@ interface Insertion {
   readonly wanted: ReadonlySet<string> | undefined
 }
 
-/** What was read, and where it ended. */
+/** A parsed value and its end offset. */
 interface Parsed<T> {
   readonly value: T
   readonly end: number
@@ -35,7 +35,7 @@ const comment = /--|#|\/\*/y
 const insertion =
   /(?:INSERT|REPLACE)\s+(?:(?:IGNORE|DELAYED|LOW_PRIORITY)\s+)*INTO\s+[`"]?([^`"\s(]+)[`"]?\s*(?:\(([^()]*)\))?\s*VALUES\s*/iy
 const creation = /CREATE\s+TABLE\s+(?:IF\s+NOT\s+EXISTS\s+)?[`"]?([^`"\s(]+)[`"]?\s*\(/iy
-/** Names have quotes, or are none of the words that begin the line of a key. */
+/** A column name is either quoted, or any word except the keywords that start an index or constraint. */
 const columnLine =
   /^\s*(?:[`"]([^`"]+)[`"]|(?!(?:PRIMARY|UNIQUE|KEY|INDEX|FULLTEXT|SPATIAL|FOREIGN|CONSTRAINT|CHECK)\b)(\w+))\s+\w/gim
 
@@ -45,12 +45,12 @@ export class SqlRows {
   #text = ''
   #enough = 0
   #into: Insertion | undefined
-  /** Whether it has met rows whose columns have no names. */
+  /** Whether a row was seen for a table whose column names are unknown. */
   isNameless = false
 
   /**
-   * @param wanted - the columns of a table that are needed; undefined: its rows are passed over.
-   * @param columns - the columns of tables that another file has created. Those of this file are added.
+   * @param wanted - returns the columns to read from a table, or undefined to skip its values.
+   * @param columns - the column names of tables created in earlier files. This file's tables are added to it.
    */
   constructor(
     wanted: (table: string) => ReadonlySet<string> | undefined,
@@ -60,23 +60,23 @@ export class SqlRows {
     this.#columns = columns
   }
 
-  /** @throws SourceError for a row that no post could be. */
+  /** @throws SourceError if a row exceeds the maximum post size. */
   *write(chunk: string): Generator<RowOfTable> {
     this.#text += chunk
     if (this.#text.length < this.#enough) return
     yield* this.#read()
     if (this.#text.length > limits.wxrItemCharsMax)
-      throw new SourceError('it has a row that is larger than any post')
+      throw new SourceError('the dump contains a row larger than any post can be')
     this.#enough = 2 * this.#text.length
   }
 
-  /** The last rows of the file. */
+  /** Yields the remaining rows. */
   *end(): Generator<RowOfTable> {
     this.#text += '\n'
     yield* this.#read()
   }
 
-  /** After the end: whether the file was not cut off. */
+  /** Whether the file ended cleanly. Valid after `end`. */
   get isWhole(): boolean {
     return this.#into === undefined && this.#text.trim() === ''
   }
@@ -100,7 +100,7 @@ export class SqlRows {
     this.#text = this.#text.slice(at)
   }
 
-  /** @returns where the next one begins, or the values of this; undefined: it is not complete yet. */
+  /** @returns the offset of the next statement, or of the values of an INSERT; undefined if more input is needed. */
   #statement(at: number): number | undefined {
     if (after(comment, this.#text, at) > at) return undefined
     insertion.lastIndex = at
@@ -123,7 +123,7 @@ export class SqlRows {
     return end
   }
 
-  /** The values in the next brackets; undefined as its value: there are no more. */
+  /** Parses the next tuple. `value` is undefined at the end of the statement. */
   #row({ columns, wanted }: Insertion, from: number): Parsed<SqlRow | undefined> | undefined {
     const at = this.#text[from] === ',' ? after(blank, this.#text, from + 1) : from
     const sign = this.#text[at]
@@ -154,7 +154,7 @@ function after(pattern: RegExp, text: string, at: number): number {
 const introducer = /\s*(?:_\w+\s*)?/y
 const bare = /[^,)]*/y
 
-/** @returns the value, or undefined for NULL and where it is not wanted; nothing where it is not complete yet. */
+/** @returns undefined if more input is needed. `value` is undefined for NULL and for unwanted columns. */
 function valueAt(
   text: string,
   from: number,
@@ -176,7 +176,7 @@ function plain(text: string, from: number, end: number): string | undefined {
   return /^NULL$/i.test(word) ? undefined : word
 }
 
-/** @param at - the opening quote. @returns the place behind the closing one. */
+/** @param at - the offset of the opening quote. @returns the offset after the closing quote. */
 function endOfQuote(text: string, at: number): number | undefined {
   const quote = text[at] ?? ''
   const sign = quote === '`' ? /`/g : quote === '"' ? /["\\]/g : /['\\]/g
@@ -204,7 +204,7 @@ function endOfStatement(text: string, at: number): number | undefined {
 
 const signs: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '0': '', Z: '', b: '' }
 
-/** A copy: a part of a string keeps all of it in memory. @param value - with its quotes. */
+/** Returns a copy, because a substring would keep the entire buffer in memory. @param value - includes its quotes. */
 function quoted(value: string): string {
   const signsIn = value.startsWith('"') ? /\\([^])|""/g : /\\([^])|''/g
   const plain = (whole: string, sign?: string): string =>

@@ -1,5 +1,5 @@
 /**
- * The database of Textpattern. It keeps the HTML that it made of each text.
+ * Reads a Textpattern database, using the rendered HTML that it stores for each article.
  *
  * Source: github.com/textpattern/textpattern (vendors/Textpattern/DB/Tables, lib/txplib_misc.php: `permlinkurl`).
  */
@@ -81,10 +81,10 @@ function feedIdOf(article: Article, site: string, blog: string): string {
   return uid === '' || blog === '' ? '' : `tag:${site},${article.feed_time}:${blog}/${uid}`
 }
 
-/** Removes the tags that only Textpattern's templates fill. */
+/** Removes Textpattern's template tags. */
 const plainHtml = (html: string): string => asWordPressHtml(html.replace(/<\/?txp:[^<>]*>/g, ''))
 
-/** It names one by its number or address. */
+/** The `Image` column holds an image id or a URL. */
 function pictureOf(article: Article, images: Lookup<typeof schema.txp_image>): string {
   const [first = ''] = article.Image.split(',')
   const image = images(first.trim())

@@ -1,5 +1,5 @@
 /**
- * The database of Typecho. Its texts are Markdown behind a mark, and HTML without it.
+ * Reads a Typecho database. A body is Markdown if it starts with `<!--markdown-->`, and HTML otherwise.
  *
  * Source: github.com/typecho/typecho (install/Mysql.sql, var/Widget/Contents).
  */
@@ -49,7 +49,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const relationships = tables.all('relationships', 'cid')
   const comments = tables.all('comments', 'cid')
   for (const text of tables.rows('contents')) {
-    // Such a row holds unsaved changes of a published text.
+    // This row holds unpublished edits to a published post.
     if (text.type.endsWith('_draft') && Number(text.parent) > 0) continue
     const id = text.cid
     const type = text.type.replace(/_draft$/, '')
@@ -83,7 +83,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   }
 }
 
-/** @param route - such as `/archives/[cid:digital]/`, as the site's settings have it. */
+/** @param route - the pattern from the site's settings, such as `/archives/[cid:digital]/`. */
 function addressOf(
   route: string,
   { cid, slug }: Row<'cid slug'>,

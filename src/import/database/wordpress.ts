@@ -1,5 +1,5 @@
 /**
- * The database of WordPress: the same posts as in its export.
+ * Reads a WordPress database, producing the same posts as a WXR export.
  *
  * Source: github.com/WordPress/wordpress-develop (src/wp-admin/includes/export.php, schema.php, link-template.php).
  */
@@ -34,7 +34,7 @@ export const wordpress: Program = {
   schema,
   isNeeded: (table, row) =>
     (table !== 'posts' || !/^(?:revision|oembed_cache)$/.test(row.get('post_type') ?? '')) &&
-    // As in its export, spam stays behind: there may be more of it than of all else.
+    // Skip spam, as WXR exports do. It can outweigh all other data.
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
     (table !== 'postmeta' || isWantedMeta(row.get('meta_key') ?? '')) &&
     settings.test(row.get('option_name') ?? 'home'),
@@ -60,7 +60,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const tableIds = new Map(
     Object.entries(objectOf(tablePosts)).map(([id, post]) => [stringOf(post), id]),
   )
-  // An array as PHP stores it: `a:1:{i:0;i:42;}`.
+  // A PHP-serialised array: `a:1:{i:0;i:42;}`.
   const sticky = Array.from(
     option('sticky_posts').matchAll(/i:\d+;(?:i:|s:\d+:")(\d+)/g),
     ([, id]) => id,
@@ -73,7 +73,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
       .filter(({ term_id }) => term_id !== '')
     const meta = metas(id).map((each): [string, string] => [each.meta_key, each.meta_value.trim()])
     const tableId = tableIds.get(id)
-    // An export has it there.
+    // WXR exports store the table id under this key.
     if (tableId !== undefined) meta.push(['_tablepress_export_table_id', tableId])
     const file = meta.find(([key]) => key === '_wp_attached_file')?.[1]
     const category = terms.find(({ taxonomy }) => taxonomy === 'category')?.slug ?? ''
@@ -91,7 +91,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   }
 }
 
-/** The path of a post, as the site's settings have made it. */
+/** Builds a post's path from the site's permalink structure. */
 function permalinkOf(
   post: WordPressPost['row'],
   posts: ReadonlyMap<string, WordPressPost['row']>,

@@ -1,11 +1,11 @@
 /**
- * The XML of a Disqus export: threads first, then comments.
+ * Reads a Disqus XML export, which lists threads first and then comments.
  *
  *     <disqus> <category/>… <thread dsq:id="2"> link, id, title </thread>…
  *              <post dsq:id="9"> message, createdAt, author, <thread dsq:id="2"/>, <parent dsq:id="8"/> </post>…
  *
- * What Disqus calls a post is a comment, a thread the page that it stands on. Disqus itself takes another form: a WordPress
- * export whose items have a `dsq:thread_identifier`. Other programs write their comments so.
+ * In Disqus's terms, a post is a comment and a thread is the page it appears on. Disqus's import format, which other
+ * tools generate, is also supported: WXR whose items have a `dsq:thread_identifier`.
  *
  * Source: help.disqus.com/en/articles/1717164-comments-export; disqus.com/api/schemas/1.0/disqus.xsd;
  * help.disqus.com/en/articles/1717222-custom-xml-import-format.
@@ -29,12 +29,12 @@ import { isText, plainLine } from '../html/html-tree.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ThreadPage } from './thread-posts.ts'
 
-/** A thread or comment of a Disqus export. */
+/** The maximum size of one thread or comment. */
 const disqusRecordCharsMax = 4_194_304
 
 export interface DisqusThread {
   readonly kind: 'thread'
-  /** What comments call it: Disqus's number, else `own:` and the site's own id, as other programs write it. */
+  /** The key that comments refer to: the Disqus id, or in third-party files `own:` followed by the site's id. */
   readonly number: string
   readonly identifier: string
   readonly link: string
@@ -43,7 +43,7 @@ export interface DisqusThread {
   readonly isDeleted: boolean
 }
 
-/** A deleted one is in the trash, and is not imported; threads mark its place where it has answers. */
+/** Deleted comments are not imported. The thread shows a placeholder for those that have replies. */
 export interface DisqusComment extends OldComment {
   readonly kind: 'comment'
   readonly thread: string
@@ -54,7 +54,7 @@ type DisqusRecord = DisqusThread | DisqusComment
 
 const disqus = { around: ['disqus'], records: ['post', 'thread'], charsMax: disqusRecordCharsMax }
 
-/** Everything in the files of an export, of either form. */
+/** Yields every record of an export in either format. */
 export async function* recordsOf(
   files: readonly XmlFile[],
   listener?: SourceListener,
@@ -72,7 +72,7 @@ export async function* recordsOf(
 }
 
 function recordOfTree(tree: XmlElement): readonly DisqusRecord[] {
-  // Without elements in it: where a closing tag is missing, these would be the author's mail address and more.
+  // Ignore child elements: after a missing closing tag they would include private data such as the author's email.
   const text = (...path: readonly string[]): string => {
     const found = path.reduce(
       (above, name) => above.flatMap((each) => elementsIn(each, name)),
@@ -151,7 +151,11 @@ function* recordsOfItem({
 
 /* Converts a comment of a Disqus export. IP addresses of visitors are not imported. */
 
-/** @param threadDate - for a comment without a date. @returns undefined for a comment without words. @param note - receives what was left out or changed. */
+/**
+ * @param threadDate - the fallback for a comment without a date.
+ * @param note - called for anything skipped or changed.
+ * @returns undefined for an empty comment.
+ */
 export function readComment(
   { id = '', parent = '', email = '', website = '', ...record }: DisqusComment,
   { postId, threadDate }: Record<'postId' | 'threadDate', string>,
@@ -181,7 +185,7 @@ function commentId(postId: string, number: string): string {
 const link = /<a\b[^<>]{0,4000}?\bhref="([^"<>]{1,4000})"[^<>]{0,4000}>([^<]{0,4000})<\/a>/gi
 
 /**
- * Disqus redirects links over its own server, and shortens their text: restores both.
+ * Disqus routes links through its own server and truncates their text. This restores both.
  *
  *     <a href="http://disq.us/url?url=http%3A%2F%2Fa.example%2Fb%3AhashOf27Signs&amp;cuid=1">http://a.ex...</a>
  */
@@ -208,9 +212,9 @@ function withNames(html: string, names: ReadonlyMap<string, string>): string {
   )
 }
 
-/* The first pass over a Disqus export: threads with their number of comments, and names of users. */
+/* The first pass over a Disqus export collects threads, their comment counts and user names. */
 
-/** Commenters whose names are remembered for mentions. */
+/** The maximum number of user names remembered for resolving mentions. */
 const disqusNamesMax = 100_000
 
 export interface SurveyedThread extends ThreadPage {
@@ -226,12 +230,12 @@ export interface SurveyedThread extends ThreadPage {
 export interface Survey {
   /** Keyed by each id under which comments refer to them. */
   readonly threads: ReadonlyMap<string, SurveyedThread>
-  /** User names in mentions → names that readers see. */
+  /** Display names, keyed by user name. */
   readonly names: ReadonlyMap<string, string>
   readonly comments: number
 }
 
-/** @throws SourceError where the file contains nothing of a Disqus export. */
+/** @throws SourceError if the file contains no Disqus records. */
 export async function survey(
   path: string,
   files: readonly XmlFile[],
@@ -251,7 +255,7 @@ export async function survey(
       listener.failed(part.name === '' ? 'a comment' : `comment ${part.name}`, part.reason)
     } else if (part.kind === 'thread') {
       const thread = threadOf(part)
-      // Other programs that write this format refer to a thread by the site's own id.
+      // Third-party files refer to a thread by the site's own id.
       const ids = part.identifier === '' ? [part.number] : [part.number, `own:${part.identifier}`]
       for (const name of ids) if (!threads.has(name)) threads.set(name, thread)
     } else if (part.isInTrash === true) {
@@ -259,7 +263,7 @@ export async function survey(
     } else {
       const thread = threads.get(part.thread)
       if (thread === undefined)
-        listener.failed(commentName(part), 'the export does not say on which page it stands')
+        listener.failed(commentName(part), 'its thread is missing from the export')
       else if (thread.isGone) listener.noted(commentName(part), inDeletedThread)
       else {
         thread.comments += 1
@@ -270,15 +274,15 @@ export async function survey(
     }
   }
   if (records === 0)
-    throw new SourceError(`${path} is no export of Disqus: nothing of one is in it`)
+    throw new SourceError(`${path} is not a Disqus export: no threads or comments found`)
   return { threads, names, comments }
 }
 
-const deleted = { kind: 'left out: comments that were deleted at Disqus', text: 'it was left out' }
+const deleted = { kind: 'skipped: comments deleted in Disqus', text: 'not imported' }
 
 const inDeletedThread = {
-  kind: 'left out: comments of threads that were deleted at Disqus',
-  text: 'it was left out',
+  kind: 'skipped: comments in threads deleted in Disqus',
+  text: 'not imported',
 }
 
 export const commentName = ({ id = '' }: DisqusComment): string => `comment ${id}`

@@ -1,13 +1,13 @@
 /**
- * Imports the comments of a Disqus export into the posts of the blog.
+ * Imports the comments of a Disqus export into existing posts.
  *
- *     file ──first pass──▶ threads with comments ──their addresses──▶ posts of this blog
- *          ──second pass─▶ comments, grouped by post ──some thousand at once──▶ store
+ *     file ──first pass──▶ threads with comments ──by URL──▶ posts of this blog
+ *          ──second pass─▶ comments, grouped by post ──in batches──▶ store
  *
- * Ids are derived from Disqus's numbers, so a run may be repeated, and killed at any moment. Comments that are there
- * already are not changed; those imported from WordPress are recognised by their text (`twinFinder`).
+ * Ids are derived from Disqus ids, so a run is idempotent and safe to interrupt. Existing comments are not changed.
+ * Those imported from WordPress are recognised by their text (`createDuplicateFinder`).
  *
- * Invariant: memory is bounded by the threads of the export, some hundred bytes each, and one batch of comments.
+ * Invariant: memory holds only the threads, at a few hundred bytes each, and one batch of comments.
  */
 
 import { StoreError } from '../../kernel/errors.ts'
@@ -24,11 +24,13 @@ import type { Survey, SurveyedThread } from './disqus-reader.ts'
 import { oldPath, postOfThread, type FoundPost } from './thread-posts.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-/** Comments that are collected by post before they are stored, so that each thread is written less often. */
+/** Comments are buffered and grouped by post, so that each thread is written less often. */
 const disqusHeldCommentsMax = 5_000
 const disqusHeldCharsMax = 16_777_216
 
-/** The report counts comments. @throws ImportStoppedError; SourceError where PATH is no such export. */
+/**
+ * The report counts comments, not posts. @throws ImportStoppedError, or SourceError if the file is not a Disqus export.
+ */
 export function importDisqus(
   path: string,
   files: readonly XmlFile[],
@@ -37,7 +39,7 @@ export function importDisqus(
   return new DisqusRun(files, options).toEnd(path)
 }
 
-/** Comments of one post stored together: its thread is written once for them. */
+/** A post's comment thread is written once per batch. */
 const commentsAtOnce = 500
 
 type HeldComment = { readonly postId: string; readonly comment: SourceComment }
@@ -114,8 +116,8 @@ class DisqusRun {
       })
       if (comment === undefined) {
         this.#tally.noted(origin, {
-          kind: 'left out: comments without words',
-          text: 'it was left out',
+          kind: 'skipped: empty comments',
+          text: 'not imported',
         })
         continue
       }
@@ -153,7 +155,7 @@ class DisqusRun {
     }
     this.#tally.counts.unchanged += comments.length - fresh.length
     for (const part of batchesOf(fresh, commentsAtOnce)) {
-      // The comment that one answers may be in the blog under another id.
+      // The parent comment may already be stored under a different id.
       const batch = part.map((each) => ({
         ...each,
         parent: this.#twins.get(each.parent ?? '') ?? each.parent,
@@ -181,28 +183,32 @@ function threadName({ title, link, identifier }: SurveyedThread): string {
   return title === '' ? address : `"${title}" (${address})`
 }
 
-/** Why the comments of a thread were left out, and what to do. */
+/** Explains why a thread's comments were skipped, and how to fix it. */
 function reasonOf(found: FoundPost, thread: SurveyedThread): string {
-  const count = `${thread.comments} ${thread.comments === 1 ? 'comment' : 'comments'} left out`
+  const count = `${thread.comments} ${thread.comments === 1 ? 'comment' : 'comments'} skipped`
   const path = oldPath(thread)
-  if (found.kind === 'deleted') return `${count}: its post was deleted here`
+  if (found.kind === 'deleted') return `${count}: the post has been deleted`
   if (found.kind === 'several') {
-    return `${count}: several posts have this name; add "/${path}" to the aliases of the right one, and run this again`
+    return `${count}: several posts match this slug; add "/${path}" to the aliases of the right one, and run the import again`
   }
-  if (path === '') return `${count}: it names no page of a post`
-  return `${count}: no post here stands or stood there; import it first, or add "/${path}" to its aliases, and run this again`
+  if (path === '') return `${count}: the thread has no post URL`
+  return `${count}: no post matches this URL; import the post or add "/${path}" to its aliases, and run the import again`
 }
 
 const atOnce = 1_000
 const lowestId = '0'.repeat(26)
-/** For shorter texts the author must be the same as well: old programs stored only the day. */
+/**
+ * Shorter comments must also have the same author to count as duplicates, because some old systems stored only the day.
+ */
 const ownWordsCharsMin = 20
 
 /**
- * Recognises comments under other ids: a Disqus that was synchronised with WordPress exports the same ones.
+ * Detects comments that are stored under other ids. A Disqus site that was synchronised with WordPress exports the same
+ * comments.
  *
- * @param comments - those of one post; at least one, oldest first.
- * @returns a function that gives the id of a comment in the blog: its own, or once that of one with the same second and text.
+ * @param comments - at least one comment of a single post, oldest first.
+ * @returns a function that finds a comment's stored id: its own, or that of a comment with the same timestamp (to the
+ *   second) and text. Each duplicate is matched only once.
  */
 async function twinFinder(
   { ofPost, cursorAt }: Pick<Blog['comments'], 'ofPost' | 'cursorAt'>,

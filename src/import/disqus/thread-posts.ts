@@ -1,8 +1,8 @@
 /**
- * Finds the post of a Disqus thread by its addresses.
+ * Finds the post that a Disqus thread belongs to, by URL.
  *
- * Where several posts have the slug at an address's end (`name`, `name-2`), the date in the address decides. If that is
- * not enough the comments are left out, rather than shown below a wrong post.
+ * If several posts share the URL's slug (`name`, `name-2`), the date in the URL decides. If that is still ambiguous,
+ * the comments are skipped rather than attached to the wrong post.
  */
 
 import type { Posts, PostView, PostLocator } from '../../store/blog/blog.ts'
@@ -16,7 +16,7 @@ export type FoundPost =
   /** `several`: several posts have this slug. */
   | { readonly kind: 'none' | 'deleted' | 'several' }
 
-/** Highest number behind a slug that is tried. */
+/** The highest numeric slug suffix to try. */
 const namesakesMax = 9
 
 export async function postOfThread(
@@ -52,7 +52,7 @@ async function byDate(
     if (post.id !== first.id && post.status !== 'deleted') found.push(post)
   }
   const days = daysOfPath(path)
-  // An address without a date ends in the whole slug.
+  // A URL without a date ends in the exact slug.
   if (found.length === 1 || days === undefined) return { kind: 'post', id: first.id }
   const [post, ...others] = found.filter(({ publishedAt }) => isWithin(publishedAt, days))
   return post === undefined || others.length > 0
@@ -76,7 +76,7 @@ function isWithin(publishedAt: string | null, days: string): boolean {
 }
 
 /*
- * Derives from a Disqus thread the addresses under which its post may be found: old addresses first, then slugs.
+ * Derives the lookup keys for a thread's post: aliases first, then slugs.
  *
  *     <link>http://old.example/2012/01/name.html?utm_source=x</link>  ──▶  alias 2012/01/name.html,
  *     <id>42 http://old.example/?p=42</id>                                  alias 2012/01/name, alias ?p=42,
@@ -90,11 +90,11 @@ export interface ThreadPage {
   readonly identifier: string
 }
 
-/** Lists of posts, not posts. */
+/** Matches listing pages such as tag and author archives. */
 const listPath = /^(?:.+\/)?(?:tags?|category|categories|topics?|authors?|archives?|page)\/[^/]+$/i
 const pageEnding = /\.(?:html?|php|aspx?|md)$/i
 
-/** The most reliable first. */
+/** Returns the most reliable keys first. */
 function addressesOf({ link, identifier }: ThreadPage): readonly PostLocator[] {
   const [, number, wordPressAddress] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
   const named = wordPressAddress ?? identifier
@@ -121,7 +121,7 @@ function aliasesOf(address: string): readonly string[] {
   if (query !== undefined) return [query]
   const path = pathOf(address)
   const bare = path.replace(/(?:^|\/)index\.\w+$/i, '').replace(pageEnding, '')
-  // Many servers accept addresses with and without the ending.
+  // Many servers accept a URL with or without its extension.
   return bare === '' ? [] : [path, bare, `${bare}.html`]
 }
 
@@ -129,6 +129,6 @@ function slugOfPath(address: string): string {
   const path = pathOf(address).replace(/(?:^|\/)index\.\w+$/i, '')
   if (listPath.test(path)) return ''
   const name = path.slice(path.lastIndexOf('/') + 1).replace(pageEnding, '')
-  // A number is a day or year of the archive.
+  // A bare number is a day or year in a date archive.
   return /^\d{1,4}$/.test(name) ? '' : slugOfName(name)
 }

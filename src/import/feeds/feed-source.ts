@@ -1,7 +1,7 @@
 /**
- * A feed, which is the only export of many programs: RSS, Atom or JSON Feed.
+ * Reads an RSS, Atom or JSON feed, the only export that many platforms offer.
  *
- * Many feeds have only the newest posts, and some only their beginnings: those posts become drafts.
+ * Many feeds contain only the newest posts, and some only excerpts. Truncated posts are imported as drafts.
  */
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
@@ -40,17 +40,19 @@ export async function openFeed(path: string, options: FormatOptions): Promise<Im
         yield postOf(part, site)
       } else if (part.kind !== 'older') yield part
       else {
-        const text = `save ${part.address.slice(0, 200)} as well, and import it after this one`
-        listener?.noted(path, { kind: 'feeds that go on in another file', text })
+        const text = `save ${part.address.slice(0, 200)} too, and import it after this file`
+        listener?.noted(path, { kind: 'feeds that continue in another file', text })
       }
     }
-    const text = `it has ${counted(count, 'entry', 'entries')}: compare that with the old blog`
-    listener?.noted(path, { kind: 'feeds, which often have only the newest posts', text })
+    const text = `found ${counted(count, 'entry', 'entries')}: compare this with the old blog`
+    listener?.noted(path, { kind: 'feeds that may contain only the newest posts', text })
   }
   return openOldBlog(path, read, options)
 }
 
-/** A summary without marks, or with a link to the rest, that stops in the middle. */
+/**
+ * Whether a summary is truncated: it has `[…]`, or ends with an ellipsis in plain text or before a "read more" link.
+ */
 function isBeginning(summary: string): boolean {
   const dots = '(?:…|\\.{3}|&hellip;|&#8230;)'
   return (
@@ -59,10 +61,10 @@ function isBeginning(summary: string): boolean {
   )
 }
 
-/** Neither whole, nor from the root, nor a part of the page. */
+/** Matches URLs that are not absolute, root-relative or a fragment. */
 const relativeTarget = /(\s(?:src|href)=["'])(?![a-z][a-z\d+.-]*:|[/#\s])([^"'<>]+)/gi
 
-/** Hugo and others leave addresses as they are on the entry's page, which has another address here. */
+/** Hugo and others leave URLs relative to the entry's original page, so they must be resolved against it. */
 const withWholeAddresses = (html: string, page: URL | undefined): string =>
   html.replace(/<[a-z][^<>]*>/gi, (tag) =>
     tag.replace(
@@ -71,7 +73,7 @@ const withWholeAddresses = (html: string, page: URL | undefined): string =>
     ),
   )
 
-/** Attached files that are added to one post. */
+/** The maximum number of attachments added to one post. */
 const filesMax = 50
 
 function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
@@ -87,7 +89,7 @@ function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
       .reduce(withFile, withWholeAddresses(withoutAdditions(text || summary, address), page)) +
     (isCut && address !== '' ? `<p>${linkHtml(address)}</p>` : '')
   const date = readDate(entry.date)
-  // A feed in UTC says nothing of the blog's own time zone.
+  // A date in UTC does not reveal the blog's time zone.
   const isZoned = date !== undefined && !date.isLocal && !date.iso.startsWith(date.written)
   const post: OldPost = {
     guid: entry.id,
@@ -107,7 +109,7 @@ function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
   return { kind: 'post', post }
 }
 
-/** Removes the link to the whole text, and the brackets of `[…]`. */
+/** Removes the "read more" link and the brackets of `[…]`. */
 function excerptOf(summary: string, address: string): string {
   const own = withoutAdditions(summary, address)
   const last =
@@ -119,7 +121,7 @@ function excerptOf(summary: string, address: string): string {
 const counting = /<img\b(?=[^<>]*\swidth="?[01]\b)(?=[^<>]*\sheight="?[01]\b)[^<>]*>/gi
 const lastParagraph = /<p\b[^<>]*>(?:(?!<\/?p\b)[^])*<\/p>\s*$/i
 
-/** Removes pictures that count readers, and the last line of WordPress: "The post … appeared first on …". */
+/** Removes tracking pixels and WordPress's footer, "The post … appeared first on …". */
 function withoutAdditions(html: string, address: string): string {
   const own = html
     .replace(counting, '')
@@ -145,13 +147,15 @@ function withFile(html: string, file: string): string {
   return `<p>${isImage ? `<img src="${address}" />` : address}</p>\n${html}`
 }
 
-/** `https://blog.example/2020/to-porto.html` → `to-porto`; empty where the last part is no name. */
+/**
+ * `https://blog.example/2020/to-porto.html` → `to-porto`. Returns an empty string if the last segment is not a slug.
+ */
 function nameIn(address: string): string {
   const path = pathOf(address)
     .replace(/(?:^|\/)index\.\w+$/, '')
     .replace(/\.(?:html?|php|aspx?)$/, '')
   const name = path.split('/').at(-1) ?? ''
-  // Podcasts link to their sounds.
+  // Podcast entries may link directly to an audio file.
   const isName = /\p{L}/u.test(name) && !/[?#]/.test(address) && contentTypeOf(name) === undefined
   return isName ? name : ''
 }
@@ -166,23 +170,23 @@ export interface FeedEntry {
   readonly kind: 'entry'
   readonly id: string
   readonly address: string
-  /** What relative addresses in its text begin with, if not its own address. */
+  /** The base for relative URLs in the body, if it differs from the entry's URL. */
   readonly base?: string | undefined
-  /** This and the following are HTML. */
+  /** `title`, `text` and `summary` are HTML. */
   readonly title: string
-  /** Empty: the feed has only a summary. */
+  /** Empty if the feed has only a summary. */
   readonly text: string
   readonly summary: string
   readonly author: string
   readonly date: string
-  /** The day of the last change. */
+  /** The modification date. */
   readonly changed: string
   readonly tags: readonly string[]
   /** Attached images, audio, video and documents. */
   readonly files: readonly Enclosure[]
 }
 
-/** A feed also names the address of its site, and of older entries. */
+/** Besides entries, a feed contains the URL of its site and of its next page. */
 type FeedPart =
   | FeedEntry
   | { readonly kind: 'site'; readonly address: string }
@@ -194,7 +198,7 @@ const formats = {
   feed: { around: ['feed'], records: ['entry'] },
 } as const
 
-/** @param beginning - the file's first text. */
+/** @param beginning - the start of the file. */
 function entriesOfXml(
   files: readonly XmlFile[],
   beginning: string,
@@ -275,7 +279,7 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
   }
 }
 
-/** Plain text, HTML as a text, or elements. */
+/** Converts an Atom text construct (plain text, escaped HTML or XHTML) to HTML. */
 function htmlIn(entry: XmlElement, name: string): string {
   const [element] = elementsIn(entry, name)
   if (element === undefined) return ''
@@ -285,11 +289,11 @@ function htmlIn(entry: XmlElement, name: string): string {
   return /html/.test(type) || mode === 'escaped' ? text : escapeText(text)
 }
 
-/** @throws SourceError for other JSON. */
+/** @throws SourceError if the JSON is not a JSON Feed. */
 function entriesOfJson(json: string, path: string): readonly FeedPart[] {
   const feed = objectOf(parsedJson(json))
   if (!Array.isArray(feed['items']))
-    throw new SourceError(`${path} is no JSON Feed: it has no items`)
+    throw new SourceError(`${path} is not a JSON Feed: "items" is missing`)
   const authorOf = (holder: typeof feed): string =>
     stringOf(objectOf(listOf(holder['authors'])[0] ?? holder['author'])['name'])
   const site: FeedPart = { kind: 'site', address: stringOf(feed['home_page_url']) }

@@ -1,9 +1,9 @@
 /**
- * The addresses of a post: its slug, and old paths that redirect to it.
+ * Derives a post's slug and the old paths that redirect to it.
  *
- * Slugs: front matter `slug`, else the last part of `permalink`, `url` or `path`, else the file's name
- * without a date (`index.md` and `README.md` take their folder's name). Old paths: `aliases`, `alias`,
- * `redirect_from`, `redirects`, a stated address of more than one part, and `/?p=42` of `wordpress_id`.
+ * The slug comes from `slug`, then the last segment of `permalink`, `url` or `path`, then the file name without its
+ * date (`index.md` and `README.md` use their folder's name). Old paths come from `aliases`, `alias`, `redirect_from`,
+ * `redirects`, an explicit URL with several segments, and `wordpress_id` (`/?p=42`).
  */
 
 import { queryOf, pathOf } from '../text/slugs.ts'
@@ -13,11 +13,11 @@ import { withoutEnding } from '../source/text-names.ts'
 import { upperFirst } from '../../kernel/text.ts'
 
 export interface Addresses {
-  /** Empty where neither front matter nor file name gives one: then it is made of the title. */
+  /** Empty if neither the front matter nor the file name provides one. The title is used in that case. */
   readonly slug: string
-  /** Front matter gives the slug. It still gets a number where another post has it. */
+  /** Whether the front matter sets the slug. It still gets a numeric suffix on a collision. */
   readonly isStated: boolean
-  /** Front matter states the whole old address. */
+  /** Whether the front matter sets the full old URL. */
   readonly isWhole: boolean
   /** Old paths without a slash at either end, sorted, unique. */
   readonly aliases: readonly string[]
@@ -35,7 +35,7 @@ export function addressesOf(head: HeadTable, path: string): Addresses {
   let isWhole = false
   for (const name of ['slug', 'permalink', 'url', 'path']) {
     const value = head.get(name)
-    // Patterns (`/:year/:title/`) are no addresses; `false` is Eleventy's way to say that there is no page.
+    // Skip patterns such as `/:year/:title/`, and `false`, which tells Eleventy not to generate a page.
     if (typeof value !== 'string' || /:[a-z_]+|[{}]|^false$/i.test(pathOf(value))) continue
     const parts = pathOf(value).split('/')
     isWhole ||= name !== 'slug'
@@ -46,7 +46,7 @@ export function addressesOf(head: HeadTable, path: string): Addresses {
   return { slug, isStated: stated !== '', isWhole, aliases: [...aliases].sort() }
 }
 
-/** The whole address that front matter states; empty where there is none. */
+/** Returns the full URL set in the front matter, or an empty string. */
 export function statedAddress(head: HeadTable): string {
   for (const name of ['permalink', 'url', 'path']) {
     const value = head.get(name)
@@ -55,7 +55,7 @@ export function statedAddress(head: HeadTable): string {
   return ''
 }
 
-/** Hashnode's name for a file. */
+/** Hashnode names its files after an opaque id. */
 const key = /^c[a-z\d]{24}$/
 
 /** `2013/03/11-Hello World.md` → `hello-world`. */
@@ -64,11 +64,11 @@ export function slugOfFile(path: string): string {
   return key.test(slug) ? '' : slug
 }
 
-/** Micro.blog names short posts by the time of day. */
+/** Whether a file name is an opaque id, or a time of day as Micro.blog uses for short posts. */
 export const saysNothing = (name: string): boolean =>
   /^\d{5,}$/.test(name) || key.test(name.toLowerCase())
 
-/** `2013-03-11-first_steps.md` → `First steps`. A name that was not written for an address stays as it is. */
+/** `2013-03-11-first_steps.md` → `First steps`. A name that does not look like a slug is left unchanged. */
 export function titleOfFile(path: string): string {
   const name = nameOfFile(path)
   if (/\s/.test(name) || !/\p{L}/u.test(name)) return name.trim()
@@ -76,7 +76,7 @@ export function titleOfFile(path: string): string {
   return /\p{Lu}/u.test(words) ? words : upperFirst(words)
 }
 
-/** The name without its date and ending; `index.md` and `README.md` have the name of their folder. */
+/** Returns the file name without its date and extension. `index.md` and `README.md` use their folder's name. */
 function nameOfFile(path: string): string {
   const parts = path.split('/')
   const name = withoutEnding(parts.pop() ?? '')

@@ -1,19 +1,19 @@
 /**
- * Finds the front matter ("head") of a text, and where the text itself begins.
+ * Splits a file into front matter and body.
  *
- *     ---                      a line opens, another one closes: `---` YAML (`...` closes it, too), `+++` TOML,
- *     title: Hello             `;;;` JSON; `---toml` names its language; Hugo's JSON is an object without lines
+ *     ---                      Delimited: `---` is YAML (`...` also closes it), `+++` is TOML and `;;;` is JSON.
+ *     title: Hello             `---toml` names the language. Hugo's JSON is a bare object.
  *     ---
- *     The text.
  *
- *     title: Hello             nothing opens: old texts of Hexo, which `---` closes, and what Pelican,
- *     date: 2014-09-08         MultiMarkdown and Nikola read, which ends with a blank line
+ *     title: Hello             No opening delimiter: it ends with `---` (old Hexo) or a blank line
+ *     date: 2014-09-08         (Pelican, MultiMarkdown, Nikola).
  *
- * Blank lines and HTML comments before it are allowed.
+ * Leading blank lines and HTML comments are allowed.
  *
- * Invariant: the text after the head is returned unchanged but for leading blank lines. What looks like a head is never
- * returned as text, as it may say `draft: true`: it is read, or `broken` says why it cannot be.
- * Not here: what stands in it (`head-values.ts`), what the names mean (`markdown-post.ts`).
+ * Invariant: the body is returned unchanged except for leading blank lines. Anything that looks like front matter is
+ * either parsed or reported as `broken`. It is never returned as body, because it may contain `draft: true`.
+ *
+ * `parse-metadata.ts` parses the values, and `markdown-post.ts` interprets them.
  *
  * Source: jekyllrb.com/docs/front-matter, gohugo.io/content-management/front-matter, hexo-front-matter,
  * 11ty.dev/docs/data-frontmatter, Python-Markdown's meta extension, getnikola.com/handbook.
@@ -22,7 +22,7 @@
 import { readHead } from './head-values.ts'
 import type { FrontMatter, HeadLanguage, HeadValue, ReadHead } from './head-values.ts'
 
-/** Invisible text before a head. */
+/** Whitespace, zero-width characters and comments before the front matter. */
 const unseen = /^(?:[\s\u200B\u2060\uFEFF]+|<!--[^>]{0,2000}-->(?=\s*(?:---|\+\+\+)))*/
 /** Word processors turn `---` into a long dash. */
 const opening = /^ {0,3}(-{3,}|\+{3,}|;{3,}|[—–][—–-]*)[ \t]*([a-z\d]*)[ \t]*(?:#[^\n]*)?(?:\n|$)/i
@@ -42,7 +42,7 @@ export function readFrontMatter(text: string): FrontMatter {
   if (/^\{\s*"/.test(rest)) return readObject(rest)
   const [clojure] = /^\{\s*:[a-z][\w?-]*\s[^]*?\}[ \t]*(?:\n|$)/.exec(rest) ?? []
   if (clojure !== undefined) {
-    const reason = 'its front matter is data of Clojure (EDN)'
+    const reason = 'EDN (Clojure) front matter is not supported'
     const body = withoutBlankLines(rest.slice(clojure.length))
     return { kind: 'broken', reason, source: clojure, body, isTooMuch: false }
   }
@@ -58,7 +58,7 @@ export function readFrontMatter(text: string): FrontMatter {
   const source = rest.slice(line.length, closed.start)
   const body = withoutBlankLines(rest.slice(closed.end))
   if (isProgram) {
-    const reason = `its front matter is a program (${named}), and is not run`
+    const reason = `the front matter is code (${named}), which is not executed`
     return { kind: 'broken', reason, source, body, isTooMuch: false }
   }
   const isBare = language === 'JSON' && !/^\s*\{/.test(source)
@@ -70,7 +70,7 @@ export function readFrontMatter(text: string): FrontMatter {
   )
 }
 
-/** @returns undefined for prose, such as stands between two thematic breaks of Markdown. */
+/** @returns undefined if the block is prose between two Markdown thematic breaks. */
 function withBody(read: ReadHead, source: string, body: string): FrontMatter | undefined {
   if (read.kind === 'prose') return undefined
   return read.kind === 'broken' ? { ...read, source, body } : { ...read, body }
@@ -86,7 +86,7 @@ function withoutBlankLines(text: string): string {
 
 const signs: Readonly<Record<string, string | undefined>> = { '-': '-', '+': '\\+', ';': ';' }
 
-/** The next line equal to the opening one, else the next one of the same character. */
+/** Finds the next line that equals the opening delimiter, or failing that, one made of the same character. */
 function closingOf(
   text: string,
   from: number,
@@ -105,7 +105,7 @@ function closingOf(
   return undefined
 }
 
-/** JSON without lines around it, as Hugo has it: ends with a `}` at the beginning of a line, or on the first line. */
+/** Reads Hugo's undelimited JSON, which ends with a `}` at the start of a line or at the end of the first line. */
 function readObject(text: string): FrontMatter {
   const end =
     /^\}[ \t]*$/m.exec(text)?.index ?? /^[^\n]*\}(?=[ \t]*(?:\n|$))/.exec(text)?.[0].length
@@ -116,7 +116,7 @@ function readObject(text: string): FrontMatter {
   return withBody(readHead(source, 'JSON'), source, body) ?? { kind: 'none', body: text }
 }
 
-/** An opening line without a closing one is a thematic break, unless names with values follow. */
+/** An unclosed opening delimiter is a thematic break, unless key-value pairs follow it. */
 function unclosed(text: string, source: string, language: HeadLanguage): FrontMatter {
   const looksLikeHead = /^\s*\{?\s*["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
   if (!looksLikeHead) return { kind: 'none', body: text }
@@ -125,7 +125,7 @@ function unclosed(text: string, source: string, language: HeadLanguage): FrontMa
 }
 
 /*
- * Front matter without an opening line: `Name: value`, one a line, at the very beginning of a text.
+ * Front matter without an opening delimiter: one `Name: value` per line at the very start of the file.
  *
  *     Title: My bread oven         ends with a blank line (Pelican, MultiMarkdown), or with `---` (old Hexo)
  *     Tags: bread, oven
@@ -133,10 +133,10 @@ function unclosed(text: string, source: string, language: HeadLanguage): FrontMa
  *
  *     .. title: My bread oven      Nikola, often within <!-- -->
  *
- * Prose may begin like this as well ("Note: …"), so only known names count.
+ * Prose can start the same way ("Note: …"), so only known keys count.
  */
 
-/** One of these names is enough; it takes two of the `known` ones. */
+/** One of these keys identifies front matter. Otherwise two `commonKey` matches are needed. */
 const telling = /^(?:title|status|draft|published|slug|permalink|post_?status)$/i
 const known =
   /^(?:date|authors?|tags?|category|categories|keywords|layout|summary|description|modified|updated|lang|language|subtitle|template|url|save_as|email|type|link|has_math|excerpt|comments)$/i
@@ -144,7 +144,7 @@ const nameLine = /^ {0,3}(?:\.\. )?([A-Za-z][\w-]*(?: [\w-]+){0,2}):(?:[ \t]+(.*
 const goesOn = /^(?: {2,}|\t)[ \t]*([^\s-].*)$/
 const item = /^[ \t]*-[ \t]+(\S.*)$/
 
-/** @param text - without blank lines before it. @returns undefined where there is no front matter. */
+/** @param text - has no leading blank lines. @returns undefined if there is no front matter. */
 function readPlainHead(text: string): FrontMatter | undefined {
   const remark = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =
@@ -167,13 +167,13 @@ function readPlainHead(text: string): FrontMatter | undefined {
 
 const property = /^([^\s:][^:]{0,80}):(?:[ \t]+(.*))?$/
 const notionName = /^(?:created|last edited|owner)\b/i
-/** Follows the name of a page to which a property leads. */
+/** Notion appends this URL to a property that refers to another page. */
 const pageAddress = / \((?:https:\/\/(?:www\.)?notion\.so\/[^)]*|[^()]*\.md)\)/g
 
 /**
- * The properties of a page of Notion: `Name: value` lines below the title. One name that is known is enough.
+ * Reads the properties of a Notion page: `Name: value` lines below the title, at least one with a known name.
  *
- * @returns undefined for a page without them.
+ * @returns undefined if the page has no properties.
  */
 export function readProperties(text: string): FrontMatter | undefined {
   const [found = '', title = '', below = ''] =
@@ -213,7 +213,7 @@ function headLines(text: string): { lines: readonly HeadLine[]; end: number } {
   return { lines, end }
 }
 
-/** A name that is given twice has a list as its value. */
+/** The values of a repeated key are collected into a list. */
 function tableOfLines(lines: readonly HeadLine[]): ReadonlyMap<string, HeadValue> {
   const table = new Map<string, HeadValue>()
   for (const [name, value] of lines) {

@@ -1,23 +1,21 @@
 /**
- * Reads names with values in YAML, TOML or JSON: front matter, configurations and data files.
+ * Parses key-value data in YAML, TOML or JSON: front matter, configuration and data files.
  *
- * YAML scalars stay text (the failsafe schema): a title `1.10` stays `1.10`, and a date keeps its time zone until
- * `dates.ts` reads it.
- *
- * Not here: where a head stands (`front-matter.ts`), what the names mean (`markdown-post.ts`).
+ * YAML scalars remain strings (the failsafe schema), so the title `1.10` is not shortened and a date keeps its time
+ * zone until `dates.ts` parses it.
  */
 
 import { TomlError, parse as parseToml } from 'smol-toml'
 import { parseDocument } from 'yaml'
 
-/** A text (also numbers, booleans and dates, as written), a list or a table. */
+/** A string, a list or a table. Numbers, booleans and dates are strings, as written. */
 export type HeadValue = string | readonly HeadValue[] | HeadTable
-/** Names in lower case. */
+/** Keys are lower-cased. */
 export type HeadTable = ReadonlyMap<string, HeadValue>
 
 export type HeadLanguage = 'YAML' | 'TOML' | 'JSON'
 
-/** A text, split into front matter and body. */
+/** A file split into front matter and body. */
 export type FrontMatter =
   | {
       readonly kind: 'head'
@@ -28,7 +26,7 @@ export type FrontMatter =
     }
   | { readonly kind: 'none'; readonly body: string }
   | (BrokenHead & {
-      /** The front matter as written; includes the text where no line closes it. */
+      /** The raw front matter. Includes the body if the closing delimiter is missing. */
       readonly source: string
       readonly body: string
     })
@@ -36,7 +34,7 @@ export type FrontMatter =
 interface BrokenHead {
   readonly kind: 'broken'
   readonly reason: string
-  /** It exceeds a limit, and was not written by a person. */
+  /** Whether it exceeds a size or depth limit that hand-written front matter never reaches. */
   readonly isTooMuch: boolean
 }
 
@@ -49,7 +47,7 @@ export function isTable(value: HeadValue | undefined): value is HeadTable {
   return value instanceof Map
 }
 
-/** Longer than any front matter; YAML of this size is parsed within some milliseconds. */
+/** Larger than any real front matter. YAML of this size parses in milliseconds. */
 const headCharsMax = 262_144
 
 export function readHead(source: string, language: HeadLanguage): ReadHead {
@@ -64,33 +62,32 @@ export function readHead(source: string, language: HeadLanguage): ReadHead {
     const message = error instanceof Error ? error.message : String(error)
     if (error instanceof TomlError) {
       const sentence = message.replace(/^Invalid TOML document: |\n[^]*/g, '')
-      return broken(`broken TOML front matter, line ${error.line + 1}: ${sentence}`, isDeep(text))
+      return broken(`invalid TOML front matter, line ${error.line + 1}: ${sentence}`, isDeep(text))
     }
     // A RangeError is a stack overflow, from deeply nested lists.
     const words = error instanceof RangeError ? tooDeep : message
-    return broken(`broken ${language} front matter: ${words}`, !(error instanceof SyntaxError))
+    return broken(`invalid ${language} front matter: ${words}`, !(error instanceof SyntaxError))
   }
 }
 
 function parseJson(source: string): ReadHead {
   const value: unknown = JSON.parse(source)
   if (typeof value === 'object' && value !== null) return { kind: 'head', head: tableOf(value) }
-  return broken('the JSON front matter is no object', false)
+  return broken('the JSON front matter is not an object', false)
 }
 
 function parseYaml(source: string): ReadHead {
-  if (isDeep(source)) return broken(`broken YAML front matter: ${tooDeep}`, true)
+  if (isDeep(source)) return broken(`invalid YAML front matter: ${tooDeep}`, true)
   const plain = source
     .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
     .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
   const value = strictYaml(plain)
-  if (Array.isArray(value))
-    return broken('the YAML front matter is a list, not names with values', false)
+  if (Array.isArray(value)) return broken('the YAML front matter is a list, not a mapping', false)
   if (value === '' || typeof value === 'object') return { kind: 'head', head: tableOf(value || {}) }
   return looseYaml(plain)
 }
 
-/** `Title:` and `title:` are the same name; the first one counts. */
+/** Keys are case-insensitive, and the first occurrence wins. */
 export function tableOf(value: object): HeadTable {
   const table = new Map<string, HeadValue>()
   for (const [name, given] of Object.entries(value)) {
@@ -138,15 +135,15 @@ function looksLikeHead(source: string): boolean {
   )
 }
 
-/** With more lines than these the text is no YAML at all. */
+/** With more invalid lines than this, the input is not treated as YAML. */
 const oddLinesMax = 1_000
 
-/** Where one of these names is given twice, both values count, so that nothing becomes public by mistake. */
+/** If one of these keys is repeated, both values are kept, so that nothing is published by mistake. */
 const publicationName = /^(?:draft|published|private|status)$/
 
 /**
- * Reads invalid YAML name by name: a value that is valid for itself is read as YAML, any other is the text behind the
- * name. Where a name is given twice the last value counts, as in Jekyll.
+ * Parses invalid YAML key by key. A value that is valid on its own is parsed as YAML; any other is taken literally. The
+ * last value of a repeated key wins, as in Jekyll.
  */
 function looseYaml(source: string): ReadHead {
   if (!looksLikeHead(source)) return { kind: 'prose' }
@@ -156,8 +153,9 @@ function looseYaml(source: string): ReadHead {
     const value = strictYaml([`x: ${first}`, ...lines].join('\n'))
     const read = value === undefined ? undefined : tableOf(value as object).get('x')
     if (value === undefined) odd.push(`${name}: ${first}`)
-    else if (table.has(name)) odd.push(`${name}, which is there twice`)
-    if (odd.length > oddLinesMax) return broken('broken YAML front matter: hardly a line is', true)
+    else if (table.has(name)) odd.push(`duplicate key ${name}`)
+    if (odd.length > oddLinesMax)
+      return broken('invalid YAML front matter: too many malformed lines', true)
     const found = value === undefined ? toHeadValue(lenientValue(first, lines)) : read
     const before = table.get(name)
     if (before !== undefined && publicationName.test(name)) {
@@ -174,7 +172,7 @@ function toHeadValue(given: unknown): HeadValue | undefined {
     const isNothing = given.trim() === '' || given === '~' || given === 'null'
     return isNothing ? undefined : given
   }
-  // smol-toml's dates keep a missing time zone missing.
+  // smol-toml's `toISOString` adds no time zone to a local date.
   if (given instanceof Date) return given.toISOString()
   if (Array.isArray(given)) return given.map(toHeadValue).filter((item) => item !== undefined)
   if (typeof given === 'object' && given !== null) return tableOf(given)
@@ -186,9 +184,9 @@ function toHeadValue(given: unknown): HeadValue | undefined {
 interface LenientEntry {
   /** In lower case. */
   readonly name: string
-  /** What stands behind the name. */
+  /** The rest of the key's line. */
   readonly first: string
-  /** The lines below it, up to the next name. */
+  /** The following lines, up to the next key. */
   readonly lines: readonly string[]
 }
 
@@ -202,7 +200,7 @@ const nameLine =
  *     title: Soup: a beginner's way         a colon, a bracket, an @, quotes within quotes
  *     description: "It goes on
  *     in the next line."                    a value over several lines
- *     draft = true                          a wrong sign between name and value, or none
+ *     draft = true                          a wrong or missing separator
  *
  * Linear in the length of the text.
  */
@@ -211,7 +209,7 @@ function lenientEntries(source: string): readonly LenientEntry[] {
   for (const line of source.split('\n')) {
     const last = entries.at(-1)
     const [, indent = '', , name, first = ''] = nameLine.exec(line) ?? []
-    // An indented line belongs to the name above, unless that has its value on its own line.
+    // An indented line continues the previous key, unless that key already has an inline value.
     const isName = name !== undefined && (indent === '' || last === undefined || last.isText)
     if (isName) {
       const isText = first !== '' && !/^(?:[|>&[{]|#)/.test(first)
@@ -221,7 +219,7 @@ function lenientEntries(source: string): readonly LenientEntry[] {
   return entries
 }
 
-/** The value behind a name: a list, or the text as written. */
+/** Parses a value as a list or as a literal string. */
 function lenientValue(first: string, lines: readonly string[]): string | readonly string[] {
   const rest = lines.map((line) => line.trim()).filter((line) => line !== '')
   const isList = first === '' && rest[0]?.startsWith('-') === true
@@ -243,14 +241,14 @@ function lenientValue(first: string, lines: readonly string[]): string | readonl
     : unquoted(text)
 }
 
-/** Removes quotes around the whole text, and a quote that nothing closes. */
+/** Removes enclosing quotes, or an unmatched opening quote. */
 function unquoted(text: string): string {
   const plain = text.trim()
   const [quote = ''] = plain
   if (quote !== '"' && quote !== "'") return plain
   const isClosed = plain.length > 1 && plain.endsWith(quote)
   if (!isClosed && plain.includes(quote, 1)) return plain
-  // The quotes of `"A" and "B"` belong to the text; of `"A "B" c"` only the inner ones.
+  // `"A" and "B"` keeps all its quotes, whereas `"A "B" c"` loses the outer pair.
   const isTwoTexts = isClosed && /^(["'])[^"']+\1\s[^"']+\s\1[^"']+\1$/.test(plain)
   if (isTwoTexts) return plain
   return plain.slice(1, isClosed ? -1 : undefined).replace(/\\(["'\\])/g, '$1')

@@ -1,11 +1,11 @@
-/** Reads the values of front matter and configurations: texts, lists, and authors and tags in all their forms. */
+/** Accessors for front matter and configuration values: strings, lists, and the many forms of authors and tags. */
 
 import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
 import { unique } from '../../kernel/text.ts'
 import type { SourceField } from '../text/attachments.ts'
 import { plainWords } from '../html/html-tree.ts'
 
-/** All authors as one byline. `author` or `authors` may be a text, a list, or tables with a name. */
+/** Joins all authors into one byline. The field may be a string, a list, or tables with a name. */
 export function authorOf(head: HeadTable): string {
   for (const key of ['author', 'authors', 'byline', 'creator']) {
     const names = unique(namesOf(head.get(key)).map(plainWords))
@@ -14,10 +14,10 @@ export function authorOf(head: HeadTable): string {
   return ''
 }
 
-/** Commas of all scripts, as in the editor; Pelican's semicolons, but not that of `&amp;`; `|` of tables. */
+/** Commas of any script (as in the editor), Pelican's semicolons (except in `&amp;`) and the `|` of CSV exports. */
 const betweenTags = /[,،、，|]|(?<!&#?\w{1,8});/
 
-/** Tags and categories, also those of Zola's `[taxonomies]`. A text is split at commas, or at blanks before `#`. */
+/** Reads tags and categories, including Zola's `[taxonomies]`. A string is split at separators or between hashtags. */
 export function tagsOf(head: HeadTable): readonly string[] {
   const taxonomies = head.get('taxonomies')
   const tables = isTable(taxonomies) ? [head, taxonomies] : [head]
@@ -26,11 +26,11 @@ export function tagsOf(head: HeadTable): readonly string[] {
   const split = texts.flatMap((text) =>
     /^#\S+(?:\s+#\S+)+$/.test(text.trim()) ? text.trim().split(/\s+/) : text.split(betweenTags),
   )
-  // The `#` of `#notes` marks a tag; that of `#1` is a part of it.
+  // Strip the `#` from `#notes`, but not from `#1`.
   return unique(split.map((text) => plainWords(text).replace(/^#+(?=\p{L})/u, '')))
 }
 
-/** Texts, or the names in tables: `{name: …}`, `{title: …}`. */
+/** Collects strings, and the names in tables such as `{name: …}` or `{title: …}`. */
 export function namesOf(value: HeadValue | undefined): readonly string[] {
   if (value === undefined) return []
   if (typeof value === 'string') return [value]
@@ -43,7 +43,7 @@ export function namesOf(value: HeadValue | undefined): readonly string[] {
   return value.flatMap(namesOf)
 }
 
-/** Reads a file of authors: `ann: {name: Ann Bee}` gives `ann` → `Ann Bee`. */
+/** Maps the keys of an authors file to display names: `ann: {name: Ann Bee}` gives `ann` → `Ann Bee`. */
 export function authorNames(table: HeadTable | undefined): ReadonlyMap<string, string> {
   return new Map(
     [...(table ?? [])].flatMap(([key, entry]) => {
@@ -53,7 +53,7 @@ export function authorNames(table: HeadTable | undefined): ReadonlyMap<string, s
   )
 }
 
-/** Replaces the keys of authors by the names that readers saw. */
+/** Replaces author keys with display names. */
 export function withAuthorNames(head: HeadTable, names: ReadonlyMap<string, string>): HeadTable {
   if (names.size === 0) return head
   const named = ['author', 'authors'].flatMap((key) => {
@@ -63,7 +63,7 @@ export function withAuthorNames(head: HeadTable, names: ReadonlyMap<string, stri
   return new Map([...head, ...named])
 }
 
-/** Front matter, of which empty values are no part. */
+/** Builds front matter from an object, omitting empty values. */
 export function headWith(entry: Readonly<Record<string, HeadValue>>): HeadTable {
   return new Map(Object.entries(entry).filter(([, value]) => value !== ''))
 }

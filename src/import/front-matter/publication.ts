@@ -1,8 +1,8 @@
 /**
- * Whether a text was public: nothing becomes public by an import that was not public before.
+ * Decides whether a post was public. An import must never publish anything that was not public before.
  *
- * Generators have many ways to hide a text: drafts, expiry dates, passwords, pages that are not built.
- * Here all of these are drafts, with a note that gives the reason. What plainly had a page and was in no list stays so.
+ * Generators hide posts in many ways: drafts, expiry dates, passwords, and pages that are not built. All of these
+ * become drafts, with a note giving the reason. Explicitly unlisted posts stay unlisted.
  *
  * Source: gohugo.io (front-matter, build-options), jekyllrb.com/docs/front-matter, getzola.org/documentation/content,
  * 11ty.dev/docs/permalinks, docs.getpelican.com/en/latest/content.html, getnikola.com/handbook,
@@ -22,31 +22,27 @@ const no = /^(?:false|no|n|off|0|never|none)$/i
 
 const notPublicName = 'not public'
 
-/** @param reason - why the site did not show the text; undefined: it did. */
+/** @param reason - why the site did not publish the post, or undefined if it did. */
 export function withReason(head: HeadTable, reason: string | undefined): HeadTable {
   return reason === undefined ? head : new Map([...head, [notPublicName, reason]])
 }
 
-/** Any value but "no" makes a draft. */
+/** Any value that is not false makes the post a draft. */
 const draftNames = ['draft', 'isdraft', 'drafts', 'unpublished', 'wip']
 const publishedNames = ['published', 'publish', 'ispublished', 'public', 'ispublic', 'dgpublish']
-/** Names that make a draft: what such texts are, the value that does it, and the names. */
+/** Rules that make a post a draft: the note kind, the triggering value, and the keys to check. */
 const hiding: readonly (readonly [kind: string, value: RegExp, names: readonly string[]])[] = [
-  ['private texts', yes, ['private', 'isprivate', 'secret', 'internal', 'membersonly']],
-  [
-    'texts that no list showed',
-    yes,
-    ['hidden', 'hide', 'ishidden', 'eleventyexcludefromcollections'],
-  ],
-  ['texts of which their site made no page', yes, ['headless']],
-  ['texts with a password', yes, ['encrypt', 'encrypted', 'protected']],
-  ['texts that no list showed', no, ['visible', 'discoverable']],
-  ['texts of which their site made no page', no, ['render', 'output', 'permalink', 'build']],
+  ['private posts', yes, ['private', 'isprivate', 'secret', 'internal', 'membersonly']],
+  ['hidden posts', yes, ['hidden', 'hide', 'ishidden', 'eleventyexcludefromcollections']],
+  ['posts without a generated page', yes, ['headless']],
+  ['password-protected posts', yes, ['encrypt', 'encrypted', 'protected']],
+  ['hidden posts', no, ['visible', 'discoverable']],
+  ['posts without a generated page', no, ['render', 'output', 'permalink', 'build']],
 ]
 const passwords = ['password', 'passwd', 'passphrase', 'postpassword']
 const ends = ['expirydate', 'unpublishdate', 'expires', 'expireson', 'expiresat', 'expirationdate']
 const states = ['status', 'visibility', 'poststatus', 'state', 'access', 'privacy']
-/** What people call drafts in folders and states, in their languages. */
+/** Words for "draft" in many languages, as used in folder names and statuses. */
 const draftWords =
   'drafts?|wip|unfinished|entwurf|entw(?:ü|ue)rfe|brouillons?|borrador(?:es)?|rascunhos?|bozz[ae]|concepten|utkast|' +
   'udkast|kladder?|luonno(?:s|kset)|szkice?|robocze|koncepty?|piszkozat(?:ok)?|vázlat(?:ok)?|taslak(?:lar)?|(?:bản )?nháp|' +
@@ -64,24 +60,24 @@ const draftPath = new RegExp(
   'iu',
 )
 
-/** @param path - in the imported folder. @param notes - receives why it is a draft. */
+/** @param path - relative to the imported folder. @param notes - receives the reason if the post becomes a draft. */
 export function statusOf(head: HeadTable, path: string, nowMs: number, notes: Note[]): PostStatus {
   const plain = plainNames(head)
   if (isCalledDraft(plain) || draftPath.test(path.normalize('NFC'))) return 'draft'
   const reason = reasonOf(plain, nowMs)
   if (reason === undefined) {
     for (const [name, text] of namedTexts(plain, ends)) {
-      const kind = 'texts that were to go on a day, and stay here until somebody takes them back'
+      const kind = 'posts with a future expiry date, which must be unpublished manually'
       notes.push({ kind, text: `its ${name} is ${cut(oneLine(text), 60)}` })
     }
     return 'published'
   }
   const [kind, text] = reason
-  notes.push({ kind: `${kind}, which are drafts now`, text })
+  notes.push({ kind: `${kind}, imported as drafts`, text })
   return 'draft'
 }
 
-/** Closed comments as Jekyll and Hugo themes say it; pins of Hexo, Chirpy, Astro themes; `unlisted` of Docusaurus. */
+/** Reads closed comments (Jekyll and Hugo themes), pinning (Hexo, Chirpy, Astro themes) and `unlisted` (Docusaurus). */
 export function flagsInHead(head: HeadTable): Flags {
   const plain = plainNames(head)
   const says = (pattern: RegExp, ...names: readonly string[]): boolean =>
@@ -102,12 +98,12 @@ export function flagsInHead(head: HeadTable): Flags {
   }
 }
 
-/** Names without `-`, `_` and blanks: `publish_date`, `publish-date` and `publishDate` are one. */
+/** Strips `-`, `_` and spaces from keys, so that `publish_date`, `publish-date` and `publishDate` are equivalent. */
 export function plainNames(head: HeadTable): HeadTable {
   return new Map([...head].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]))
 }
 
-/** Names with their texts; each text of a list counts. */
+/** Returns a key-value pair for each string under the given keys, including list items. */
 function namedTexts(head: HeadTable, names: readonly string[]): readonly [string, string][] {
   return names.flatMap((name) =>
     textsAt(head, name).map((text) => [name, text.trim()] as [string, string]),
@@ -119,7 +115,7 @@ function isCalledDraft(plain: HeadTable): boolean {
     namedTexts(plain, draftNames).some(([, text]) => !no.test(text)) ||
     namedTexts(plain, publishedNames).some(([, text]) => no.test(text) || draftState.test(text)) ||
     namedTexts(plain, states).some(([, text]) => draftState.test(text)) ||
-    // Old versions of Nikola.
+    // Old versions of Nikola mark drafts with a tag.
     namedTexts(plain, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
   )
 }
@@ -128,15 +124,15 @@ type Reason = readonly [kind: string, text: string]
 
 function reasonOf(plain: HeadTable, nowMs: number): Reason | undefined {
   const [hidden] = namedTexts(plain, [notPublicName.replace(' ', '')])
-  if (hidden !== undefined) return ['texts that their site did not show', hidden[1]]
+  if (hidden !== undefined) return ['posts not published on the old site', hidden[1]]
   if (plain.has('ignorepublish') && !plain.has('id')) {
-    return ['texts that were never published', 'Qiita has given it no id']
+    return ['posts that were never published', 'it has no Qiita id']
   }
   for (const [name, text] of namedTexts(plain, states)) {
-    if (notPublic.test(text)) return ['private texts', `its ${name} is ${text}`]
+    if (notPublic.test(text)) return ['private posts', `its ${name} is ${text}`]
   }
   for (const [name, text] of namedTexts(plain, passwords)) {
-    if (!no.test(text)) return ['texts with a password', `it has a ${name}`]
+    if (!no.test(text)) return ['password-protected posts', `it has a ${name}`]
   }
   for (const [kind, value, names] of hiding) {
     const found = namedTexts(plain, names).find(([, text]) => value.test(text))
@@ -145,11 +141,11 @@ function reasonOf(plain: HeadTable, nowMs: number): Reason | undefined {
   // Hugo's `build: {render: never}`.
   const [render = ''] = namesOf(tableAt(plain, 'build')?.get('render'))
   if (no.test(render) || render === 'link')
-    return ['texts of which their site made no page', `build.render is ${render}`]
+    return ['posts without a generated page', `build.render is ${render}`]
   for (const [name, text] of namedTexts(plain, ends)) {
     const end = readDate(text)
     const isOver = end === undefined ? !no.test(text) : Date.parse(end.iso) <= nowMs
-    if (isOver) return ['texts whose time was over', `its ${name} is ${cut(oneLine(text), 60)}`]
+    if (isOver) return ['expired posts', `its ${name} is ${cut(oneLine(text), 60)}`]
   }
   return undefined
 }

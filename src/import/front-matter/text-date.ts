@@ -1,4 +1,4 @@
-/** The date of a text: from its front matter, else from its path, else from its file. */
+/** Determines a post's date from its front matter, then its path, then the file's modification time. */
 
 import { oneLine } from '../../kernel/text.ts'
 import type { PostStatus } from '../../../buckets/post-fields.ts'
@@ -12,16 +12,16 @@ import { namesOf } from './names.ts'
 import { plainNames } from './publication.ts'
 import type { FileTimes } from '../source/source-folder.ts'
 
-/** Written without `-` and `_`. */
+/** Date keys, without `-` and `_`. */
 const dateNames = [
   ...['date', 'publishedat', 'publishdate', 'pubdate', 'pubdatetime', 'datepublished', 'published'],
   ...['publishedon', 'publisheddate', 'publicationdate', 'postdate', 'posted', 'dateposted'],
   ...['created', 'createdat', 'datecreated', 'createddate', 'creationdate', 'datetime'],
   'createdtime',
 ]
-/** The text is not public before these, whatever `date` says. */
+/** The post is not public before these dates, regardless of `date`. */
 const firstDayNames = ['publishdate', 'pubdate', 'publishat', 'publishon', 'published', 'scheduled']
-/** Used before the file's own time, which changes when the file is copied. */
+/** These take precedence over the file's modification time, which changes when the file is copied. */
 const changeNames = [
   ...['updateddate', 'updated', 'updatedat', 'moddatetime', 'lastmod', 'lastupdated'],
   ...['lastmodifiedat', 'lastmodified', 'modified', 'dateupdated', 'lasteditedtime'],
@@ -29,9 +29,9 @@ const changeNames = [
 
 /** How a blog writes its dates. */
 export interface DateHabits {
-  /** Time zone of dates without one; undefined: UTC. */
+  /** The time zone for dates without one. Defaults to UTC. */
   readonly zone?: string | undefined
-  /** Whether `03/04/2017` is of April; undefined: not known. */
+  /** Whether `03/04/2017` means 3 April. Undefined if unknown. */
   readonly isDayFirst?: boolean | undefined
 }
 
@@ -39,13 +39,13 @@ export interface TextDate {
   /** ISO 8601 UTC. */
   readonly publishedAt: string | null
   readonly dateSource: DateSource
-  /** Local time as written, ISO 8601 without a zone; undefined: only the file's time is known. */
+  /** The local time in ISO 8601 without a zone. Absent if only the file's time is known. */
   readonly written?: string
 }
 
 type StatedDate = Readonly<Record<'name' | 'text', string>>
 
-/** The first date in front matter, readable or not. */
+/** Returns the first date field in the front matter, valid or not. */
 export function statedDate(head: HeadTable): StatedDate | undefined {
   return statedIn(head, dateNames)[0]
 }
@@ -56,19 +56,19 @@ function statedIn(head: HeadTable, names: readonly string[]): readonly StatedDat
     const stated = plain.get(name)
     // Material for MkDocs has `date: { created: …, updated: … }`.
     const value = isTable(stated) ? stated.get('created') : stated
-    // In Jekyll and on dev.to `published: true` is no date.
+    // In Jekyll and on dev.to, `published` is a boolean.
     const isDate = typeof value === 'string' && !/^(?:true|false|yes|no)$/i.test(value.trim())
     return isDate ? [{ name, text: value }] : []
   })
 }
 
-/** When a text was last changed, as its front matter says, ISO 8601 UTC. */
+/** Returns the modification date from the front matter, in ISO 8601 UTC. */
 export function changeOf(head: HeadTable, habits: DateHabits): string | undefined {
   const dates = statedIn(head, changeNames).map((stated) => understood(stated, habits, []))
   return dates.find((date) => date !== undefined)?.publishedAt ?? undefined
 }
 
-/** The date in the path of a file, else in the address that front matter gives. */
+/** Returns the date in the file's path, or failing that, in its permalink. */
 export function dateOfPlace(head: HeadTable, path: string): string | undefined {
   return dateOfPath(path) ?? dateIn(head, ['path', 'permalink', 'url', 'slug'])
 }
@@ -81,7 +81,7 @@ function dateIn(head: HeadTable, names: readonly string[]): string | undefined {
     .find((date) => date !== undefined)
 }
 
-/** @param file - what is known of the text's file and of its blog. */
+/** @param file - the file's timestamps and the blog's date conventions. */
 export function dateOfText(
   head: HeadTable,
   path: string,
@@ -102,7 +102,7 @@ export function dateOfText(
   for (const changed of statedIn(head, changeNames)) {
     const date = understood(changed, file, notes)
     if (date === undefined) continue
-    const kind = 'texts without a date, which have that of their last change'
+    const kind = 'undated posts that use their modification date'
     notes.push({ kind, text: `${changed.name} is ${cut(oneLine(changed.text), 60)}` })
     return date
   }
@@ -110,7 +110,7 @@ export function dateOfText(
   return dateOfMtime(file.changedAtMs, nowMs)
 }
 
-/** A text dated today and published next month is one of next month; one that is public already keeps its date. */
+/** A future publication date overrides `date`. A post that is already public keeps its date. */
 function fromFirstDay(
   date: TextDate,
   head: HeadTable,
@@ -124,8 +124,8 @@ function fromFirstDay(
   )
   const shown = firstDays.find(isToCome) ?? (isToCome(date) ? (firstDays[0] ?? date) : date)
   if (isToCome(shown)) {
-    const text = `it shows on ${shown.written?.slice(0, 10) ?? 'its day'}`
-    notes.push({ kind: 'scheduled texts', text })
+    const text = `it will be published on ${shown.written?.slice(0, 10) ?? 'its scheduled date'}`
+    notes.push({ kind: 'scheduled posts', text })
   }
   return shown
 }
@@ -137,8 +137,8 @@ function understood(
 ): TextDate | undefined {
   const date = readDate(text, habits.isDayFirst)
   if (date === undefined) {
-    const words = `the ${name} "${cut(oneLine(text), 60)}" was not understood`
-    notes.push({ kind: 'dates not understood', text: words })
+    const words = `the ${name} "${cut(oneLine(text), 60)}" could not be parsed`
+    notes.push({ kind: 'invalid dates', text: words })
     return undefined
   }
   if (date.readAs !== undefined) {
@@ -153,7 +153,7 @@ function momentOf(written: string, zone: string | undefined): string | undefined
   return zone === undefined ? undefined : momentIn(zone, written)
 }
 
-/** Eleventy's `Last Modified`, `Created` and `git Created`. */
+/** Resolves Eleventy's date keywords: `Last Modified`, `Created` and `git Created`. */
 function dateOfFile(text: string, file: FileTimes, nowMs: number): TextDate | undefined {
   const [, git, word] = /^(git )?(last modified|created)$/i.exec(text.trim()) ?? []
   if (word === undefined) return undefined
@@ -166,7 +166,7 @@ function dateOfFile(text: string, file: FileTimes, nowMs: number): TextDate | un
   return dateOfMtime(isFirst ? (file.createdAtMs ?? file.changedAtMs) : file.changedAtMs, nowMs)
 }
 
-/** A file time in the future would schedule the post. */
+/** Clamps to the present, because a future file time would schedule the post. */
 function dateOfMtime(ms: number, nowMs: number): TextDate {
   const changed = new Date(Math.max(0, Math.floor(Math.min(ms, nowMs) / 1000) * 1000))
   return { publishedAt: changed.toISOString(), dateSource: 'mtime' }

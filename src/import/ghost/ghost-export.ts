@@ -3,7 +3,7 @@
  *
  *     {db: [{meta: {version}, data: {posts, tags, users, posts_tags, posts_authors, posts_meta, settings}}]}
  *
- * Ghost 1 to 6 write it; before Ghost 1, and by its API, `{meta, data}` stands alone.
+ * Ghost 1 to 6 write this format. Earlier versions and the API omit the `db` wrapper.
  *
  * Source: TryGhost/Ghost ghost/core/core/server/data/exporter, data/schema/schema.js.
  */
@@ -23,16 +23,16 @@ import { groupBy } from '../../kernel/group-by.ts'
 
 export interface GhostPost {
   readonly fields: JsonObject
-  /** Its row of `posts_meta`, with texts for its picture. */
+  /** The post's row in `posts_meta`, which holds the feature image's alt text and caption. */
   readonly meta: JsonObject
   /** Sorted as in the editor. */
   readonly tags: readonly JsonObject[]
   readonly authors: readonly JsonObject[]
-  /** The whole site asked for a password. */
+  /** Whether the entire site was password-protected. */
   readonly isBehindPassword: boolean
 }
 
-/** @throws SourceError for other JSON. */
+/** @throws SourceError if the JSON is not a Ghost export. */
 export function readGhostExport(
   json: string,
   path: string,
@@ -42,7 +42,7 @@ export function readGhostExport(
   const db = isJsonObject(first) ? first : isJsonObject(top['db']) ? top['db'] : top
   const data = objectOf(db['data'])
   if (!Array.isArray(data['posts'])) {
-    throw new SourceError(`${path} is no export of Ghost: it has no list of posts`)
+    throw new SourceError(`${path} is not a Ghost export: it has no list of posts`)
   }
   const tags = byId(data['tags'])
   const users = byId(data['users'])
@@ -66,7 +66,7 @@ function parsed(json: string, path: string): unknown {
     return JSON.parse(json)
   } catch (cause) {
     const where = cause instanceof Error ? cause.message : String(cause)
-    throw new SourceError(`${path} is no JSON: was the export copied to its end? (${where})`, {
+    throw new SourceError(`${path} is not valid JSON and may be truncated (${where})`, {
       cause,
     })
   }
@@ -92,8 +92,8 @@ function joined(
 }
 
 /*
- * The files of a Ghost export: the JSON of the admin's export alone, or a folder or zip with the site's files and its
- * redirects beside it.
+ * Locates the files of a Ghost export: either a single JSON file, or a folder or zip that also contains media and
+ * redirects.
  *
  *     blog.ghost.2024-05-01.json      redirects.json | redirects.yaml      routes.yaml
  *     content/images|media|files/…
@@ -101,13 +101,13 @@ function joined(
  * Invariant: nothing outside that folder or zip is read, and nothing is unpacked to disk.
  */
 
-/** Files with redirects and routes. */
+/** The size limit for the redirects and routes files. */
 const ghostSmallFileBytesMax = 4_194_304
 
 export interface GhostFiles {
   /** The export itself. @throws SourceError where it is missing or too large. */
   readonly json: () => Promise<string>
-  /** A file beside it: redirects, routes. */
+  /** Reads a redirects or routes file next to the export. */
   readonly readConfig: (name: string) => Promise<string | undefined>
   /** @param target - an address of the old site. */
   readonly find: (target: string) => Promise<ImportedFile | 'too large' | undefined>
@@ -117,12 +117,12 @@ export interface GhostFiles {
 /** Addresses of uploaded files. */
 const contentPath = /(?:^|\/)content\/((?:images|media|files)\/.+)$/
 
-/** @param media - the old site's `content` folder; undefined: searched beside the export. */
+/** @param media - the old site's `content` folder. By default it is looked for next to the export. */
 export async function openGhostFiles(path: string, media: string | undefined): Promise<GhostFiles> {
   const isAlone = !isZipName(path) && !(await stat(path)).isDirectory()
   const folder = await (isAlone ? openSourceFolder(dirname(path)) : openFolder(path))
   const name = isAlone ? basename(path) : exportIn(folder)
-  // A zip may have the site in a folder of its own.
+  // A zip may wrap the site in a top-level folder.
   const root = name?.replace(/[^/]*$/, '') ?? ''
   const find = filesIn(folder, [root, ''])
   const given = media === undefined ? undefined : filesIn(await openSourceFolder(media), [''])
@@ -135,7 +135,7 @@ export async function openGhostFiles(path: string, media: string | undefined): P
     json: async () => {
       if (isAlone) return decoded(path, await wholeFile(path, 'a Ghost export'))
       const file = name === undefined ? undefined : await folder.find(name)
-      if (file === undefined) throw new SourceError(`${path} holds no export of Ghost (.json)`)
+      if (file === undefined) throw new SourceError(`${path} contains no Ghost export (.json)`)
       const place = `${path}: ${file.name}`
       assertSize(place, file.byteLength, 'a Ghost export')
       return decoded(place, await file.bytes())
@@ -146,7 +146,7 @@ export async function openGhostFiles(path: string, media: string | undefined): P
   }
 }
 
-/** The outermost, and of several one with Ghost's own name. */
+/** Prefers a file with Ghost's naming pattern, then the least deeply nested one. */
 function exportIn({ dataFiles }: SourceFolder): string | undefined {
   const names = [...dataFiles].filter((name) => isExportName(basename(name))).sort()
   const depthOf = (name: string): number => name.split('/').length
@@ -162,11 +162,9 @@ function decoded(path: string, bytes: Uint8Array): string {
   const text = decoderOf(bytes).decode(bytes)
   if (!text.includes('\uFFFD')) return text
   const broken = text.split('\uFFFD').length - 1
-  // A few damaged letters are reported with their posts.
+  // A few corrupt characters are tolerated here and reported per post.
   if (broken <= text.replace(/[\0-\x7f\uFFFD]+/g, '').length) return text
-  throw new SourceError(
-    `${path} is in an old code page, and nothing says in which: save it as UTF-8, as Ghost does`,
-  )
+  throw new SourceError(`${path} uses an unknown legacy encoding: save it as UTF-8`)
 }
 
 /** @param roots - folders that contain `content/`, or are that folder. */
@@ -188,7 +186,10 @@ function filesIn(folder: SourceFolder, roots: readonly string[]): GhostFiles['fi
   }
 }
 
-/** The paths of a file; for a resized picture (`images/size/w600/2024/05/a.png`) the original's comes first. */
+/**
+ * Returns the candidate paths of a file. For a resized image (`images/size/w600/2024/05/a.png`), the original comes
+ * first.
+ */
 function sizesOf(inner: string): readonly string[] {
   const whole = inner.replace(/^images\/size\/w\d+(?:h\d+)?\/(?:format\/\w+\/)?/, 'images/')
   return [...new Set([whole, inner])]

@@ -62,7 +62,7 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       const tags = new TagAddresses()
       for (const { slug, name } of planned.flatMap((post) => post.tags))
         tags.add(stringOf(slug), stringOf(name))
-      // Ghost's default time zone says nothing of the author.
+      // Ignore Ghost's default time zone, which the author did not choose.
       return {
         total: planned.length,
         timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
@@ -89,7 +89,7 @@ async function place(
     const { fields } = post
     const named = stringOf(fields['uuid']) || stringOf(fields['id']) || stringOf(fields['slug'])
     if (named === '') {
-      listener.failed(originOf(post), 'it has neither an id nor a slug: it is no post')
+      listener.failed(originOf(post), 'the post has neither an id nor a slug')
       continue
     }
     let id = derivedId('import', 'ghost', named)
@@ -117,10 +117,10 @@ async function place(
 const dateOf = ({ fields }: GhostPost): string =>
   ghostDate(fields['published_at']) ?? ghostDate(fields['created_at']) ?? ''
 
-/** Each version of Ghost has another field for the text. */
+/** The field that holds the body depends on the Ghost version. */
 const textFields = ['lexical', 'mobiledoc', 'html', 'markdown']
 
-// oxlint-disable-next-line typescript/require-await -- texts are at hand; the run takes its time
+// oxlint-disable-next-line typescript/require-await -- the posts are in memory, but the interface is asynchronous
 async function* posts(
   planned: readonly PlannedPost[],
   files: GhostFiles,
@@ -170,9 +170,9 @@ function readOriginal(fields: JsonObject): OriginalPost {
 const usualPermalink = '/{slug}/'
 
 /**
- * Old addresses of Ghost posts: by the site's permalinks, and by the redirects beside its export.
+ * Lists the site's permalink patterns, such as `/{year}/{slug}/`.
  *
- * @param routes - the text of `routes.yaml`. @returns patterns such as `/{year}/{slug}/`.
+ * @param routes - the contents of `routes.yaml`.
  */
 function permalinksOf(
   routes: string | undefined,
@@ -211,7 +211,7 @@ function oldPathsOf(post: GhostPost, permalinks: readonly string[]): readonly st
   return [...new Set(paths)].filter((path) => path !== '' && path.length <= limits.aliasCharsMax)
 }
 
-/** @returns old path → its target. Patterns are left out with a note, as an alias is a single address. */
+/** @returns targets keyed by old path. Pattern redirects are skipped with a note, because an alias is a single path. */
 function redirectsOf(
   json: string | undefined,
   yaml: string | undefined,
@@ -231,7 +231,7 @@ function redirectsOf(
       .replace(/\\\//g, '/')
     if (plain === '' || /[\\^$*+?()[\]{}|]/.test(plain)) {
       const text = `${from.slice(0, 200)} → ${to.slice(0, 200)}`
-      note({ kind: 'redirects of patterns, which are left out', text })
+      note({ kind: 'skipped: pattern redirects', text })
     } else found.set(pathOf(plain), pathOf(to))
   }
   return found
@@ -249,7 +249,7 @@ const kindOf = ({ fields: { type, page } }: GhostPost): PostKind =>
   type === 'page' || page === 1 || page === true ? 'page' : 'post'
 
 function originOf({ fields }: GhostPost): string {
-  const title = cut(oneLine(stringOf(fields['title'])), 60) || 'without a title'
+  const title = cut(oneLine(stringOf(fields['title'])), 60) || 'untitled'
   const slug = stringOf(fields['slug'])
   return slug === '' ? `"${title}"` : `"${title}" (${cut(slug, 60)})`
 }
@@ -275,7 +275,7 @@ function readGhostPost(
   const status = statusOf(post, notes)
   const publishedAt = ghostDate(fields['published_at'])
   if (status === 'published' && publishedAt === undefined) {
-    notes.push({ kind: 'posts without a date', text: 'its date is 1 January 1970' })
+    notes.push({ kind: 'posts without a date', text: 'the date was set to 1 January 1970' })
   }
   noteWhatStays(post, notes)
   const title = postTitle(text('title'), notes, () => plainLine(text('html')))
@@ -296,7 +296,7 @@ function readGhostPost(
     pinned: fields['featured'] === true || fields['featured'] === 1,
     publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
     dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
-    // Until version 1 posts were numbered, and feeds had the other id.
+    // Before version 1, ids were numeric and feeds used the UUID.
     ...knownToFeeds(
       text(typeof fields['id'] === 'string' ? 'id' : 'uuid'),
       ghostDate(fields['updated_at']),
@@ -306,7 +306,7 @@ function readGhostPost(
   }
 }
 
-/** The editor's own format; where that cannot be read, the HTML that Ghost rendered. */
+/** Reads the editor's native format, falling back to the HTML that Ghost rendered. */
 function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
   const { fields } = post
   const lexical = stringOf(fields['lexical'])
@@ -316,8 +316,8 @@ function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
     (lexical === '' ? undefined : readLexical(lexical, notes)) ??
     (mobiledoc === '' ? undefined : readMobiledoc(mobiledoc, notes))
   if (own === undefined && lexical + mobiledoc !== '') {
-    const text = 'what the editor kept cannot be read; the page that Ghost made of it was taken'
-    notes.push({ kind: 'texts that were taken from their HTML', text })
+    const text = "the editor's document is unreadable, so the rendered HTML was used"
+    notes.push({ kind: 'posts imported from their rendered HTML', text })
   }
   const markdown = stringOf(fields['markdown'])
   const isMarkdown = rendered === '' && markdown !== ''
@@ -329,10 +329,10 @@ function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
   return [...featured(post, clean), ...clean]
 }
 
-/** `<!--kg-card-begin: html-->` and the like. */
+/** Removes comments such as `<!--kg-card-begin: html-->`. */
 const withoutMarks = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
 
-/** The picture above the text, unless the text contains it. */
+/** Returns the feature image, unless the body already contains it. */
 function featured({ fields, meta }: GhostPost, pieces: readonly Piece[]): readonly Piece[] {
   const source = stringOf(fields['feature_image']) || stringOf(fields['image'])
   if (source === '' || pieces.some(({ text }) => text.includes(escapeAttribute(source)))) return []
@@ -351,10 +351,10 @@ function statusOf({ fields, isBehindPassword }: GhostPost, notes: Note[]): 'draf
   const become = (what: string): 'draft' => draftNow(what, notes)
   if (status === 'draft') return 'draft'
   if (status === 'scheduled') return become('scheduled posts (their date is kept)')
-  if (status === 'sent') return become('posts that were sent as letters only')
-  if (status !== 'published') return become('posts of another status')
-  if (isBehindPassword) return become('posts of a site that asked for its password')
-  return visibility === 'public' ? 'published' : become('posts that only members could read')
+  if (status === 'sent') return become('email-only posts')
+  if (status !== 'published') return become('posts with an unknown status')
+  if (isBehindPassword) return become('posts of a password-protected site')
+  return visibility === 'public' ? 'published' : become('members-only posts')
 }
 
 function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
@@ -362,7 +362,7 @@ function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
     visibility === 'internal' || stringOf(name).startsWith('#')
   if (tags.some(isInternal)) {
     const text = tags.filter(isInternal).map(nameOrSlug).join(', ').slice(0, 200)
-    notes.push({ kind: 'internal tags, which are left out', text })
+    notes.push({ kind: 'skipped: internal tags', text })
   }
   return importTags(tags.filter((tag) => !isInternal(tag)).map(nameOrSlug), notes)
 }
@@ -374,19 +374,19 @@ function authorsOf({ authors }: GhostPost): string {
   return bylineOf(names.filter((name) => name !== '').join(', '))
 }
 
-/** Notes fields that posts do not have here. */
+/** Reports fields that Ringpost does not support. */
 function noteWhatStays({ fields }: GhostPost, notes: Note[]): void {
   const scripts = [fields['codeinjection_head'], fields['codeinjection_foot']]
   if (scripts.some((each) => stringOf(each).trim() !== '')) {
-    notes.push({ kind: 'code injected into posts, which is left out', text: 'it had some' })
+    notes.push({ kind: 'skipped: code injection', text: 'the injected code was not imported' })
   }
   const canonical = stringOf(fields['canonical_url'])
   if (canonical !== '') {
-    notes.push({ kind: 'canonical addresses, which are left out', text: canonical.slice(0, 200) })
+    notes.push({ kind: 'skipped: canonical URLs', text: canonical.slice(0, 200) })
   }
 }
 
-/** Markdown cards are written so. */
+/** The Markdown dialect of Ghost's Markdown cards. */
 const dialect = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
 
 /** Joins adjacent pieces of HTML before converting them, as a list may extend over several. */

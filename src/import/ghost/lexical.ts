@@ -1,7 +1,7 @@
 /**
  * Converts Lexical, the text format of Ghost 5 and 6: a tree of nodes.
  *
- * Own code: Ghost's renderer (`@tryghost/kg-lexical-html-renderer`) needs jsdom.
+ * Implemented here because Ghost's renderer (`@tryghost/kg-lexical-html-renderer`) needs jsdom.
  *
  * Invariant: the text of every node is kept, also within unknown nodes.
  *
@@ -14,7 +14,7 @@ import { escapeText, escapeAttribute } from '../html/escape-html.ts'
 import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
 import { parsedJson, isJsonObject, type JsonObject } from '../../kernel/json.ts'
 
-/** Bits of a text's format; the outermost tag first. */
+/** The format bits of a text node, outermost tag first. */
 const formats: readonly (readonly [bit: number, name: string])[] = [
   [1, 'strong'],
   [2, 'em'],
@@ -28,10 +28,10 @@ const formats: readonly (readonly [bit: number, name: string])[] = [
 /** Bounds the recursion. */
 const depthMax = 200
 
-/** Ends the reading of a text that is nested too deeply. */
+/** Aborts the conversion of a document that is nested too deeply. */
 class TooDeep extends Error {}
 
-/** @returns undefined where it is no Lexical document, or nested too deeply. */
+/** @returns undefined if the JSON is not a Lexical document or is nested too deeply. */
 export function readLexical(json: string, notes: Note[]): readonly Piece[] | undefined {
   const root = objectOf(objectOf(parsedJson(json))['root'])
   if (!Array.isArray(root['children'])) return undefined

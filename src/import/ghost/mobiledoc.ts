@@ -70,7 +70,7 @@ function line(markers: readonly unknown[], document: JsonObject): string {
   return html + open.reverse().join('')
 }
 
-/** @returns its opening and its closing tag; empty for one that is not known. */
+/** @returns the opening and closing tags, or empty strings for an unknown markup. */
 function markup([name, attributes]: readonly unknown[]): readonly [start: string, end: string] {
   const tag = stringOf(name).toLowerCase()
   if (tag !== 'a') return markupTags.test(tag) ? [`<${tag}>`, `</${tag}>`] : ['', '']

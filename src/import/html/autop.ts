@@ -5,7 +5,7 @@
  * Linear in the length of the text. Unlike in WordPress, line feeds within a written `<p>` are spaces, as in all HTML:
  * such texts come from other editors.
  *
- * Own code: `@wordpress/autop` is under the GPL.
+ * Implemented here because `@wordpress/autop` is under the GPL.
  *
  * Source: wordpress-develop src/wp-includes/formatting.php, `wpautop`.
  */
@@ -17,18 +17,18 @@ const blockNames =
   'style p h[1-6] hr fieldset legend section article aside hgroup header footer nav figure figcaption details menu ' +
   'summary iframe script object video audio'
 const blockTag = new RegExp(`<(/?)(${blockNames.replaceAll(' ', '|')})(?=[\\s/>])[^<>]*>`, 'gi')
-/** Their content is not changed. */
+/** The content of these elements is left unchanged. */
 const untouched = new Set('pre script style p table iframe object video audio'.split(' '))
 
 const oneLineElement = /^(?:li|t[dh]|d[dt]|h[1-6]|figcaption|caption|legend|summary)$/
 
 export function autop(written: string): string {
-  // Line feeds within a tag are blanks.
+  // Newlines inside a tag are plain whitespace.
   const text = written.replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\n/g, ' '))
   const parts: string[] = []
   let at = 0
   let isInLine = false
-  /** The untouched element that is open, and how many of its name are nested. */
+  /** The currently open `untouched` element and its nesting depth. */
   let within: { readonly name: string; depth: number; readonly start: number } | undefined
   for (const tag of text.matchAll(blockTag)) {
     const [whole, slash = '', rawName = ''] = tag
@@ -51,15 +51,15 @@ export function autop(written: string): string {
     } else parts.push(whole)
     at = tag.index + whole.length
   }
-  // An element without an end reaches to the end of the text.
+  // An unclosed element extends to the end of the input.
   parts.push(within === undefined ? paragraphs(text.slice(at), false) : text.slice(within.start))
   return parts.join('')
 }
 
-/** @param isInLine - the text of a list item, cell or heading: one paragraph there needs no `<p>`. */
+/** @param isInLine - true inside a list item, cell or heading, where a single paragraph needs no `<p>`. */
 function paragraphs(text: string, isInLine: boolean): string {
   if (text.trim() === '') return text === '' ? '' : '\n'
-  // One run of words within a block's tags is the block's text, not a paragraph in it.
+  // A single run of text directly inside a block element is not wrapped in a paragraph.
   const hasSeveral = /\n[ \t]*\n/.test(text.trim())
   const parts = trimmedParts(text, /\n[ \t]*(?:\n[ \t]*)+/)
   const made = parts.map((each) => `<p>${withBreaks(each)}</p>`)

@@ -1,8 +1,8 @@
 /**
- * Strong, emphasised and struck text in a line of Markdown.
+ * Writes bold, italic and strikethrough text in a line of Markdown.
  *
- * While a line is built, marks are single control characters, which no text contains (`plain-text.ts`). At the end each
- * pair becomes asterisks, or HTML tags where Markdown would not read the asterisks as marks:
+ * While a line is being built, each mark is a control character that cannot occur in the input (`plain-text.ts`).
+ * Finally each pair becomes Markdown delimiters, or HTML tags where Markdown would not parse the delimiters:
  *
  *     a⟨b⟩c⟨/b⟩ d      ──▶  a**c** d
  *     a⟨b⟩(c)⟨/b⟩d     ──▶  a<strong>(c)</strong>d      (CommonMark 0.31 §6.2, flanking runs)
@@ -21,11 +21,11 @@ const anyMark = /[\u0001-\u0006]/
 
 export function wrapMark(name: MarkName, inner: string): string {
   const { open, close } = marks[name]
-  // Strong within strong is strong.
+  // Nested marks of the same type are redundant.
   return open + inner.replaceAll(open, '').replaceAll(close, '') + close
 }
 
-/** @param hasTags - false: text that needs tags stays without marks. */
+/** @param hasTags - if false, emphasis that would need HTML tags is dropped. */
 export function resolveMarks(line: string, hasTags: boolean): string {
   if (!anyMark.test(line)) return line
   const tidy = tidyMarks(line)
@@ -49,7 +49,7 @@ export function resolveMarks(line: string, hasTags: boolean): string {
   return made.join('').replace(/[\u0001-\u0006]/g, '')
 }
 
-/** Renderers differ on marks beside punctuation: there asterisks go only around text that letters begin and end. */
+/** Renderers disagree about delimiters next to punctuation, so these are only used there if no emphasis is nested. */
 function isCertain(signs: readonly string[], from: number, to: number): boolean {
   const isBare = !isPunctuation(beyond(signs, from, 1)) && !isPunctuation(beyond(signs, to, -1))
   if (isBare) return true
@@ -61,8 +61,8 @@ function isCertain(signs: readonly string[], from: number, to: number): boolean 
 }
 
 /**
- * Whether renderers would pair the signs otherwise: around two of one kind, as in `***a* *b***`, or struck text that
- * begins or ends with a mark inside a word or another mark, as in `**~~a *b*~~**`.
+ * Whether renderers would pair the delimiters differently. That happens around two marks of one type (`***a* *b***`),
+ * and for strikethrough that starts or ends with a mark inside a word or another mark (`**~~a *b*~~**`).
  */
 function isCrowded(signs: readonly string[], from: number, to: number): boolean {
   if (signs[from] === marks.del.open) {
@@ -74,7 +74,7 @@ function isCrowded(signs: readonly string[], from: number, to: number): boolean 
   return inner !== undefined && signs.indexOf(inner.close, from) < to - 1
 }
 
-/** Moves blanks out of marks, drops empty pairs, and joins pairs of one kind that touch. */
+/** Moves whitespace outside marks, drops empty pairs, and merges adjacent pairs of the same type. */
 export function tidyMarks(line: string): string {
   let now = line
   for (let before = ''; before !== now;) {
@@ -89,14 +89,17 @@ export function tidyMarks(line: string): string {
 }
 
 const isSpace = (sign: string | undefined): boolean => sign === undefined || /\s/.test(sign)
-/** Asterisks beside it can open or close. Renderers test one UTF-16 unit, so an emoji does not count as a symbol. */
+/**
+ * Whether a delimiter next to this character can open or close. Renderers test one UTF-16 unit, so an emoji is not a
+ * symbol.
+ */
 const isEdge = (sign: string | undefined): boolean =>
   isSpace(sign) || (sign?.length === 1 && isPunctuation(sign))
-/** Punctuation includes the characters that stand for the beginning of a picture or of code (`escape-markdown.ts`). */
+/** Includes the placeholders for the start of an image or code span (`escape-markdown.ts`). */
 const isPunctuation = (sign: string | undefined): boolean =>
   sign !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(sign)
 
-/** The nearest character that is no mark. */
+/** Returns the nearest character that is not a mark. */
 function beyond(signs: readonly string[], from: number, step: number): string | undefined {
   let at = from + step
   while (anyMark.test(signs[at] ?? '')) at += step
@@ -104,7 +107,7 @@ function beyond(signs: readonly string[], from: number, step: number): string | 
 }
 
 /**
- * Whether asterisks there can open or close. They may run together with others only where all open, or all close.
+ * Whether a delimiter at this position can open or close. Adjacent delimiters must all open or all close.
  *
  * @param inward - 1 for an opening mark, -1 for a closing one.
  */

@@ -12,17 +12,17 @@ export function escapeAttribute(value: string): string {
   return escapeText(value).replace(/"/g, '&quot;')
 }
 
-/** A link. Without an address it is only its words; without words it shows the address. */
+/** Renders a link. Without a URL it returns only the label; without a label it shows the URL. */
 export const linkHtml = (address: string, words: string = ''): string =>
   address === ''
     ? escapeText(words)
     : `<a href="${escapeAttribute(address)}">${escapeText(words || address)}</a>`
 
-/** Empty without an address. */
+/** Returns an empty string if there is no URL. */
 export const imageHtml = (address: string, alt: string): string =>
   address === '' ? '' : `<img src="${escapeAttribute(address)}" alt="${escapeAttribute(alt)}">`
 
-/** A paragraph of its own for a text's first picture. */
+/** Renders a post's lead image in its own paragraph. */
 export const leadHtml = (address: string, alt: string): string =>
   address === '' ? '' : `<p>${imageHtml(address, alt)}</p>\n\n`
 
@@ -60,7 +60,7 @@ const known = new Set(
   ).split(' '),
 )
 
-/** `<Object>` is a type, `<object>` an element. */
+/** Escapes unknown tags. Case matters: `<Object>` is a type parameter, not an element. */
 function withoutStrangeTags(code: string): string {
   return code.replace(/<(?:!--|\/?([a-z][a-z\d]*)(?=[\s/>])[^<>]*>)?/gi, (found, name?: string) => {
     const isTag = name !== undefined && !/^[A-Z][a-z]/.test(name) && known.has(name.toLowerCase())
@@ -68,12 +68,12 @@ function withoutStrangeTags(code: string): string {
   })
 }
 
-/** Escapes text and attribute values. `>` stays, as it does in texts that were imported with `--html keep`. */
+/** Escapes text and attribute values. `>` is left alone, to match posts imported with `--html keep`. */
 export function quoted(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
 }
 
-/** A table whose cells hold HTML. @param headRows - how many of the first rows are its head. */
+/** Renders a table from HTML cells. @param headRows - the number of header rows. */
 export function tableHtml(rows: readonly (readonly string[])[], headRows: number): string {
   const lines = rows.map((row, at) => {
     const name = at < headRows ? 'th' : 'td'
@@ -82,6 +82,6 @@ export function tableHtml(rows: readonly (readonly string[])[], headRows: number
   return `<table>${lines.join('')}</table>`
 }
 
-/** An element around HTML; empty without that. */
+/** Wraps HTML in an element, unless it is empty. */
 export const elementHtml = (name: string, inner: string): string =>
   inner === '' ? '' : `<${name}>${inner}</${name}>`

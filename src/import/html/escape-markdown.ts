@@ -2,12 +2,12 @@
  * Escapes plain text so that Markdown shows it unchanged.
  *
  * Only characters that would have a meaning are escaped, so that the text stays readable in the editor:
- * `snake_case`, `$BIGCMS` and `https://a.example/~ann_b` stand as they are.
+ * `snake_case`, `$BIGCMS` and `https://a.example/~ann_b` are left unchanged.
  *
  * Source: CommonMark 0.31 §2.4, §6; GFM §4.10, §6.5, §6.9.
  */
 
-/** Not escaped: renderers turn it into a link, and a backslash would become a part of its address. */
+/** Bare URLs are not escaped: renderers autolink them, and a backslash would become part of the URL. */
 const address = /((?:https?|ftp):\/\/[^\s<>]+)/
 const meant = /[\\`*[\]~]|<(?=[a-z/!?])|&(?=#\d{1,7};|#x[\da-f]{1,6};|[a-z][a-z\d]{1,31};)/gi
 
@@ -16,12 +16,12 @@ export function escapeMarkdown(text: string): string {
   return withAddresses(text, (found) => found, escapeWords)
 }
 
-/** Control characters around an address while its line is built, as what follows it is not known yet. */
+/** These placeholders enclose a URL while its line is being built, because the following text is not known yet. */
 const addressBegins = '\u0007'
 const addressEnds = '\u000e'
 const plainAddress = /^(?:https?|ftp):\/\/[\w.~/?=&%#:@+,;!$'()-]*[\w/=&%#~+-]/i
 
-/** Escapes a part of a line that `resolveSigns` completes. */
+/** Escapes part of a line. The finished line must be passed to `resolvePlaceholders`. */
 export function escapeLine(text: string): string {
   const withSigns = (found: string): string => {
     const [plain = ''] = plainAddress.exec(found) ?? []
@@ -31,17 +31,19 @@ export function escapeLine(text: string): string {
   return withAddresses(text, withSigns, unlinked)
 }
 
-/** Renderers would make a link of `www.` and what follows. */
+/** Also stops renderers from autolinking `www.`. */
 function unlinked(text: string): string {
   return escapeWords(text).replace(/\bwww\.(?=\S)/gi, (start) => `${start.slice(0, 3)}\\.`)
 }
 
-/** Stands for the `!` of a picture, to tell it from an exclamation mark before a link. */
+/** A placeholder for the `!` of an image, to distinguish it from an exclamation mark before a link. */
 export const pictureBegins = '\u000f'
-/** Stands before a code span: the backticks of two adjacent ones would run together. */
+/** Precedes a code span, so that the backticks of adjacent spans can be kept apart. */
 export const codeBegins = '\u0010'
 
-/** Matches an address, and what follows where it needs no angle brackets. @param next - matches that, or the end does. */
+/**
+ * Matches a URL. The second group is set if it needs no angle brackets, because `next` or the end of the line follows.
+ */
 const addressBefore = (next: string): RegExp =>
   new RegExp(
     `\\u0007([^\\u000e]*)\\u000e(?=([.,;:!?'"”’)]*(?:${next}|[\\s\\u0001-\\u0006]*$))|)`,
@@ -50,12 +52,12 @@ const addressBefore = (next: string): RegExp =>
 const blankInLine = '[^\\S\\n](?![\\s\\u0001-\\u0006]*\\n)'
 const endOfMark = '[\\u0002\\u0004\\u0006]'
 const addressInPost = addressBefore(`${blankInLine}|${endOfMark}`)
-/** Marks may be left out there. */
+/** Comments may drop emphasis, so a closing mark alone does not end a URL. */
 const addressInComment = addressBefore(`${endOfMark}*${blankInLine}`)
 
 /**
- * Replaces the control characters of a whole line. An address gets angle brackets unless a blank or the end follows, as
- * renderers take other characters for a part of it.
+ * Replaces the placeholders in a finished line. A URL gets angle brackets unless whitespace or the end follows, because
+ * renderers would include other characters in it.
  *
  * @param hasTags - adjacent code spans may be separated by an HTML comment.
  */
@@ -71,7 +73,7 @@ export function resolveSigns(line: string, hasTags: boolean): string {
     .replaceAll(codeBegins, '')
 }
 
-/** The text of a link: addresses in it are no links, and brackets would end it. */
+/** Escapes link text, in which URLs are not autolinked and a bracket would end the link. */
 export function escapeLinkWords(text: string): string {
   return escapeWords(text).replace(/\\([[\]])/g, (_whole, sign: string) =>
     sign === '[' ? '&#91;' : '&#93;',
@@ -126,7 +128,7 @@ export function destination(address: string): string {
   return plain === '' || /[\s()\\]/.test(plain) ? `<${plain.replace(/\\/g, '%5C')}>` : plain
 }
 
-/** ` "title"` for behind a destination; `""` without a title. */
+/** Returns the ` "title"` that follows a destination, or an empty string. */
 export function titlePart(title: string): string {
   const line = title.replace(/\s+/g, ' ').trim()
   if (line === '') return ''

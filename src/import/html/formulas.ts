@@ -1,18 +1,18 @@
 /**
- * Readers see a formula as it was typed: `$x_i^*$` is kept from Markdown, which takes `_`, `*` and backslashes for its
- * own. So is it by programs that draw formulas.
+ * Escapes TeX formulas such as `$x_i^*$`, so that Markdown does not interpret their `_`, `*` and backslashes. Readers
+ * and maths renderers then see them as typed.
  *
- * Linear in the length of the text. Amounts of money are no formulas, and code stays.
+ * Runs in linear time. Currency amounts and code are left unchanged.
  */
 
 import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
 import { replaceOutside, codeRanges } from '../text/fences.ts'
 
-/** Indented code is passed over whole. */
+/** The first alternative skips indented code. */
 const formula =
   /^(?: {4}|\t)[ \t]*(?!\$\$|[-*+\s]|\d+[.)]).*$|\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/gm
 
-/** `\sum`, `x_1`, `x^{2}`: between the dollars of `$?` and `$*` stand words. */
+/** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
 const hasMarks = /\\\S|[_^][\w{*\\]/
 
 export function withTypedFormulas(text: string): string {
@@ -34,7 +34,7 @@ function escapeBlock(formula: string): string {
   return first + further.join('')
 }
 
-/** Older imports, and pages that are pasted, have formulas that are escaped already. */
+/** Formulas from older imports and pasted pages may already be escaped. */
 function escapeOnce(formula: string, escape: (text: string) => string): string {
   const bare = formula.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
   return escape(bare) === formula ? formula : escape(formula)

@@ -43,7 +43,7 @@ export interface Gallery {
   readonly caption: readonly HtmlNode[]
 }
 
-/** @returns undefined for an element that is no gallery, or contains more than pictures and captions. */
+/** @returns undefined if the element is not a gallery, or contains more than images and captions. */
 export function galleryIn(node: HtmlElement): Gallery | undefined {
   if (!galleryClass.test(attribute(node, 'class'))) return undefined
   const shown: GalleryPicture[] = []
@@ -95,7 +95,7 @@ function hasLink(node: HtmlNode): boolean {
   return isElement(node) && (node.name === 'a' || childrenOf(node).some(hasLink))
 }
 
-/** @param caption - becomes its title. */
+/** @param caption - becomes the image's title. */
 export function pictureMarkdown(image: HtmlElement, caption: readonly HtmlNode[]): string {
   const alt = escapeMarkdown(attribute(image, 'alt').replace(/\s+/g, ' ').trim())
   return `![${alt}](${destination(attribute(image, 'src'))}${titlePart(rawText(caption))})`
@@ -113,7 +113,7 @@ function htmlOf({ image, link, caption }: GalleryPicture): string {
   return `<figure>${picture}${words}</figure>`
 }
 
-/** @returns the cells of each row; undefined for a table with joined cells or a caption, or without rows. */
+/** @returns the cells of each row, or undefined if the table has merged cells, a caption or no rows. */
 export function tableRows(table: HtmlElement): readonly (readonly HtmlElement[])[] | undefined {
   const rows: HtmlElement[][] = []
   const isCell = ({ name, attribs: { colspan = '', rowspan = '' } }: HtmlElement): boolean =>
@@ -129,7 +129,7 @@ export function tableRows(table: HtmlElement): readonly (readonly HtmlElement[])
   return table.children.every(visit) && rows.length > 0 ? rows : undefined
 }
 
-/** Blogger and old editors write a picture and its caption as a table of two rows. @returns whether it is a figure now. */
+/** Blogger and old editors write a captioned image as a two-row table. @returns whether the table was converted. */
 export function turnIntoFigure(table: HtmlElement): boolean {
   const rows = tableRows(table) ?? []
   const [picture, words, other] = rows.flat()

@@ -5,13 +5,13 @@
  *                                                          ⏎
  *                                                          - one
  *
- * What Markdown cannot express (`<sub>`, definition lists, tables with joined cells) stays HTML. What pages do not show
- * (styles, scripts, form fields) is dropped.
+ * Anything Markdown cannot express (`<sub>`, definition lists, tables with merged cells) stays HTML. Styles, scripts
+ * and form fields are dropped.
  *
- * Invariant: the rendered Markdown shows the same words as the HTML. Linear in the length of the text.
+ * Invariant: the rendered Markdown shows the same text as the HTML. Runs in linear time.
  *
- * Own code because libraries change words: on the random HTML of `same-words.test.ts` turndown does so in 27 of 100
- * lines, rehype-remark in 31.
+ * Implemented here because libraries alter the text: on the random HTML of `round-trip.test.ts`, turndown does so in 27
+ * of 100 lines and rehype-remark in 31.
  */
 
 import {
@@ -51,7 +51,7 @@ import { withShownInstead } from './shown-instead.ts'
 import { withGists } from '../text/links.ts'
 import { quoted } from './escape-html.ts'
 
-/** `post`: with HTML where Markdown is not enough. `comment`: Markdown only, where a line feed is a line break. */
+/** `post` allows inline HTML. `comment` is pure Markdown in which a newline is a line break. */
 export type Flavour = 'post' | 'comment'
 
 /** These stay as HTML tags, with Markdown inside. */
@@ -63,12 +63,12 @@ interface Context {
   readonly flavour: Flavour
   /** Ids that the text itself links to: their anchors are kept. */
   readonly targets: ReadonlySet<string>
-  /** Within a heading, cell or link, which have no line breaks. */
+  /** True inside a heading, cell or link, which cannot contain line breaks. */
   readonly isLine: boolean
   readonly isInLink: boolean
-  /** The paragraph has only pictures: there a title would be shown as a caption. */
+  /** True if the paragraph contains only images, whose titles would be rendered as captions. */
   readonly isOfPictures: boolean
-  /** Shared by nested elements, as a page shows only the first of several blanks. */
+  /** Shared by nested elements, because whitespace collapses across element boundaries. */
   readonly written: { endsInBlank: boolean }
 }
 
@@ -152,7 +152,7 @@ function blockOf(node: HtmlElement, context: Context): readonly string[] {
     case 'hr':
       return ['***']
     case 'pre':
-      // Code has no pictures: they stand below it.
+      // A code block cannot contain images, so they are placed below it.
       return [
         preformatted(node),
         ...withAllBelow(children)
@@ -190,14 +190,14 @@ function paragraph(nodes: readonly HtmlNode[], context: Context): string {
   return /^[\s\u00a0]*$/.test(lines) ? '' : escapeLineStarts(lines)
 }
 
-/** A paragraph, heading or cell, without the control characters of `inline`. */
+/** Renders a paragraph, heading or cell, and resolves its placeholders. */
 function finished(nodes: readonly HtmlNode[], context: Context): string {
   const text = inline(nodes, { ...context, written: { endsInBlank: true } })
   const hasTags = context.flavour === 'post'
   return resolveMarks(resolveSigns(text, hasTags), hasTags)
 }
 
-/** One paragraph, with control characters for marks. Line feeds are line breaks. */
+/** Renders inline content with placeholders for marks. Newlines represent line breaks. */
 function inline(nodes: readonly HtmlNode[], context: Context): string {
   const escape = context.isInLink ? escapeLinkWords : escapeLine
   const parts = nodes.map((node) => {
@@ -207,7 +207,7 @@ function inline(nodes: readonly HtmlNode[], context: Context): string {
   return parts.join('')
 }
 
-/** Collapses blanks, also with a blank that was written before. */
+/** Collapses whitespace, including any at the end of the previous output. */
 function collapseBlanks(words: string, { written }: Context): string {
   const text = words.replace(/[ \t\n\r\f]+/g, ' ').replace(/^ /, written.endsInBlank ? '' : ' ')
   if (text !== '') written.endsInBlank = text.endsWith(' ')
@@ -250,14 +250,14 @@ function inlineOf(node: HtmlElement, context: Context): string {
   }
 }
 
-/** MathML, which pages make readable. Its signs are references, as `*` and `_` are marks. */
+/** Keeps MathML. Characters that are special in Markdown become character references. */
 function formula(node: HtmlElement, context: Context): string {
   if (context.flavour === 'comment') return inline(node.children, context)
   context.written.endsInBlank = false
   return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (sign) => `&#${sign.codePointAt(0) ?? 0};`)
 }
 
-/** Puts marks around text; blanks and line breaks at its edges stay outside. A tag alone on a line would begin a block. */
+/** Wraps text in delimiters, leaving edge whitespace outside. A tag alone on a line would start an HTML block. */
 function around(inner: string, open: string, close: string): string {
   const [before, words, after] = edgesOf(inner)
   return words === '' ? before : before + open + words + close + after
@@ -269,7 +269,7 @@ function edgesOf(text: string): readonly [before: string, words: string, after: 
   return words === '' ? [text, '', ''] : [text.slice(0, at), words, text.slice(at + words.length)]
 }
 
-/** Blanks at its edges stay outside. */
+/** Leading and trailing whitespace stays outside the span. */
 function codeInLine(code: string, context: Context): string {
   const [before, inner, after] = edgesOf(code)
   const begun = collapseBlanks(before, context)
@@ -281,7 +281,7 @@ function codeInLine(code: string, context: Context): string {
   return begun + shown.replaceAll('!', pictureBegins) + collapseBlanks(after, context)
 }
 
-/** Code in a link. */
+/** Renders code inside a link. */
 function codeTag(written: string, flavour: Flavour): string {
   const code = written.replace(/\s+/g, ' ')
   if (flavour === 'comment') return escapeLinkWords(code)
@@ -393,7 +393,7 @@ function isListBlock(block: string): boolean {
   return /^(?:[-*] |\d+[.)] )/.test(block)
 }
 
-/** @param first - prefix of the first line. @param rest - that of all others. */
+/** @param first - the prefix for the first line. @param rest - the prefix for the other lines. */
 function prefixed(text: string, first: string, rest: string): string {
   if (text === '') return ''
   return text
@@ -418,7 +418,7 @@ function table(node: HtmlElement, context: Context): readonly string[] {
   return [lines.join('\n')]
 }
 
-/** A cell has no lines of its own: its line breaks are tags. */
+/** A cell must fit on one line, so line breaks become `<br>`. */
 function cellText(nodes: readonly HtmlNode[], context: Context): string {
   return finished(nodes, context)
     .trim()
@@ -436,7 +436,9 @@ function cellsOf(node: HtmlElement): readonly HtmlNode[] {
   )
 }
 
-/** A picture with its caption as title; of another figure the content, then the caption. */
+/**
+ * Renders a single image with its caption as the title, and any other figure as its content followed by the caption.
+ */
 function figure(node: HtmlElement, context: Context): readonly string[] {
   const caption = node.children.find((child) => asElement(child, 'figcaption'))
   const shown = node.children.filter((child) => child !== caption && hasContent(child))

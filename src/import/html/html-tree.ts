@@ -9,27 +9,27 @@ export type HtmlNode = DomHandler['root']['children'][number]
 export type HtmlElement = Extract<HtmlNode, { readonly attribs: unknown }>
 type HtmlText = Extract<HtmlNode, { readonly nodeType: 3 }>
 
-/** Deeper trees are refused, so that no recursion overflows the stack. */
+/** Deeper trees are rejected, so that recursion cannot overflow the stack. */
 const depthMax = 200
 
 /**
- * Elements without visible text; pages drop them as well. Browsers pass over a `<head>` within a text. The annotation of
- * a formula is its source.
+ * Elements without visible text, which the page sanitiser also drops. `<head>` is absent because browsers ignore that
+ * tag inside a body. A MathML annotation holds the formula's source.
  */
 export const notText: ReadonlySet<string> = new Set([
   ...['script', 'style', 'textarea', 'option', 'select', 'noscript', 'template', 'title'],
   ...['annotation', 'annotation-xml'],
 ])
-/** KaTeX draws a formula again that its MathML holds already. */
+/** KaTeX's HTML output duplicates its MathML. */
 const drawnAgain = /(?:^|\s)katex-html(?:\s|$)/
-/** What a newsletter or a plugin adds to each text: forms, and buttons to share it. */
+/** Subscription forms and share buttons that platforms and plugins add to every post. */
 const added =
   /(?:^|\s)(?:subscription-widget(?:-wrap(?:-editor)?)?|captioned-button-wrap|sharedaddy|jp-relatedposts|feedflare|addtoany_\w+|addthis_\w*toolbox|mc4wp-form|wp-block-jetpack-subscriptions|kg-signup-card|formkit-form)(?=\s|$)/
-/** Words for those who hear a page. In a link they may be all that it has. */
+/** Screen-reader-only text. It is kept inside links, where it may be the only label. */
 const unseen = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
 const voidNames = new Set('br hr img wbr col source track input embed area'.split(' '))
 
-/** The depth is checked after so many characters: the parser's time grows with the square of the depth. */
+/** The depth is checked after each chunk, because parsing time is quadratic in the depth. */
 const charsAtOnce = 16_384
 
 /** @returns undefined for a tree that is too deep. */
@@ -54,7 +54,7 @@ class CountedTree extends DomHandler {
       unseen.test(classes) && !this.tagStack.some((each) => asElement(each, 'a', 'button'))
     const isLeft = isUnseen || drawnAgain.test(classes) || added.test(classes)
     const name = isLeft ? 'template' : tag
-    // Pictures that a script loads when they are scrolled into view.
+    // Lazy-loaded images have their URL in a data attribute.
     const late = attributes['data-src'] ?? attributes['data-lazy-src']
     const isLate =
       name === 'img' && late !== undefined && /^(?:data:|$)/.test(attributes['src'] ?? '')
@@ -74,7 +74,7 @@ export function asElement(
   return node !== undefined && isElement(node) && names.includes(node.name) ? node : undefined
 }
 
-/** The one node among blanks; undefined where there are none, or several. */
+/** Returns the only node that is not whitespace, or undefined if there is not exactly one. */
 export function onlyOf(nodes: readonly HtmlNode[]): HtmlNode | undefined {
   const [only, other] = nodes.filter(hasContent)
   return other === undefined ? only : undefined
@@ -96,7 +96,7 @@ export function withAllBelow(nodes: readonly HtmlNode[]): readonly HtmlElement[]
   return nodes.flatMap((node) => (isElement(node) ? [node, ...withAllBelow(childrenOf(node))] : []))
 }
 
-/** Anything but blanks. */
+/** Whether the node is anything other than whitespace. */
 export function hasContent(node: HtmlNode): boolean {
   return isElement(node) || rawText([node]).trim() !== ''
 }
@@ -138,7 +138,10 @@ export function openTag(element: HtmlElement): string {
   return `<${element.name}${attributes.join('')}>`
 }
 
-/** A tree as HTML without blank lines, which would end the block in Markdown; in `<pre>` they are references. */
+/**
+ * Serialises a tree without blank lines, which would end a Markdown HTML block. In `<pre>` they become character
+ * references.
+ */
 export function writeHtml(nodes: readonly HtmlNode[], isPre = false): string {
   return nodes
     .map((node) => {
@@ -154,7 +157,7 @@ export function writeHtml(nodes: readonly HtmlNode[], isPre = false): string {
     .join('')
 }
 
-/** Whether a picture stands there alone, with a link or without. */
+/** Whether the nodes consist of a single, optionally linked, image. */
 export function hasOnlyPicture(nodes: readonly HtmlNode[]): boolean {
   const only = asElement(onlyOf(nodes), 'img', 'a')
   return only !== undefined && (only.name === 'img' || hasOnlyPicture(only.children))
@@ -172,7 +175,7 @@ export function plainWords(text: string): string {
 
 const wordsDepthMax = 16
 
-/** Texts of more than one word, and web addresses. */
+/** Collects the multi-word strings and URLs in a JSON value. */
 export function wordsInJson(value: unknown, depth = 0): readonly string[] {
   if (depth > wordsDepthMax) return []
   if (typeof value === 'string') {

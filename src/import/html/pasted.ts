@@ -1,7 +1,7 @@
 /**
- * What was copied from a web page or a document → Markdown.
+ * Converts HTML pasted from a web page or document to Markdown.
  *
- * Word, Google Docs and LibreOffice say with styles what HTML has elements for, so those come first:
+ * Word, Google Docs and LibreOffice use styles instead of semantic elements, so these are normalised first:
  *
  *     <span style="font-weight:700">    ──▶  <strong>
  *     <p style="mso-list:l0 level2 …">  ──▶  <li> in a list in a list
@@ -21,15 +21,15 @@ import {
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
-/** HTML that an app sends needs no tidying. */
+/** HTML from API clients needs no normalisation. */
 export { htmlToMarkdown } from './html-to-markdown.ts'
 
 /**
- * @returns undefined where the HTML says no more than its plain text, or is code from an editor. A picture that others
- *   cannot load has `pasted:` and its number among all pictures for an address, as in `![boat](pasted:0)`.
+ * @returns undefined if the HTML has no formatting or comes from a code editor. An image without a public URL gets
+ *   `pasted:` plus its index among all images, as in `![boat](pasted:0)`.
  */
 export function pastedToMarkdown(html: string): string | undefined {
-  // Code editors: lines are `<div>`, and blanks count.
+  // Code editors write each line as a `<div>` with preserved whitespace.
   if (
     /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i.test(html.slice(0, 4_000))
   ) {
@@ -46,9 +46,9 @@ export function pastedToMarkdown(html: string): string | undefined {
 }
 
 interface Ancestors {
-  /** Within a heading, or what is strong already. */
+  /** True inside a heading or bold text. */
   readonly isBold: boolean
-  /** Id of the heading around it, if any. */
+  /** The id of the enclosing heading, if any. */
   readonly heading: string
 }
 
@@ -96,7 +96,7 @@ function tidiedElement(node: HtmlElement, style: string, ancestors: Ancestors): 
   if (name === 'img') return [node]
   if (isHead) return [element(name === 'p' ? 'h1' : name, inner)]
   if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [tidiedTable(node, inner)]
-  // Links within a document lead nowhere here, nor does that of a heading to itself.
+  // Drop links within the source document, and a heading's link to itself.
   const href = attribute(node, 'href')
   const isOutward = /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
   if ((name === 'a' && !isOutward) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner
@@ -111,7 +111,7 @@ function tidiedElement(node: HtmlElement, style: string, ancestors: Ancestors): 
 
 const isList = /^[uo]l$/
 
-/** Google Docs writes a list in a list beside the item that it belongs to. */
+/** Google Docs writes a nested list as a sibling of its parent item. */
 function withInnerLists(items: readonly HtmlNode[]): HtmlNode[] {
   const made: HtmlNode[] = []
   for (const item of items) {
@@ -125,12 +125,12 @@ function withInnerLists(items: readonly HtmlNode[]): HtmlNode[] {
 
 const isBlock = /^(?:p|div|ul|ol|li|table|tbody|tr|td|th|blockquote|body|html|section|article)$/
 
-/** Whether everybody can load it: not a file of the writer, and not one that Google Docs gives out for an hour. */
+/** Excludes local files, and Google Docs URLs, which expire after an hour. */
 function isForAll(src: string): boolean {
   return /^https?:/i.test(src) && !/^https?:\/\/[\w-]+\.googleusercontent\.com\/docs/i.test(src)
 }
 
-/** Elements for what an inline element's style says, without bold. */
+/** Maps an inline element's style, except bold, to element names. */
 function marksOf(name: string, style: string): readonly string[] {
   const slant = /font-style:\s*(\w+)/i.exec(style)?.[1]
   const isSlanted = slant === undefined ? /^(?:i|em)$/.test(name) : slant === 'italic'
@@ -143,7 +143,7 @@ function marksOf(name: string, style: string): readonly string[] {
   ]
 }
 
-/** Cells hold one line, and the first row is the head, as Markdown has it. */
+/** Markdown tables need single-line cells and a header row. */
 function tidiedTable(node: HtmlElement, inner: HtmlNode[]): HtmlElement {
   node.children = node.name === 'td' ? inner.flatMap(unwrapped) : inner
   if (node.name !== 'table') return node
@@ -161,12 +161,12 @@ function unwrapped(node: HtmlNode): HtmlNode[] {
 
 function element(name: string, children: HtmlNode[]): HtmlElement {
   const made = asElement(readHtml(`<${name}></${name}>`)?.[0], name)
-  if (made === undefined) throw new Error(`no element: ${name}`)
+  if (made === undefined) throw new Error(`cannot create element: ${name}`)
   made.children = children
   return made
 }
 
-/** Word writes the mark itself, as in `<span style="mso-list:Ignore">1.</span>`. */
+/** Word writes the list marker as text: `<span style="mso-list:Ignore">1.</span>`. */
 function isNumbered(item: HtmlElement): boolean {
   const mark = withAllBelow(childrenOf(item)).find((each) =>
     /mso-list:\s*Ignore/i.test(attribute(each, 'style')),
@@ -174,7 +174,7 @@ function isNumbered(item: HtmlElement): boolean {
   return mark !== undefined && /^[\s\u00a0]*\(?(?:\d+|[a-z]{1,4})[.)]/i.test(rawText([mark]))
 }
 
-/** Makes lists of Word's paragraphs that follow one another. @param open - the open lists, the innermost last. */
+/** Builds lists from consecutive Word list paragraphs. @param open - the open lists, innermost last. */
 function addItem(
   made: HtmlNode[],
   open: HtmlElement[],

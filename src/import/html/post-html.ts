@@ -1,4 +1,4 @@
-/** The HTML of an old post or comment as the text of a new one, in the form that the store accepts. */
+/** Converts the HTML of imported posts and comments to bodies that the store accepts. */
 
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
@@ -11,12 +11,15 @@ import { escapeCode } from './escape-html.ts'
 import { cut, printable } from '../text/plain-text.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
-/** A post becomes Markdown, or stays as it is where that is wanted or it is too deep. */
+/** Converts a body to Markdown, unless `as` is `keep` or the HTML is nested too deeply. */
 export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {
   if (as === 'keep') return htmlBlock(html)
   const markdown = html.length > limits.importTextCharsMax ? undefined : htmlToMarkdown(html)
   if (markdown !== undefined) return markdown === '' ? '' : `${markdown}\n`
-  notes.push({ kind: 'texts that stayed HTML', text: 'the HTML is too deep to become Markdown' })
+  notes.push({
+    kind: 'posts kept as HTML',
+    text: 'the HTML is nested too deeply to convert to Markdown',
+  })
   return htmlBlock(html)
 }
 
@@ -52,7 +55,7 @@ function withGalleryClass(tag: string, isNested: boolean): string {
   return isGallery ? `${/^<\w+/.exec(tag)?.[0] ?? ''} class="gallery">` : tag
 }
 
-/** Invalid mail and web addresses are dropped. @param name - HTML. */
+/** Drops an invalid email or website. @param name - may contain HTML. */
 export function commentAuthor(
   name: string,
   email: string,
@@ -67,12 +70,12 @@ export function commentAuthor(
   }
 }
 
-/** @returns Markdown; blank for a comment without words. */
+/** @returns Markdown, which is blank for an empty comment. */
 export function commentBody(html: string, note: (note: Note) => void): string {
   const body = htmlToMarkdown(escapeCode(html), 'comment') ?? plainLine(html)
   const bytes = Buffer.from(body, 'utf8')
   if (bytes.length <= limits.commentBodyBytesMax) return body
-  note({ kind: 'comments that were too long and are cut', text: `${bytes.length} bytes` })
+  note({ kind: 'comments truncated', text: `${bytes.length} bytes` })
   const kept = bytes.subarray(0, limits.commentBodyBytesMax - 8).toString('utf8')
   return `${kept.replace(/\uFFFD+$/, '')} …`
 }

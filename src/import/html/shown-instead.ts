@@ -1,5 +1,5 @@
 /**
- * What stands in HTML for readers without scripts, or for a sign. No script of a text runs here, and signs need no picture:
+ * Unwraps `<noscript>` fallbacks, because scripts in posts never run, and replaces emoji images with characters:
  *
  *     <noscript><img src="chart.png"></noscript>          ──▶  <img src="chart.png">
  *     <img class="emoji" alt="😀" src="…/1f600.svg">       ──▶  😀
@@ -7,7 +7,7 @@
 
 import { replaceEnclosed, type Range } from '../text/fences.ts'
 
-/** @param code - ranges of code in Markdown, which stay. @returns the same without `noscript`, and without pictures of signs. */
+/** @param code - Markdown code ranges, which are left unchanged. */
 export function withShownInstead(text: string, code: readonly Range[] = []): string {
   if (!/<noscript|<img\b[^<>]{0,4000}(?:emoji|smil)/i.test(text)) return text
   const bounds = [0, ...code.flat(), text.length]
@@ -28,7 +28,7 @@ const attributeOf = (tag: string, name: string): string => {
   return double ?? single ?? ''
 }
 
-/** WordPress, Twitter, GitHub, Google and forums name such a picture after the sign. */
+/** WordPress, Twitter, GitHub, Google and forums name an emoji image after its code points. */
 function signOf(tag: string): string | undefined {
   const source = attributeOf(tag, 'src')
   const isSign =
@@ -48,7 +48,7 @@ function signOf(tag: string): string | undefined {
 
 const picture = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
 
-/** A script that loads pictures late has the same beside it, and one that counts readers shows nothing. */
+/** Drops fallbacks that duplicate a lazy-loaded image or contain only a tracking pixel. */
 function withoutNoscript(html: string): string {
   const replaced = (replace: (inner: string) => string): string =>
     replaceEnclosed(html, /<noscript\b[^<>]{0,400}>/gi, '</noscript>', replace)
@@ -67,7 +67,7 @@ function withoutNoscript(html: string): string {
   })
 }
 
-/** `https://a.example/sea-300x200.jpg?w=9` → `sea.jpg`: the same picture may be there in another size. */
+/** `https://a.example/sea-300x200.jpg?w=9` → `sea.jpg`, so that different sizes of an image compare equal. */
 const fileIn = (address: string): string =>
   address
     .replace(/[?#].*$/, '')

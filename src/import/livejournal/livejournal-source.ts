@@ -32,10 +32,10 @@ function postOf(entry: XmlElement): OldRecord {
     feedId: `{site}/${stated('itemid')}.html`,
     address: `/${stated('itemid')}.html`,
     title: stated('subject'),
-    // Its line feeds are breaks, as in WordPress.
+    // Newlines are line breaks, as in WordPress.
     text: withPlainBrackets(withoutOwnTags(stated('event'))) + more,
     published: { local: written, utc: momentOf(written, stated('logtime')) },
-    // Others were for friends, or for nobody.
+    // Other entries were friends-only or private.
     status: stated('security') === 'public' ? 'published' : 'private',
   }
   return { kind: 'post', post }
@@ -44,7 +44,10 @@ function postOf(entry: XmlElement): OldRecord {
 const halfHourMs = 1_800_000
 const offsetMaxMs = 14 * 3_600_000
 
-/** An entry has the author's local time, and when the server took it: in UTC, some seconds or, if backdated, years later. */
+/**
+ * Infers UTC from the author's local time and the server's UTC log time, which is seconds later, or years later for a
+ * backdated entry.
+ */
 function momentOf(written: string, taken: string): string {
   const local = Date.parse(`${written.replace(' ', 'T')}Z`)
   const utc = Date.parse(`${taken.replace(' ', 'T')}Z`)

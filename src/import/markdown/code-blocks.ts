@@ -1,5 +1,5 @@
 /**
- * Titles and languages of code blocks. The name that other programs show above code becomes words above it.
+ * Converts code block titles and languages. A title in the info string becomes a caption above the block.
  *
  *     ```js:src/a.js              Qiita, Zenn, Gatsby         *src/a.js*
  *     ```js title="src/a.js"      Docusaurus, MkDocs    ──▶
@@ -10,7 +10,7 @@ import { escapeMarkdown } from '../html/escape-markdown.ts'
 import { fencedRanges, edited, type Edit } from '../text/fences.ts'
 
 const opening = /^([ \t]*)([`~]{3,})([^\n]*)/
-/** VuePress has `js:no-line-numbers`. */
+/** Excludes VuePress options such as `js:no-line-numbers`. */
 const behindColon =
   /^((?:diff +)?[\w+#.-]*):(?!(?:no-)?line-numbers|v-pre|(?:no-)?collapsed-lines)(?:title=)?("[^"]+"|[^\s{][^{]*)/
 const named = /(?:^|[\s{,])(?:title|filename)=(?:"([^"]+)"|'([^']+)'|([^\s"'{},]+))/
@@ -43,13 +43,13 @@ function titleIn(info: string): { readonly title: string; readonly rest: string 
 }
 
 /*
- * Python-Markdown names the language of indented code in its first line, which readers do not see. Such code is fenced.
+ * Python-Markdown declares the language of indented code in a hidden first line. Such code becomes a fenced block.
  *
  *         :::python              ```python
  *         print(1)       ──▶     print(1)
  *                                ```
  *
- * So it is where the line is `#!python`, without a path.
+ * The same applies to `#!python` without a path.
  */
 
 const languageLine = /^((?: {4}|\t)+)(?::::+|#!)([\w+#.-]+)(?:[ \t]+hl_lines=\S[^\n]*)?[ \t]*$/
@@ -64,7 +64,7 @@ export function withCodeLanguages(text: string): string {
     const isFirst = indent !== '' && (lines[at - 1] ?? '').trim() === ''
     const end = isFirst ? endOf(lines, at + 1, indent) : at
     const code = lines.slice(at + 1, end).map((each) => each.slice(indent.length))
-    // A box within a list has an end.
+    // A closing `:::` means that this is a callout inside a list, not code.
     if (code.length === 0 || code.some((each) => /^:{3,}\s*$/.test(each))) {
       const next = Math.max(end, at + 1)
       made.push(...lines.slice(at, next))
@@ -79,7 +79,7 @@ export function withCodeLanguages(text: string): string {
   return made.join('\n')
 }
 
-/** The line behind the last one that is indented so far. */
+/** Returns the index after the last line with this indentation. */
 function endOf(lines: readonly string[], from: number, indent: string): number {
   let end = from
   for (let at = from; at < lines.length; at += 1) {

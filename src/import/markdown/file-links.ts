@@ -1,10 +1,10 @@
 /**
- * Makes links between files lead to the posts that these become.
+ * Rewrites links between files to point to the imported posts.
  *
  *     [b](../2020/b.md#part)  ──▶  [b](/posts/b#part)
  *
- * A target is searched beside the text, then in the root and in usual content folders, then by its name alone if only
- * one file has it. Zola writes `@/` for its root.
+ * A target is resolved relative to the file, then to the root and common content folders, then by file name alone if
+ * that is unique. Zola writes `@/` for its root.
  */
 
 import { decodeUri } from '../../kernel/text.ts'
@@ -17,7 +17,7 @@ import { codeRanges, replaceOutside, matchesOutsideCode } from '../text/fences.t
 /** New addresses of posts, by their files. */
 export interface PostAddresses {
   readonly byPath: ReadonlyMap<string, string>
-  /** Names without folder and ending, and slugs; null where several files have it. */
+  /** Keyed by slug and by file name without folder or extension. Null if the name is ambiguous. */
   readonly byName: ReadonlyMap<string, string | null>
   /** Titles by new address, for links without a text. */
   readonly titles: ReadonlyMap<string, string>
@@ -25,7 +25,7 @@ export interface PostAddresses {
 
 const textFolders = ['', 'content/', '_posts/', 'source/_posts/', 'src/', 'src/content/', 'docs/']
 
-/** @param addresses - the path of each post's file, and its new address. */
+/** @param urls - each post's file path and new URL. */
 export function postAddresses(
   addresses: Iterable<readonly [path: string, address: string, title?: string]>,
 ): PostAddresses {
@@ -45,14 +45,14 @@ export function postAddresses(
   return { byPath, byName, titles }
 }
 
-/** @param path - the text's own path. @param notes - receives links that lead to no post. */
+/** @param path - the path of the linking file. @param notes - receives unresolved links. */
 export function linkedToPosts(
   text: string,
   path: string,
   addresses: PostAddresses,
   notes: Note[],
 ): string {
-  // Plugins for wiki links exist for every program; elsewhere `[[ -f a ]]` is no link.
+  // Any generator may have a wiki link plugin. Convert only known names, because `[[ -f a ]]` is not a link.
   const body = withoutWikiLinks(
     text,
     (name) => typeof addresses.byName.get(linkNameOf(name)) === 'string',
@@ -64,8 +64,8 @@ export function linkedToPosts(
     if (!isMarkdownName(file) || /^[a-z][a-z\d+.-]*:|^\/\//i.test(file)) continue
     const address = find(file, path, addresses)
     if (address === undefined) {
-      const text = `${target.slice(0, 200)} leads to no post of this import`
-      notes.push({ kind: 'links to files that are no posts here', text })
+      const text = `${target.slice(0, 200)} matches no imported post`
+      notes.push({ kind: 'links to files that were not imported', text })
       continue
     }
     replacements.set(target, fragment === undefined ? address : `${address}#${fragment}`)
@@ -90,7 +90,7 @@ function find(target: string, path: string, { byPath, byName }: PostAddresses): 
 }
 
 function linkNameOf(path: string): string {
-  // A text in a folder of its own has the folder's name: `trip/index.md`.
+  // An index file such as `trip/index.md` takes its folder's name.
   const own = withoutEnding(path).replace(/\/index$/, '')
   return own
     .slice(own.lastIndexOf('/') + 1)
@@ -105,11 +105,11 @@ function linkNameOf(path: string): string {
  *     ![[oven.png|300]]               ──▶  ![](<oven.png>)
  */
 
-/** `[[ -f a ]]` and `[[ "$a" =~ b ]]` are tests of a shell. */
+/** Excludes shell tests such as `[[ -f a ]]` and `[[ "$a" =~ b ]]`. */
 const wikiLink =
   /!?\[\[(?![ \t]+["$!-])([^[\]|#\n]{0,300})(#[^[\]|\n]{0,300})?(?:\|([^[\]\n]{0,300}))?\]\]/g
 
-/** @param isMeant - whether brackets around a name are a link; default: all are. */
+/** @param isLink - whether a bracketed name is a link. By default all are. */
 export function withoutWikiLinks(
   text: string,
   isMeant: (name: string) => boolean = () => true,
@@ -121,11 +121,11 @@ export function withoutWikiLinks(
 }
 
 function linkOf([whole, written = '', part = '', words = '']: RegExpExecArray): string {
-  // Within a table the bar has a backslash.
+  // Inside a table, the pipe is escaped with a backslash.
   const name = written.replace(/\\$/, '').trim()
   const target = name.replace(/[<>]/g, '')
   const isEmbedded = whole.startsWith('!')
-  // The plugin for drawings saves a picture of each.
+  // The Excalidraw plugin exports an SVG for each drawing.
   if (isEmbedded && /\.excalidraw(?:\.md)?$/.test(name))
     return `![](<${target.replace(/\.md$/, '')}.svg>)`
   if (isPicture(name)) return `![${`|${words}`.replace(size, '').slice(1)}](<${target}>)`
@@ -143,10 +143,10 @@ function linkOf([whole, written = '', part = '', words = '']: RegExpExecArray): 
 const size = /(?:\|(?:\d*(?:x\d+)?|left|right|center))+$/
 const sizedPicture = /(!\[[^[\]\n|]*)\|[\dx|]+(?=\]\()/g
 const ownAddress = /\]\(obsidian:\/\/open\?[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g
-/** Other notes link to the paragraph by it. */
+/** An Obsidian block id, which other notes can link to. */
 const paragraphId = /(?:^|[ \t]+)\^[a-zA-Z\d-]+[ \t]*$/gm
 
-/** Removes marks that readers of a vault do not see. */
+/** Removes Obsidian syntax that is invisible to readers. */
 export function withoutMarksOfNotes(text: string): string {
   const sized = text.replace(sizedPicture, '$1').replace(ownAddress, '](/$1.md)')
   return replaceOutside(sized, codeRanges(sized), paragraphId, () => '')
@@ -155,7 +155,7 @@ export function withoutMarksOfNotes(text: string): string {
 const tag =
   /(?<![^\s(])#(?:\[\[([^[\]\n]{1,100})\]\]|([\p{L}\p{N}_/-]*[\p{L}_/-][\p{L}\p{N}_/-]*))/gu
 
-/** `#garden`, and `#[[two words]]` of Logseq. */
+/** Finds inline tags: `#garden`, and Logseq's `#[[two words]]`. */
 export function tagsInNote(text: string): readonly string[] {
   return matchesOutsideCode(text, tag).map(([, words, word = '']) => words ?? word)
 }

@@ -1,5 +1,5 @@
 /**
- * Words that stand in a file of their own, which the old site showed within the text.
+ * Inlines files that a post includes.
  *
  *     {{< include _part.qmd >}}                 Quarto
  *     {% include_relative part.md %}            Jekyll
@@ -22,7 +22,7 @@ const includedWords =
   /\{\{< *include +([^\s<>]{1,300}) *>\}\}|\{%-? *include_relative +([^\s%]{1,300}) *-?%\}|<!-- *@include: *([^\s>]{1,300}) *-->|^[ \t]*--8<-- +"([^"\n]{1,300})"|\{\{#include +([^\s}]{1,300})\}\}|<([A-Z]\w{0,99})\b[^<>]{0,300}\/>/gm
 const partial = /^import +(\w+) +from +['"]([^'"\n]+\.mdx?)['"]/gm
 
-/** @param path - the text's own path. Files that are included by others are not looked into. */
+/** Nested includes are not expanded. @param path - the path of the including file. */
 export async function withIncludedFiles(
   folder: SourceFolder,
   path: string,
@@ -45,7 +45,7 @@ async function withIncludedTexts(
   })
 }
 
-/** Matches stay as they are once the text is longer than a post may be. */
+/** Stops expanding once the text exceeds the maximum post size. */
 async function replaceEach(
   text: string,
   pattern: RegExp,
@@ -72,7 +72,7 @@ async function includedText(
 }
 
 /*
- * Code that stands in a file of its own, which the old site showed within the text.
+ * Inlines code files that a post includes.
  *
  *     {% include_code Walk lang:js walk.js %}       Octopress, Hexo                *Walk*
  *     {% include_code walk.js lang:js Walk %}       Pelican                 ──▶    ```js

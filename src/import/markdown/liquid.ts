@@ -27,7 +27,7 @@ export interface LiquidValues {
 }
 
 const tagCharsMax = 2_000
-/** Tags read, and fragments rendered, for one post. */
+/** Per-post limits on parsed tags and rendered fragments. */
 const tagsMax = 5_000
 const stepsMax = 50_000
 
@@ -168,7 +168,7 @@ function attempt<T>(run: () => T): T | undefined {
   }
 }
 
-/** Text and tags in turn, so that every loop body has a fragment and counts against the limit. */
+/** Alternates text and tags, so that every loop body has a fragment and counts against the limit. */
 function splitFragments(text: string): readonly Fragment[] {
   const code = codeRanges(text)
   const fragments: Fragment[] = []

@@ -1,8 +1,8 @@
 /**
- * Converts one Markdown file to a post, or gives the reason why it cannot be one.
+ * Converts one Markdown file to a post, or reports why it cannot be imported.
  *
- * What was guessed or left out is in `dateSource` and `notes`.
- * Not here: pictures (`pictures.ts`), unique slugs (`markdown-source.ts`), saving (`../run/import-run.ts`).
+ * `dateSource` and `notes` record anything guessed or skipped. See `images.ts` for images, `markdown-source.ts` for
+ * unique slugs and `../run/import-run.ts` for saving.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -50,10 +50,10 @@ import { plainWords } from '../html/html-tree.ts'
 import type { FileTimes } from '../source/source-folder.ts'
 
 export interface SourceText extends FileTimes, DateHabits {
-  /** Relative to the imported folder, `/` between its parts. */
+  /** Relative to the imported folder, with `/` separators. */
   readonly path: string
   readonly text: string
-  /** Current time, epoch ms: tells scheduled and expired texts. */
+  /** The current time in epoch ms, used to detect scheduled and expired posts. */
   readonly nowMs: number
 }
 
@@ -61,11 +61,11 @@ export interface MarkdownPost {
   readonly kind: 'post'
   readonly post: SourcePost
   readonly original: OriginalPost
-  /** Neither its front matter nor its file's name gives it a slug: its title does. */
+  /** True if neither the front matter nor the file name provides a slug. */
   readonly isSlugOfTitle: boolean
-  /** Inserted above the text if its file exists. */
+  /** Inserted above the body if the image file exists. */
   readonly picture: LeadPicture | undefined
-  /** Its address on the old site; undefined: not known, or among the aliases already. */
+  /** The URL on the old site. Undefined if it is unknown or already among the aliases. */
   readonly oldAddress: string | undefined
   /** Set where it is not the site's default language. */
   readonly language: string | undefined
@@ -74,7 +74,7 @@ export interface MarkdownPost {
 export type ReadPost =
   | MarkdownPost
   | ({ readonly kind: 'odd'; readonly reason: string } & Undecoded)
-  /** The file is no post: what it is instead, in the plural. */
+  /** The file is not a post. `reason` is one of `skipReasons`. */
   | { readonly kind: 'left out'; readonly reason: string }
 
 const noHead: HeadTable = new Map()
@@ -129,7 +129,7 @@ function postOfText(
   const stated = { title, slug: addresses.isStated ? addresses.slug : '', written }
   const address = addresses.isWhole ? statedAddress(head) : (placed.address?.(stated) ?? '')
   const day = (written ?? publishedAt ?? '').slice(0, 10)
-  // Programs that make Markdown of a blog write what its feeds called a post.
+  // Blog-to-Markdown converters record the post's feed id as `guid`.
   const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(address, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
   const fields = flattenFields(head)
@@ -163,19 +163,19 @@ function postOfText(
   }
 }
 
-/** Excalidraw, Kanban and other plugins of Obsidian keep their data in notes. */
+/** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */
 const isOfPlugin = (head: HeadTable): boolean =>
   [...head.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
 
-/** Unreadable front matter may have said that the text is not public: the post is a draft that begins with it. */
+/** Unreadable front matter may have marked the post as private, so the post becomes a draft that starts with it. */
 function headAndBody(read: FrontMatter, notes: Note[]): { head?: HeadTable; body: string } {
   if (read.kind === 'none') return read
   if (read.kind === 'head') {
-    const kind = 'lines of front matter that are no YAML, and were read as they stand'
+    const kind = 'invalid YAML lines in front matter, read literally'
     for (const line of read.odd ?? []) notes.push({ kind, text: cut(oneLine(line), 100) })
     return read
   }
-  notes.push({ kind: 'drafts, because their front matter cannot be read', text: read.reason })
+  notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
   const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
   const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {
@@ -223,7 +223,7 @@ function markdownOf(
   const isMdx = /\.mdx$/i.test(path) || hasJsx(shown)
   const bare = isMdx ? withoutComponents(shown, notes) : shown
   const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
-  // Elsewhere `file-links.ts` knows which brackets name a post.
+  // For other sites, `file-links.ts` later converts the wiki links that match a post.
   const linked = withoutWikiLinks(
     isVault ? withoutMarksOfNotes(plain) : plain,
     hasWikiLinks ? undefined : isPicture,
@@ -232,7 +232,7 @@ function markdownOf(
   return fromDialect(withAlerts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
 }
 
-/** What an editor for HTML wrote in a plain text: each paragraph is in a tag. */
+/** Whether every paragraph starts with a tag, as in the output of an HTML editor. */
 const isAllTags = (text: string): boolean =>
   text
     .trim()
@@ -249,11 +249,11 @@ function titleOf(head: HeadTable, body: string): Titled | undefined {
   const heading = firstHeading(body)
   const title = typeof stated === 'string' ? plainWords(stated) : ''
   if (title === '') return heading
-  // Many texts repeat their title as a heading, for themes that do not show it.
+  // Many posts repeat their title as a heading, for themes that do not show it.
   return heading?.title === title ? heading : { title, body }
 }
 
-/** A text without a title is named after its file, as programs for notes do. */
+/** A post without a title is named after its file, as in note-taking apps. */
 function untitled(path: string, body: string, notes: Note[]): Titled {
   const title = titleOfFile(path) || 'Untitled'
   if (saysNothing(title)) {
@@ -263,7 +263,7 @@ function untitled(path: string, body: string, notes: Note[]): Titled {
       plainWords(body.replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1').replace(/[*_`#>]/g, ''))
     return { title: postTitle('', notes, words), body }
   }
-  notes.push({ kind: 'titles made of the names of files', text: `it is "${title}" now` })
+  notes.push({ kind: 'titles derived from file names', text: `the title is now "${title}"` })
   return { title, body }
 }
 
@@ -294,7 +294,7 @@ function isPage(head: HeadTable): boolean {
   return head.get('kind') === 'page' || head.get('type') === 'page' || isYes(head.get('is_page'))
 }
 
-/** The id by which a second import finds the post: a hash as a ULID. @param path - in the folder; NFC counts as NFD. */
+/** Hashes a path into a ULID, so that a repeated import finds the post. NFC and NFD paths give the same id. */
 export function idOfPath(path: string): string {
   return derivedId('import', 'markdown', path.normalize('NFC'))
 }
@@ -330,7 +330,10 @@ function withoutRemarks(text: string, isVault: boolean): string {
   )
 }
 
-/** The first heading of level 1: `# Title`, a line above `===`, or `<h1>`; or one of level 2 that begins a text with such. */
+/**
+ * Finds the first level-1 heading (`# Title`, setext or `<h1>`). If there is one, a level-2 heading that opens the body
+ * takes precedence.
+ */
 function firstHeading(text: string): Titled | undefined {
   const fences = fencedRanges(text)
   const heading =
@@ -352,7 +355,7 @@ function openingHeading(text: string): Titled | undefined {
 function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
   const title = plainWords(withoutMarkup(found[1] ?? found[2] ?? found[3] ?? ''))
   if (title === '') return undefined
-  // The page shows the title above the text: the heading would repeat it.
+  // Remove an opening heading, because the page already shows the title.
   const isOpening = text.slice(0, found.index).trim() === ''
   const rest = isOpening ? text.slice(found.index + found[0].length).replace(/^\s*\n/, '') : text
   return { title, body: rest }
@@ -382,7 +385,7 @@ const codeTags = {
 }
 
 function markdownOfHtml(html: string, notes: Note[], options: TemplateOptions): string {
-  // Further down, it is in an example of HTML.
+  // Only check the start: further down, these tags would be part of an HTML example.
   const isDocument = /^\s*<(?:!doctype|html|head|body)\b/i.test(html)
   const body = isDocument ? /<body\b[^>]{0,1000}>([^]*?)(?:<\/body>|$)/i.exec(html) : null
   const inner = body?.[1] ?? html
@@ -398,13 +401,13 @@ function markdownOfHtml(html: string, notes: Note[], options: TemplateOptions): 
   return withoutTemplateTags(tagged, notes, options)
 }
 
-/** Stands for a tag while the HTML around it becomes Markdown. */
+/** Replaces a template tag while the surrounding HTML is converted to Markdown. */
 const mark = 'tagoftemplatex'
 const marked = new RegExp(`${mark}(\\d+)z`, 'g')
 
 function codeOf(info: string, code: string): string {
   const language = /(?:lang:)?([\w+#.-]{1,40})/.exec(info)?.[1] ?? ''
-  // Template tags within code are code.
+  // Template tags inside code are literal.
   const escaped = escapeText(code.replace(/^[ \t]*\n/, '')).replace(/\{(?=[{%])/g, '&#123;')
   return `<pre><code class="language-${language}">${escaped}</code></pre>`
 }

@@ -35,21 +35,24 @@ import { objectOf, stringOf } from '../text/json-values.ts'
 import { isFoundBySlug } from '../sites/patterns.ts'
 import { zoneNamed, zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
 
-/** Texts kept in memory between the two passes; the rest of a large blog is read twice. */
+/** How much text is cached between the two passes. The rest of a large blog is read twice. */
 const heldCharsMax = 33_554_432
 
 interface ReadFile extends MarkdownPost {
   readonly inline: InlineFiles
 }
 
-/** A post as the first pass leaves it. */
+/** The result of the first pass for one post. */
 interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly path: string
   readonly date: string
-  /** Undefined: to be read again. */
+  /** Undefined if the file was not cached and must be read again. */
   readonly read: ReadFile | undefined
   readonly language: string | undefined
-  /** Where several texts have one name, the lowest keeps the plain slug: the published one in the default language. */
+  /**
+   * On a slug collision the lowest rank keeps the plain slug: published before draft, default language before
+   * translation.
+   */
   readonly rank: number
 }
 
@@ -70,7 +73,7 @@ export function markdownSource(files: SourceFolder): ImportSource {
       const site = await openSite(files)
       if (site !== undefined) {
         const { origin, text } = site.seen
-        listener.noted(origin, { kind: 'site generators recognised', text })
+        listener.noted(origin, { kind: 'site generator detected', text })
       }
       const seen = await habitsSeen(files)
       const zone = zoneNamed(site?.zone) ?? seen.zone
@@ -94,13 +97,13 @@ function nameForeign(folder: Folder): void {
   const head = new Map([['title', 'any']])
   for (const [path, format] of files.foreign) {
     if (format === drawing) leaveOut(folder, path, leftOut.drawings)
-    // Most programs that have a database have no posts in it.
+    // Most database files in a site contain no posts.
     if (format === database || format === drawing) continue
     if (typeof site?.place({ path, head, body: 'any' }) === 'string') continue
-    const text = `it is ${format}: save it as Markdown, as pandoc does`
-    listener.noted(path, { kind: 'left out: texts in other formats', text, isLeftOut: true })
+    const text = `it is ${format}: convert it to Markdown, for example with pandoc`
+    listener.noted(path, { kind: 'skipped: unsupported formats', text, isLeftOut: true })
   }
-  // Generators keep tables of their own in subfolders.
+  // CSV files in a generator's subfolders are its own data.
   for (const path of [...files.dataFiles].filter(isTableName)) {
     if (site !== undefined && (path === site.seen.origin || path.includes('/'))) continue
     const text = 'if it lists posts or subscribers, import it separately'
@@ -108,7 +111,7 @@ function nameForeign(folder: Folder): void {
   }
 }
 
-/** Spread over the folder, so that both winter and summer time are among them. */
+/** Samples are spread across the folder to cover both standard and daylight saving time. */
 const datesSeenMax = 100
 const zonedDate =
   /^["']?(?:date|pub\w*|created\w*)["']?\s*[:=]\s*["']?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?([+-])(\d\d):?(\d\d)/im
@@ -116,7 +119,7 @@ const zonedDate =
 const numericDate =
   /^["']?[\w -]{0,20}(?:date|publish|created)[\w -]{0,20}["']?\s*[:=]\s*["']?(?:\d\d?:\d\d )?(\d\d?)([-/])(\d\d?)\2\d{4}\b/im
 
-/** The time zone that fits the offsets of the texts' dates, and whether only days or only months above 12 stand first. */
+/** Infers the time zone from the dates' UTC offsets, and the day/month order from numbers above 12. */
 async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
   const { files } = folder
   const step = Math.ceil(files.length / datesSeenMax)
@@ -142,22 +145,22 @@ async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
 function adviceFor({ files, foreign }: SourceFolder, site: Site | undefined): string {
   const formats = [...new Set(foreign.values())].filter((each) => each !== drawing).join(', ')
   if (formats === database) {
-    return 'its texts are in a database, which only its own program can read: import the feed that it makes'
+    return "the posts are in an unsupported database: import the site's feed instead"
   }
   if (formats !== '') {
-    return `its texts are ${formats}, which cannot be imported: pandoc makes Markdown of them`
+    return `the posts are in an unsupported format (${formats}): convert them to Markdown with pandoc`
   }
   const paths = files.map(({ path }) => path)
   if (paths.some(isHtmlName) && !paths.some(isMarkdownName)) {
-    return 'these are pages that a program made of texts: import those, or the feed of the site'
+    return "these are generated pages: import their source files or the site's feed"
   }
-  const where = site === undefined ? 'this folder' : 'the folders in which its program has texts'
-  return `no post was found in ${where}: import the folder that holds them`
+  const where = site === undefined ? 'this folder' : "the generator's content folders"
+  return `no posts found in ${where}: import the folder that contains them`
 }
 
 /**
- * The first pass. Slugs are assigned in the order of paths, so that every run gives the same ones. The result is sorted
- * by date: listings are stored in segments of time, and posts in order change the newest segment only.
+ * The first pass. Slugs are assigned in path order, so they are deterministic. The result is sorted by date: listings
+ * are stored in time segments, so posts in order touch only the newest segment.
  */
 async function plan(
   folder: Folder,
@@ -220,7 +223,7 @@ async function* inOrder(
     if (read.kind !== 'post') {
       folder.listener.failed(
         path,
-        read.kind === 'odd' ? read.reason : 'it changed while it was read',
+        read.kind === 'odd' ? read.reason : 'the file changed while it was read',
       )
       continue
     }
@@ -251,7 +254,7 @@ async function* inOrder(
   }
 }
 
-/** Adds a redirect from the old address, unless the blog finds the post there without one. */
+/** Adds a redirect from the old URL, unless the slug fallback already resolves it. */
 function withOldAddress(
   { aliases }: SourcePost,
   slug: string,
@@ -276,7 +279,7 @@ async function readPost(
   const whole = isNotebook(path)
     ? markdownOfNotebook(source.text)
     : await withIncludedFiles(files, path, await withResults(files, path, source.text))
-  if (whole === undefined) return { kind: 'odd', reason: 'it is no notebook' }
+  if (whole === undefined) return { kind: 'odd', reason: 'not a valid Jupyter notebook' }
   const isAlone = site !== undefined || files.files.length === 1
   if (!isAlone && isAboutFolder(path, whole)) return { kind: 'left out', reason: leftOut.outside }
   const inline = new InlineFiles()
@@ -284,7 +287,7 @@ async function readPost(
   if (inline.tooLong !== undefined) return { kind: 'odd', reason: inline.tooLong }
   const read = readMarkdownPost({ path, nowMs, ...habits, ...source, text }, site)
   if (read.kind !== 'post') return read
-  // The files of a repository that was just copied are of today: their first commits tell more.
+  // Files in a fresh clone all have today's modification time, so the first commit is a better date.
   const commits = read.post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
   if (commits === undefined || commits.firstMs > nowMs) return { ...read, inline }
   return {
@@ -295,10 +298,10 @@ async function readPost(
 }
 
 function leaveOut({ listener }: Folder, path: string, reason: string): void {
-  listener.noted(path, { kind: `left out: ${reason}`, text: 'it was left out', isLeftOut: true })
+  listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isLeftOut: true })
 }
 
-/** R Markdown puts the text with its results beside the one with the code: readers saw that. */
+/** R Markdown writes its rendered output next to the source. The output is imported instead. */
 async function isSourceOf(folder: SourceFolder, path: string): Promise<boolean> {
   const [, name] = /^(.+)\.(?:rmd|rmarkdown)$/i.exec(path) ?? []
   if (name === undefined) return false
@@ -306,20 +309,18 @@ async function isSourceOf(folder: SourceFolder, path: string): Promise<boolean> 
   return (await Promise.all(made)).some((text) => text !== undefined && /^\s*---/.test(text))
 }
 
-/** What repositories have beside their texts, unless it has front matter. */
+/** Whether the file is repository boilerplate without front matter. */
 const isAboutFolder = (path: string, text: string): boolean =>
   /^(?:LICEN[CS]E|CHANGELOG|CONTRIBUTING|CODE_OF_CONDUCT|SECURITY|TODO|AUTHORS|HISTORY|AGENTS|CLAUDE)\.(?:md|rst)$/.test(
     path,
   ) && !/^\s*(?:---|\+\+\+)/.test(text)
 
 /**
- * Quarto keeps a text with the results of its code, as readers saw it:
+ * Uses Quarto's frozen output, which includes the results of the code. Falls back to `text` if it is missing or stale.
  *
  *     posts/rye.qmd      _freeze/posts/rye/execute-results/html.json      _freeze/posts/rye/figure-html/a.png
  *
  * Source: quarto.org/docs/projects/code-execution.html#freeze; sites that people have published.
- *
- * The text itself where there are none, or they are of an older version of it.
  */
 async function withResults(folder: SourceFolder, path: string, text: string): Promise<string> {
   const kept = `_freeze/${withoutEnding(path)}`

@@ -32,7 +32,7 @@ const moduleLine =
 const importedFile = /^import\s+([\w$]+)\s+from\s+['"]([^'"\n]+)['"]/
 
 const brokenTagsMax = 1_000
-/** Deeper nested components only lose their tags. */
+/** Components nested deeper than this only have their tags removed. */
 const openTagsMax = 32
 const indentMax = 200
 const boxName = /^(?:Aside|Callout|Admonition|Alert\w*|Note|Tip|Info|Warning|Caution|Danger)$/
@@ -42,11 +42,11 @@ interface Open {
   readonly name: string
   readonly parts: string[]
   readonly close: string
-  /** A note box on lines of its own, which becomes a quotation. */
+  /** A block-level callout, which becomes a blockquote. */
   readonly isBox: boolean
 }
 
-/** Sites of React read MDX in other files as well: `<span style={{ color: 'red' }}>`. */
+/** React sites also allow JSX in `.md` files: `<span style={{ color: 'red' }}>`. */
 export function hasJsx(text: string): boolean {
   return matchesOutsideCode(text, /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/gi).length > 0
 }
@@ -74,7 +74,7 @@ function withoutExpressions(text: string): string {
   const edits = matchesOutsideCode(text, /\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g).map(
     (found): Edit => {
       if (found[0] !== '{/*') return editOf(found, found[2])
-      // An end is searched for once, also where there is none.
+      // Reuse the last search result, even a failed one, to stay linear.
       if (commentEnd !== -1 && commentEnd < found.index + 1)
         commentEnd = text.indexOf('*/}', found.index)
       return [found.index, commentEnd + 3, commentEnd === -1 ? undefined : '']
@@ -96,7 +96,7 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
     if (tag === undefined) broken += 1
     // Each broken tag costs a search of up to 10,000 characters.
     if (broken > brokenTagsMax) break
-    // HTML tags stay, unless they have expressions, which are no valid HTML.
+    // HTML tags are kept unless they contain expressions, which are not valid HTML.
     if (tag === undefined || (!/^[A-Z]/.test(tag.name) && tag.expressions.size === 0)) continue
     const lineStart = startOfLine(text, index)
     // Drops the indentation before a component.
@@ -121,7 +121,7 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
   return whole.join('')
 }
 
-/** @returns undefined where other text stands before `at` in its line. */
+/** @returns undefined if other text precedes `at` on its line. */
 function startOfLine(text: string, at: number): number | undefined {
   for (let start = at; at - start < indentMax; start--) {
     const before = text.charAt(start - 1)
@@ -144,7 +144,7 @@ function asQuotation(text: string): string {
   return `${closedUp(text).trim().replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
 }
 
-/** @returns what stands before its content, and behind it; without the latter, it encloses nothing. */
+/** @returns the text to write before and after the content. Without `close`, the tag encloses nothing. */
 function componentText(
   tag: JsxTag,
   files: ReadonlyMap<string, string>,
@@ -204,9 +204,9 @@ function outdented(text: string): string {
 }
 
 function noteGone({ name }: JsxTag, notes: Note[]): void {
-  const text = `<${name.slice(0, 60)}> shows nothing without its program`
+  const text = `<${name.slice(0, 60)}> cannot be rendered without its JavaScript`
   if (notes.some((note) => note.text === text)) return
-  notes.push({ kind: 'components that were left out', text })
+  notes.push({ kind: 'skipped: MDX components', text })
 }
 
 interface JsxTag {
@@ -216,13 +216,13 @@ interface JsxTag {
   readonly isClosing: boolean
   /** `<Name />` */
   readonly isEmpty: boolean
-  /** Attributes in quotes. */
+  /** Quoted attribute values. */
   readonly texts: ReadonlyMap<string, string>
-  /** Attributes in braces, without them. */
+  /** Attribute expressions, without their braces. */
   readonly expressions: ReadonlyMap<string, string>
 }
 
-/** Longer tags are not searched for their end. */
+/** The maximum length of a tag. */
 const charsMax = 10_000
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Boxes around words, as other programs write them, become alerts, which this blog shows as boxes, too.
+ * Converts the callouts (admonitions) of other generators to GitHub-style alerts.
  *
  *     ::: tip Mind the gap          VitePress, VuePress, Docusaurus, Starlight, Quarto, pandoc
  *     Words.                          ──▶  > [!TIP]
@@ -10,8 +10,8 @@
  *
  *     > [!hint] Mind the gap        Obsidian
  *
- * What can be folded (`::: details`, `???`) stays so. Of boxes that only place their content (`::: code-group`) it stays.
- * Linear in the length of the text.
+ * Collapsible callouts (`::: details`, `???`) become `<details>`. Layout containers (`::: code-group`) are replaced by
+ * their content. Runs in linear time.
  */
 
 import { escapeText } from '../html/escape-html.ts'
@@ -36,7 +36,7 @@ const indentedBox = /^( *)(!!!|\?\?\?\+?|===) +(\S.*)$/
 const callout = /^((?: {0,3}> ?)+)\[!([\w-]{1,40})\]([+-]?)[ \t]*(.*)$/gm
 const openMax = 16
 
-/** Quarto has words for one output format alone. */
+/** Quarto can restrict content to one output format. */
 const isForPrint = (info: string): boolean => {
   const isOther = /when-format="(?!html)|unless-format="html/.test(info)
   return /\.hidden\b/.test(info) || (isOther ? /\.content-visible/ : /\.content-hidden/).test(info)
@@ -49,13 +49,13 @@ interface Box {
 }
 
 interface Open extends Box {
-  /** Its first line as written, which stays if the box has no end. */
+  /** The raw opening line, which is restored if the callout is never closed. */
   readonly line: string
-  /** Blanks before its first line. */
+  /** The indentation of the opening line. */
   readonly indent: string
   /** Column where its content begins. */
   readonly column: number
-  /** A line before that column ends it, not one of colons. */
+  /** Whether a dedent closes the callout, rather than `:::`. */
   readonly isIndented: boolean
   readonly lines: string[]
 }
@@ -76,7 +76,7 @@ function withoutBoxes(text: string): string {
   const code = fencedRanges(text, 'indented')
   const whole: string[] = []
   const open: Open[] = []
-  /** The lines of the innermost box that is open. */
+  /** Returns the lines of the innermost open callout. */
   const into = (): string[] => open.at(-1)?.lines ?? whole
   const end = (): void => {
     const box = open.pop()
@@ -102,7 +102,7 @@ function withoutBoxes(text: string): string {
     }
     const mayBegin = !isCode && !isEnd && open.length < openMax
     const begun = mayBegin ? begunBy(own, column, isIndentedBelow(lines, index)) : undefined
-    // VuePress has these within `::: tabs`.
+    // VuePress uses `@tab` inside `::: tabs`.
     const [, tab] =
       isCode || open.length === 0 ? [] : (/^ *@tab(?::active)? +([^#]+)/.exec(own) ?? [])
     if (tab !== undefined) into().push('', `**${tab.trim()}**`, '')
@@ -119,7 +119,7 @@ function withoutBoxes(text: string): string {
   return whole.join('\n')
 }
 
-/** The box that a line begins, if any. @param hasContent - the next lines are indented below it. */
+/** Parses the callout that a line opens, if any. @param hasContent - whether the following lines are indented. */
 function begunBy(line: string, column: number, hasContent: boolean): Open | undefined {
   const [isFenced, within = '', stated = ''] = fencedBox.exec(line) ?? []
   if (isFenced !== undefined) {
@@ -166,7 +166,7 @@ function boxLines(
   all: readonly string[],
 ): readonly string[] {
   if (name === unseen) return []
-  // Quarto has the title as a heading.
+  // Quarto writes the title as a heading.
   const [first = '', ...rest] = fromFirstWords(all)
   const [, heading] =
     stated === '' && alertOf(name) ? (/^#{1,6}[ \t]+(.+?)[ \t#]*$/.exec(first) ?? []) : []
@@ -180,7 +180,7 @@ function boxLines(
   }
   const alert = alertOf(name)
   const bold = title === '' ? [] : [`**${title}**`, '']
-  // Another box only places its content.
+  // Any other container is only for layout.
   if (alert === undefined) return ['', ...bold, ...lines, '']
   const content = [`[!${alert}]`, ...bold, ...fromFirstWords(lines)].join('\n').trimEnd()
   return ['', ...content.split('\n').map((line) => `> ${line}`.trimEnd()), '']

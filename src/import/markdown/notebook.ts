@@ -1,5 +1,5 @@
 /**
- * Code that Quarto, R Markdown and notebooks run: what readers did not see of it does not come, nor do its options.
+ * Converts the executable code cells of Quarto, R Markdown and notebooks. Hidden cells and cell options are dropped.
  *
  *     ```{r, echo=FALSE}     ──▶  (nothing)
  *     ```{python}            ──▶  ```python
@@ -23,8 +23,9 @@ const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
 /**
- * @param info - what stands behind the language. @param isShown - where the cell does not say it.
- * @returns the code without its options, empty where readers saw only what it made, and whether they saw that.
+ * @param info - the options after the language.
+ * @param isShown - whether code is shown by default.
+ * @returns the code without its options (empty if hidden), and whether its output was shown.
  */
 function cellOf(source: string, info = '', isShown = true): { code: string; hasOutput: boolean } {
   const says = (names: string, value: 'true' | 'false'): boolean =>
@@ -41,7 +42,7 @@ function cellOf(source: string, info = '', isShown = true): { code: string; hasO
   }
 }
 
-/** @param notes - receives that results are missing, which only the other program computes. */
+/** @param notes - receives a note if cell output is missing, because the code is not executed. */
 export function withoutCells(text: string, head: HeadTable, notes: Note[]): string {
   const execute = head.get('execute')
   const areHidden =
@@ -62,34 +63,34 @@ export function withoutCells(text: string, head: HeadTable, notes: Note[]): stri
     edits.push([start, end, shown.replace(/^(?=.)/gm, indent)])
   }
   if (computed > 0) {
-    const text = `what ${counted(computed, 'piece')} of code made is not in this file`
-    notes.push({ kind: 'results of code, which only another program computes', text })
+    const text = `the output of ${counted(computed, 'code cell')} is not in this file`
+    notes.push({ kind: 'posts with missing code output', text })
   }
   return edited(text, edits)
 }
 
 /*
- * A notebook of Jupyter → Markdown: its texts, its code, and what the code showed.
+ * Converts a Jupyter notebook's text, code and output to Markdown.
  *
  *     {"cells": [{"cell_type": "code", "source": ["1 + 1"], "outputs": [{"data": {"text/plain": ["2"]}}]}]}
  *
- * Cells that Quarto, nbdev or fastpages hide (`#| include: false`, `#hide`) do not come.
+ * Cells hidden by Quarto, nbdev or fastpages (`#| include: false`, `#hide`) are dropped.
  *
  * Source: nbformat.readthedocs.io (format_description), quarto.org/docs/reference/cells/cells-jupyter.html
  */
 
 export const isNotebook = (path: string): boolean => /\.ipynb$/i.test(path)
 
-/** Colours of a terminal. */
+/** ANSI colour codes. */
 const colour = /\x1b\[[\d;]*m/g
 
-/** @param range - the cells to take, as for `slice`. @returns undefined for a file that is no notebook. */
+/** @param range - the cells to include, as for `slice`. @returns undefined if the file is not a notebook. */
 export function markdownOfNotebook(
   json: string,
   range: readonly [from?: number, to?: number | undefined] = [],
 ): string | undefined {
   const { cells, worksheets, metadata } = objectOf(parsedJson(json))
-  // Before version 4 they were in sheets.
+  // Before version 4, cells were nested in worksheets.
   const all = Array.isArray(cells)
     ? cells
     : listOf(worksheets).flatMap((sheet) => listOf(objectOf(sheet)['cells']))
@@ -102,7 +103,7 @@ export function markdownOfNotebook(
   return `${shown.filter((text) => text !== '').join('\n\n')}\n`
 }
 
-/** A text, or a list of its lines. */
+/** Notebooks store text as a string or as a list of lines. */
 const linesOf = (value: unknown): string =>
   Array.isArray(value) ? value.map(stringOf).join('') : stringOf(value)
 
@@ -114,7 +115,7 @@ function cellText(cell: JsonObject, language: string, isFirst: boolean): string 
     case 'heading':
       return `${'#'.repeat(Math.min(6, numberOf(cell['level']) || 1))} ${source}`
     case 'raw':
-      // Front matter; others are for one output format.
+      // A leading raw cell is front matter. Others target a single output format.
       return isFirst ? source : ''
     case 'code': {
       const { code, hasOutput } = cellOf(source)
@@ -137,7 +138,7 @@ const withAttachments = (text: string, files: JsonObject): string =>
 
 const pictures = ['image/png', 'image/jpeg', 'image/gif', 'png', 'jpeg']
 
-/** What a notebook shows of the same result: a picture, else a page, else words. */
+/** Picks the best representation of an output: image, HTML, Markdown or plain text. */
 function outputText(output: JsonObject): string {
   const data = output['data'] === undefined ? output : objectOf(output['data'])
   const picture = pictures.find((type) => data[type] !== undefined)

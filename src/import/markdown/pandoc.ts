@@ -1,5 +1,5 @@
 /**
- * What only pandoc has, the Markdown of Quarto and R Markdown:
+ * Converts the extensions of pandoc's Markdown, which Quarto and R Markdown use:
  *
  *     x^2^, H~2~O, [words]{.mark}     ──▶  x<sup>2</sup>, H<sub>2</sub>O, <mark>words</mark>
  *     ![A boat](a.png){fig-alt="B"}   ──▶  ![B](a.png "A boat"), where it stands alone: its words are a caption
@@ -14,7 +14,7 @@
 import { drawnTable, type DrawnTable } from '../rest/rest-tables.ts'
 import { fencedRanges, isInside, replaceOutside, codeRanges, type Range } from '../text/fences.ts'
 
-/** Formulas first: they have the same signs. */
+/** Formulas are matched first, because they use the same characters. */
 const marks =
   /(\$\$[^$]*\$\$)(?:[ \t]*\{#[^{}\n]*\})?|\$(?=\S)[^$\n]*\$|(?<![!\]\\])\[([^[\]\n]{1,500})\]\{([^{}\n]{1,200})\}|(?<=[^\s^\\[])\^([^\s^[\]]{1,100})\^|(?<=[^\s~\\])~([^\s~]{1,100})~(?!~)/g
 const picture =
@@ -51,7 +51,7 @@ const caption = /^(?:Table)?:[ \t]+(\S.*?)(?:[ \t]*\{[^{}]*\})?[ \t]*$/
 const verse = /^\|(?: +(.*[^|\s]))?[ \t]*$/
 const counted = /^( *)(?:\(@[\w-]*\)|#\.)(?=[ \t])/
 
-/** Lines of a table that are looked at. */
+/** The maximum number of lines in a table. */
 const linesMax = 1_000
 
 function withTables(lines: readonly string[], code: readonly Range[]): string {
@@ -91,7 +91,7 @@ function tableAt(
     const table = drawnTable(below, 0)
     return table && { text: pipes(table), end: at + table.end }
   }
-  // reStructuredText has a border on each side of such a table.
+  // Add top and bottom borders, so that the reStructuredText parser can read the table.
   const border = line.replaceAll('-', '=')
   const length = below.findIndex(
     (each, row) => row > 0 && (each.trim() === '' || dashes.test(each)),

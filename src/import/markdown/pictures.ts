@@ -1,7 +1,7 @@
 /**
- * Finds the pictures of a Markdown file: beside the text, and for a target with a leading `/` in the imported folder and
- * in folders that generators publish at the site's root. Links to missing files, and to files that are no pictures, stay
- * as they are.
+ * Finds the images of a Markdown file. Relative paths are resolved next to the file. Paths starting with `/` are
+ * resolved in the imported folder and in the generators' static folders. Links to missing or unsupported files are left
+ * unchanged.
  */
 
 import { decodeUri } from '../../kernel/text.ts'
@@ -20,9 +20,9 @@ const rootFolders = ['static/', 'public/', 'source/', 'src/', 'content/', 'asset
 const shortNames = /^(?:[~@]\/|@(?=assets\/|images\/))/
 
 /**
- * @param path - the text's path, relative to the folder.
- * @param isVault - notes of Obsidian name a picture without the folders that it is in, or with the last ones.
- * @returns undefined for what lies elsewhere.
+ * @param path - the Markdown file's path, relative to the folder.
+ * @param isVault - Obsidian refers to an image by its name or by a partial path.
+ * @returns undefined for external or missing files.
  */
 export async function findPicture(
   folder: SourceFolder,
@@ -43,7 +43,7 @@ export async function findPicture(
     if (inside === undefined) {
       const text = `${target} is outside the folder`
       notes.push({ kind: missingFiles.outside, text })
-    } else notes.push({ kind: missingFiles.absent, text: `${target} is not there` })
+    } else notes.push({ kind: missingFiles.absent, text: `${target} is missing` })
     return undefined
   }
   if (file.byteLength > limits.mediaBytesMax) {
@@ -54,7 +54,7 @@ export async function findPicture(
   return importedFile(file, contentType)
 }
 
-/** Looks in the places that site generators know, the likeliest first. @param inside - its path from the root. */
+/** Tries the locations that site generators use, most likely first. @param inside - the target's path from the root. */
 async function fileMeant(
   folder: SourceFolder,
   path: string,
@@ -71,7 +71,7 @@ async function fileMeant(
     : // Hexo keeps the files of `trip.md` in `trip/`, and publishes them beside it.
       [inside, belowText(path, target), atAddress(path, target)]
   if (isVault) places.push(byName(folder, target))
-  // The text was read at `/2021/porto/`, where `../../images/a.png` is `/images/a.png`.
+  // The post was served at a URL like `/2021/porto/`, where `../../images/a.png` means `/images/a.png`.
   else if (!isRooted)
     places.push(...published(insideFolder('', target.replace(/^(?:\.\.?\/)*/, '/'))))
   for (const place of new Set(places)) {
@@ -111,7 +111,7 @@ function belowText(path: string, target: string): string | undefined {
   return insideFolder(`${withoutEnding(path)}/any`, target)
 }
 
-/** @returns the target's path in the folder; undefined for one that leads out of it. */
+/** @returns the target's path in the folder, or undefined if it escapes the folder. */
 export function insideFolder(path: string, target: string): string | undefined {
   const plain = target.replace(/[?#].*$/s, '').replace(/\\([^\w\s])/g, '$1')
   const decoded = decodeUri(plain)
@@ -126,7 +126,7 @@ export function insideFolder(path: string, target: string): string | undefined {
   return parts.join('/')
 }
 
-/** The picture above a text, which only front matter names. */
+/** A cover image that is named only in the front matter. */
 export interface LeadPicture {
   readonly target: string
   readonly words: string
@@ -138,7 +138,7 @@ const names = [
 ]
 const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 
-/** @returns undefined where there is none, or the text contains it. */
+/** @returns undefined if there is none, or if the body already contains it. */
 export function leadPictureOf(head: HeadTable, body: string): LeadPicture | undefined {
   for (const name of [...names, 'image']) {
     const value = head.get(name)

@@ -71,7 +71,7 @@ export function unnamedPicture(rest: string): string | undefined {
   return at < 0 ? undefined : `!${markdownLink(alt, given[at] ?? '')}`
 }
 
-/** A video on YouTube or Vimeo, or the file of a film or sound, in a tag of any name. */
+/** Converts any tag that refers to YouTube, Vimeo, or an audio or video file. */
 function film(named: ReadonlyMap<string, string>, first = ''): string | undefined {
   const address = named.get('url') ?? named.get('src') ?? first
   const player = [address, ...named.values()].map(playerTag).find((tag) => tag !== undefined)
@@ -123,7 +123,7 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
       /\[([^[\]]*)\]\([^()\s]*\)|[*_`]/g,
       '$1',
     )
-  // A caption with marks of Markdown stands below the picture.
+  // A caption that contains Markdown goes below the image.
   const isPlain = !/\]\(|[*_`<]/.test(caption)
   const picture = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
   const link = named.get('link')
@@ -131,7 +131,7 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
   return isPlain ? shown : `${shown}\n\n*${caption}*`
 }
 
-/** The values of those of these arguments that are given. */
+/** Returns the values of those named arguments that are present. */
 export function namedIn(rest: string, ...names: readonly string[]): readonly string[] {
   const { named } = argumentsOf(rest)
   return names.flatMap((name) => named.get(name) ?? [])

@@ -29,18 +29,18 @@ interface Tag {
   readonly start: number
   readonly end: number
   readonly name: string
-  /** Its arguments. */
+  /** The tag's arguments. */
   readonly rest: string
   readonly isInCode: boolean
   /** A Liquid tag, which may open a block of code or a quotation. */
   readonly canBeBlock: boolean
 }
 
-/** The tags of Hugo, Liquid and its relatives, and values. */
+/** Matches Hugo shortcodes, Liquid-style tags and `{{ … }}` expressions. */
 export const anyTag: RegExp =
   /(?<!\{)\{\{[<%](?!\/\*)((?:(?!\{\{[<%])[^]){1,2000}?)[>%]\}\}|\{%((?:[^{}%]|%(?!\})){1,1000})%\}|\{\{([^{}]{1,1000})\}\}/g
-// Such a tag is shown, not run: `{{</* youtube x */>}}` in Hugo, `{{/* youtube(id="x") */}}` in Zola, `{{{< youtube x >}}}`
-// in Quarto.
+// Escaped tags are displayed, not executed: `{{</* youtube x */>}}` in Hugo, `{{/* youtube(id="x") */}}` in Zola and
+// `{{{< youtube x >}}}` in Quarto.
 const shownTag =
   /(\{\{[<%]|\{%|\{\{(?=\/\*\s*\w+\())\/\*\s*((?:(?!\/\*)[^]){1,2000}?)\s*\*\/([<>%]?\}\}|%\})/g
 
@@ -60,32 +60,32 @@ interface Open {
 export interface TemplateOptions {
   /** Liquid also processes tags within code, so `{% raw %}` in it was never visible. */
   readonly isLiquid?: boolean
-  /** The site's program processes `{% … %}`, so that readers never saw it; else it may be words. */
+  /** Whether the generator processes `{% … %}`. If not, such a tag may be literal text. */
   readonly hasTags?: boolean
-  /** Boxes become lines that `note-boxes.ts` reads; otherwise only their words stay. */
+  /** Whether to emit `:::` blocks for `callouts.ts`. If not, only a callout's text is kept. */
   readonly hasBoxes?: boolean
   /** The front matter and the site's configuration, for `{{ page.title }}` of Liquid and `{{< param title >}}` of Hugo. */
   readonly values?: LiquidValues
 }
 
-/** What the conversion of one tag needs to know of the others. */
+/** State shared by the tags of one post. */
 interface Conversion extends TemplateOptions {
   readonly text: string
-  /** Receives the tags that only their program can show. */
+  /** Receives unsupported tags. */
   readonly notes: Note[]
   readonly liquid: LiquidScope
   /** The captions of open wrappers by tag name, which are shown below their content. */
   readonly captions: Map<string, string[]>
   /** Names with a closing tag somewhere in the text. */
   readonly closed: ReadonlySet<string>
-  /** Boxes and buttons that are open, with what ends them. */
+  /** Open callouts and buttons, with the text that closes each. */
   readonly boxes: { readonly name: string; readonly end: string }[]
 }
 
 /** `/quote` and `endquote` close `quote`. */
 const closing = /^(?:\/|end)(?=.)/
 
-/** @param notes - receives the tags that only their program can show. */
+/** @param notes - receives unsupported tags. */
 export function withoutTemplateTags(
   text: string,
   notes: Note[],
@@ -98,7 +98,7 @@ export function withoutTemplateTags(
     .replace(/\{(\{\{<[^{}\n]{1,500}>\}\})\}/g, '$1')
 }
 
-/** Hexo's themes name a tab or a day in a comment. */
+/** Hexo themes put the title of a tab or timeline entry in a comment. */
 const tab = /^[ \t]*<!-- (?:end(?:tab|timeline)|(?:tab|timeline)\b *([^\n@]*?)(?:@[^\n]*?)?) *-->/gm
 
 function withoutTags(text: string, notes: Note[], options: TemplateOptions): string {
@@ -120,7 +120,7 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
   const open: Open[] = []
   const parts = (): string[] => open.at(-1)?.parts ?? whole
   let at = 0
-  /** Writes the text up to here, and `words` in the place of what is between. */
+  /** Copies the text up to `start`, then writes `replacement` instead of the range. */
   const replace = (start: number, end: number, words: string): void => {
     parts().push(text.slice(at, start), words)
     at = end
@@ -130,7 +130,7 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
     const { name, start, end } = tag
     const quoted = open.at(-1)
     if (code !== undefined) {
-      // The code may contain a fence: the closing tag counts within it as well.
+      // The code may contain a fence, so the closing tag also counts inside one.
       if (name === code.name || name.replace(closing, '') !== code.name) continue
       const isRaw = code.name === 'raw'
       replace(code.start, end, isRaw ? text.slice(code.end, start) : fenced(code, text, tag))
@@ -162,7 +162,7 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
     }
   }
   parts().push(text.slice(at))
-  // Quotations without an end stay as written.
+  // Unclosed quotations are left unchanged.
   for (let last = open.pop(); last !== undefined; last = open.pop()) {
     parts().push(text.slice(last.tag.start, last.tag.end), ...last.parts)
   }
@@ -209,7 +209,7 @@ function evaluateOutput(
   return ''
 }
 
-/** What stands in the place of a tag; undefined: it stays as written. */
+/** Returns the replacement for a tag, or undefined to leave it unchanged. */
 function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   const { text, notes, closed, isLiquid = false, hasTags = isLiquid, hasBoxes = false } = conversion
   const { name, start } = tag
@@ -220,7 +220,7 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   const isInUrl = /(?:\]\(|\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, start - 7), start))
   if (isInUrl && words !== undefined)
     return destinationsOf(words)[0]?.target ?? words.replace(/^<|>$/g, '')
-  // Its caption stands between it and its end.
+  // The tag encloses the image's caption.
   if (words?.startsWith('![') === true && closed.has(name)) return `${words}\n\n`
   if (words !== undefined) return hasCaption.test(words) ? onOwnLines(tag, words, text) : words
   const param =
@@ -230,7 +230,7 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   if (param !== undefined) return param
   const title = titleOfBox(tag, conversion)
   if (title !== undefined) {
-    noteOnce(tag, 'boxes of another program around words', ': the words in it stay', notes)
+    noteOnce(tag, 'unsupported wrapper tags', ': its content was kept', notes)
     return title
   }
   noteOnce(tag, templateNotes.unknownTags, '', notes)
@@ -239,7 +239,7 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   return apart(text, tag, sentencesIn(tag)) || hidden(text, tag, isLiquid)
 }
 
-/** The title of an unknown block around text; undefined: the tag opens no block. */
+/** Returns the title of an unknown wrapper, or undefined if the tag is not one. */
 function titleOfBox(tag: Tag, { closed, captions }: Conversion): string | undefined {
   const { name, rest } = tag
   const plain = name.replace(closing, '')
@@ -260,7 +260,7 @@ function titleOfBox(tag: Tag, { closed, captions }: Conversion): string | undefi
   return image ?? (heading && `**${heading}**\n\n`)
 }
 
-/** What begins or ends a box, or a button around its words. */
+/** Converts the opening or closing tag of a callout or button. */
 function boxOf(
   { name, rest, start, end }: Tag,
   { text, closed, boxes: open }: Conversion,
@@ -310,7 +310,7 @@ function tagsOf(text: string): readonly Tag[] {
   })
 }
 
-/** Zola's syntax. */
+/** Zola writes shortcodes as function calls. */
 const isCall = /^\w+\s*\([^]*\)$/
 const isCallWithNames = /^\w+\s*\(\s*(?:\w+\s*=[^]*)?\)$/
 
@@ -318,7 +318,7 @@ function outputName(inner: string, named: string): string {
   return isCallWithNames.test(inner) || /^(?:youtube|vimeo)\s*\(/.test(inner) ? named : ''
 }
 
-/** A sentence among its arguments was shown somehow: `{% aside "Not so fast" %}`. */
+/** A sentence among the arguments was probably displayed: `{% aside "Not so fast" %}`. */
 function sentencesIn({ name, rest }: Tag): string {
   if (control.test(name) || /^(?:include\w*|assign|render|layout|import)$/.test(name)) return ''
   return [...rest.matchAll(/([=:]\s?)?"([^"]*)"/g)]
@@ -329,7 +329,7 @@ function sentencesIn({ name, rest }: Tag): string {
 
 const hasCaption = /^\[?!\[[^]*(?: "[^\n]*"\)|\n)/
 
-/** Only a picture that stands alone shows its caption. In a table there is no place for that. */
+/** A caption is rendered only if the image is in its own paragraph, which is not possible in a table. */
 function onOwnLines({ start, end }: Tag, words: string, text: string): string {
   const above = text.slice(Math.max(0, start - 500), start)
   const below = text.slice(end, end + 500)
@@ -341,17 +341,17 @@ function onOwnLines({ start, end }: Tag, words: string, text: string): string {
   return begin + words + (/^[ \t]*\S/.test(below) ? '\n\n' : isAboveWords ? '\n' : '')
 }
 
-/** Separates what a tag showed from words that touch the tag: it was an element of its own. */
+/** Adds spaces between a tag's output and adjacent text, because the tag was a separate element. */
 function apart(text: string, { start, end }: Tag, words: string): string {
   if (words === '') return ''
   const before = /[\p{L}\p{N}\p{P}]/u.test(text.charAt(start - 1)) ? ' ' : ''
   return `${before}${words}${/[\p{L}\p{N}]/u.test(text.charAt(end)) ? ' ' : ''}`
 }
 
-/** Alone on its line it becomes a comment, which shows its author where it was. */
+/** A tag alone on its line becomes an HTML comment, so that the author can find it. */
 function hidden(text: string, { start, end }: Tag, isLiquid: boolean): string {
   const [before = ''] = /[^\n]*$/.exec(text.slice(Math.max(0, start - 100), start)) ?? []
-  // Indented code, which Liquid processes, too.
+  // Keep tags in indented code, unless Liquid processed them.
   if (!isLiquid && /^(?: {4}|\t)/.test(before)) return text.slice(start, end)
   const isAlone = before.trim() === '' && /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 100))
   return isAlone ? `<!-- ${text.slice(start, end).replace(/-(?=-)/g, '- ')} -->` : ''
@@ -372,6 +372,6 @@ function fenced(open: Tag, text: string, close: Tag): string {
 
 function noteOnce({ name }: Tag, kind: string, what: string, notes: Note[]): void {
   if (/^(?:\/|end)/.test(name)) return
-  const text = `${name.slice(0, 60)} is not known here${what}`
+  const text = `${name.slice(0, 60)} is not supported${what}`
   if (!notes.some((note) => note.text === text)) notes.push({ kind, text })
 }

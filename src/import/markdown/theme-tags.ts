@@ -1,7 +1,7 @@
 /**
- * What the template tags of themes show; `template-tags.ts` finds them.
+ * Converts theme-specific template tags, which `template-tags.ts` finds.
  *
- * Hexo's tags, which it has from Octopress. Their arguments have no names, only an order.
+ * Hexo's tags, inherited from Octopress, take positional arguments.
  *
  *     {% asset_img big a.png 300 200 A map %}                ──▶  ![A map](a.png)
  *     {% codeblock Sum lang:js https://a.example Source %}   ──▶  *Sum* [Source](https://a.example), and the code
@@ -17,9 +17,9 @@ import { replaceOutside, codeRanges } from '../text/fences.ts'
 
 const picture = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico|tiff?)(?:[?#]\S*)?$/i
 
-/** @returns undefined for another tag. */
+/** @returns undefined if this is not a Hexo tag. */
 export function hexoWords(name: string, rest: string): string | undefined {
-  // Its arguments have no names.
+  // Hexo tags have no named arguments.
   if (/^[\w-]+\s?=/.test(rest)) return undefined
   const words = wordsIn(rest)
   const [first = '', ...others] = words
@@ -127,7 +127,7 @@ export function quotation(name: string, rest: string, content: string): string {
 }
 
 /*
- * Tags of themes that draw a box around words, or fold them, as the boxes that `note-boxes.ts` reads.
+ * Converts callout and collapsible tags to the `:::` syntax that `callouts.ts` reads.
  *
  *     {% note warning %}                       Hexo: NexT, Butterfly, Fluid     ──▶  ::: warning
  *     {{< admonition tip "Mind the gap" >}}    Hugo: LoveIt, Blowfish, Book     ──▶  ::: tip Mind the gap
@@ -138,7 +138,7 @@ const boxes = /^(?:note|notice|admonition|callout|alert|hint|tip|info|warning|da
 const folds = /^(?:details|fold|folding|expand|collapse|spoiler|hidetoggle)$/i
 const named = /\b(type|level|title|summary|text)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"']+))/g
 
-/** @returns undefined for the tag of another thing. */
+/** @returns undefined if the tag is not a callout. */
 export function boxLine(name: string, rest: string): string | undefined {
   const isFold = folds.test(name)
   if (!isFold && !boxes.test(name)) return undefined
@@ -169,14 +169,14 @@ function foldTitle(words: string): string {
 }
 
 /*
- * What Jekyll's themes show by a file of their own, as far as its name and arguments say it.
+ * Converts Jekyll theme includes whose output can be inferred from their name and arguments.
  *
  *     {% include youtube.html id="x" %}                  ──▶  a link to the film
  *     {% include video id="x" provider="vimeo" %}        ──▶  the same
  *     {% include tip.html content="Bring salt." %}       ──▶  Bring salt.
  */
 
-/** @param file - such as `alerts/tip.html`. @returns undefined for one that may show anything. */
+/** @param file - such as `alerts/tip.html`. @returns undefined for an unknown include. */
 export function shownByInclude(
   file: string,
   named: ReadonlyMap<string, string>,
@@ -193,7 +193,7 @@ export function shownByInclude(
 }
 
 /*
- * Shortcodes of WordPress that stand in texts which another program took over from there:
+ * Converts WordPress shortcodes left over from an earlier migration:
  *
  *     [caption width="250"]![](oven.png) The oven[/caption]  ──▶  ![](oven.png) The oven
  *     [youtube 3IcwG0jUFxU]                                  ──▶  https://www.youtube.com/watch?v=3IcwG0jUFxU

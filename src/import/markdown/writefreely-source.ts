@@ -1,5 +1,6 @@
 /**
- * The JSON of write.as and WriteFreely, as a folder of Markdown: a blog for each collection, and drafts in none.
+ * Reads a write.as or WriteFreely JSON export as a folder of Markdown. Each collection is a blog, and posts outside any
+ * collection are drafts.
  *
  *     {username, posts: [{id, title, body, …}], collections: [{alias, public, posts: [{slug, created, tags, …}]}]}
  *
@@ -23,7 +24,7 @@ export async function openWriteFreely(path: string): Promise<ImportSource> {
     return listOf(own).map((post) => textOfPost(objectOf(post), status, `${stringOf(alias)}/`))
   })
   const texts = new Map([...drafts, ...posts])
-  if (texts.size === 0) throw new SourceError(`${path} is an export of write.as without posts`)
+  if (texts.size === 0) throw new SourceError(`${path} is a write.as export with no posts`)
   return markdownSource(folderOfTexts(texts))
 }
 

@@ -1,7 +1,8 @@
 /**
- * Exports of Movable Type, which TypePad, Hatena, FC2, livedoor and others write too. The text is read as a stream, one entry at a time.
+ * Streams a Movable Type export one entry at a time. TypePad, Hatena, FC2, livedoor and others use the same format.
  *
- * Its dates have no zone: they are those of the blog, or of Japan where the text is Japanese and the blog has none.
+ * Dates have no time zone. They are read in the blog's zone, or in Japan's if the text is Japanese and the blog has
+ * none.
  */
 
 import { createReadStream } from 'node:fs'
@@ -16,22 +17,22 @@ import { clockDate, withPlainBrackets, withWordPressBreaks } from '../old-blog/o
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 
-/** An entry has its comments in it. */
+/** The maximum size of an entry, including its comments. */
 const charsMax = limits.wxrItemCharsMax + limits.wxrCommentsCharsMax
 
-/** @throws SourceError where it is in another encoding. */
+/** @throws SourceError if the file cannot be decoded. */
 export async function openMovableType(path: string, options: FormatOptions): Promise<ImportSource> {
   const beginning = await firstBytes(path)
   const marked = decoderOf(beginning).encoding
   const encoding = marked === 'utf-8' ? (options.encoding ?? marked) : marked
   const text = new TextDecoder(encoding).decode(beginning, { stream: true })
   const foreign = text.match(/[^\x00-\x7f]/g) ?? []
-  // Single broken letters are reported with their post.
+  // A few corrupt characters are tolerated here and reported per post.
   if (foreign.filter((sign) => sign === '\uFFFD').length > foreign.length / 2) {
     const fault = notUtf8(beginning)
     throw new SourceError(`${path}: ${fault.reason}`, fault)
   }
-  // Other languages have a few such letters.
+  // Text in other languages may contain a few kana too.
   const isJapanese = (text.match(/[\u3041-\u30ff]/g)?.length ?? 0) > text.length / 50
   const read: ReadRecords = ({ timeZone = 'UTC' }, listener) =>
     records(path, encoding, timeZone === 'UTC' && isJapanese ? 'Asia/Tokyo' : timeZone, listener)
@@ -53,7 +54,7 @@ async function* records(
     const isEmpty = lines.every((line) => line.trim() === '')
     if (chars > charsMax) {
       const title = lines.find((line) => line.startsWith('TITLE:'))?.slice(6) ?? ''
-      yield { kind: 'broken', name: title.trim(), reason: 'it is too long' }
+      yield { kind: 'broken', name: title.trim(), reason: 'the entry is too long' }
     } else if (!isEmpty) yield postOf(entryParts(lines), zone)
     lines = []
     chars = 0
@@ -85,7 +86,7 @@ function postOf(parts: readonly EntryPart[], zone: string): OldRecord {
   const of = (part: EntryPart | undefined, name: string): string =>
     part?.values.get(name)?.[0] ?? ''
   const partText = (name: string): string => parts.find((part) => part.name === name)?.text ?? ''
-  /** Otherwise line feeds are paragraphs, as in WordPress. */
+  /** Unless this is `0` or Markdown, newlines create paragraphs, as in WordPress. */
   const markup = of(head, 'CONVERT BREAKS')
   const isMarkdown = markup.startsWith('markdown')
   const plain = (text: string): string =>
@@ -93,7 +94,7 @@ function postOf(parts: readonly EntryPart[], zone: string): OldRecord {
   const basename = of(head, 'BASENAME').replace(/^\/+|\/+$/g, '')
   const written = dateIn(of(head, 'DATE'))
   const more = partText('EXTENDED BODY')
-  // Hatena has its addresses there: `2020/08/10/001133` is `/entry/2020/08/10/001133`.
+  // Hatena stores the path in BASENAME: `2020/08/10/001133` means `/entry/2020/08/10/001133`.
   const address =
     of(head, 'UNIQUE URL') ||
     (basename.includes('/') ? `https://hatenablog.com/entry/${basename}` : '')
@@ -113,7 +114,7 @@ function postOf(parts: readonly EntryPart[], zone: string): OldRecord {
     author: of(head, 'AUTHOR'),
     slug: /\p{L}/u.test(basename) ? (basename.split('/').at(-1) ?? '') : '',
     status: statuses[of(head, 'STATUS').toLowerCase()] ?? 'published',
-    // 0: never allowed; 2: not any more.
+    // 0 means never allowed, and 2 means closed.
     areCommentsClosed: /^[02]$/.test(of(head, 'ALLOW COMMENTS')),
     published: clockDate(written, zone),
     terms: [...names].filter((name) => name !== '').map((name) => ({ name })),
@@ -144,13 +145,13 @@ function dateIn(text: string): string | undefined {
 /*
  * The parts of one entry in a Movable Type export:
  *
- *     TITLE: Rye bread          names with values
+ *     TITLE: Rye bread          header fields
  *     CATEGORY: Bread
  *     -----
  *     BODY:                     parts: a name, then text
  *     <p>Slowly.</p>
  *     -----
- *     COMMENT:                  of a comment first its names with values
+ *     COMMENT:                  a comment starts with its own fields
  *     AUTHOR: Bob
  *     Well said.
  *     -----
@@ -162,13 +163,13 @@ function dateIn(text: string): string | undefined {
 export interface EntryPart {
   /** `BODY`, `EXTENDED BODY`, `EXCERPT`, `COMMENT`, `PING`; empty for the head of the entry. */
   readonly name: string
-  /** Each value of a name, in order. */
+  /** All values of each field, in order. */
   readonly values: ReadonlyMap<string, readonly string[]>
   readonly text: string
 }
 
 const named = /^([A-Z][A-Z ]*): ?(.*)$/
-/** Other words before a colon begin the text. */
+/** Any other word before a colon is the start of the comment's text. */
 const commentField = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET)$/
 const withValues = new Set(['', 'COMMENT', 'PING'])
 

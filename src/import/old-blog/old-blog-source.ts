@@ -1,6 +1,6 @@
 /**
- * The import source for what `old-post.ts` describes. All is read twice, one record at a time: first for authors, files,
- * ids and slugs, then for texts and comments.
+ * The import source for the records defined in `old-post.ts`. They are streamed twice: first for authors, files, ids
+ * and slugs, then for bodies and comments.
  */
 
 import {
@@ -35,7 +35,7 @@ export type ReadRecords = (
   listener?: SourceListener,
 ) => AsyncIterable<XmlPart<OldRecord>>
 
-/** @param ownUploads - the files of the old site, where nobody names a folder of them. They are closed with it. */
+/** @param bundledUploads - the old site's files, used unless `--media` is given. Closing the source closes them. */
 export async function openOldBlog(
   path: string,
   read: ReadRecords,
@@ -64,7 +64,10 @@ async function firstPass(
   listener: SourceListener,
   blog: TargetBlog,
 ): Promise<Omit<ImportPlan, 'posts'>> {
-  /** An export names no time zone, but each post has its local time and UTC. One post of each month is enough. */
+  /**
+   * Exports do not name a time zone, but each post has a local and a UTC time. One sample per month is enough to infer
+   * it.
+   */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
   const tags = new TagAddresses()
@@ -76,8 +79,8 @@ async function firstPass(
     const reason = leftOutAs(post)
     if (reason !== undefined) {
       const count = post.comments?.length ?? 0
-      const comments = count === 0 ? '' : `, with its comments: ${count}`
-      listener.noted(originOf(post), { kind: reason, text: `it was left out${comments}` })
+      const comments = count === 0 ? '' : ` (comments: ${count})`
+      listener.noted(originOf(post), { kind: reason, text: `not imported${comments}` })
       return
     }
     await plan.addPost(number++, post, blog.importedSlug)
@@ -98,7 +101,7 @@ async function firstPass(
     else if (part.kind === 'file') {
       plan.addFile(part.file)
       const text = `comments: ${part.file.commentsCount}`
-      const kind = 'left out: comments on the pages of files'
+      const kind = 'skipped: comments on attachment pages'
       if (part.file.commentsCount > 0) listener.noted(originOf(part.file), { kind, text })
     } else if (part.kind === 'broken') {
       broken += 1
@@ -109,16 +112,16 @@ async function firstPass(
     }
   }
   for (const table of plan.unshownTables()) {
-    listener.noted(table, { kind: 'left out: tables that no text shows', text: 'it was left out' })
+    listener.noted(table, { kind: 'skipped: tables not used by any post', text: 'not imported' })
   }
   if (isEmpty) {
-    throw new SourceError(`${path} is no export of WordPress or Blogger: nothing of one is in it`)
+    throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
   const timeZone = zoneOfOffsets([...offsets.values()])
   return { total: number + broken, timeZone, tagAddresses: tags.found }
 }
 
-/** Where WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal keep the files of a blog. */
+/** The media hosts of WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal. */
 const fileHosts =
   /(?:^|\.)(?:files\.wordpress|blogger\.googleusercontent|bp\.blogspot|images\.squarespace-cdn|static1\.squarespace|static\.wixstatic|media\.tumblr|pics\.livejournal)\.com$/
 
@@ -155,8 +158,8 @@ async function* posts(
     const { comments = [], commentsLeftOut = 0, customFields = [], isMarkdown = false } = part.post
     if (commentsLeftOut > 0) {
       const mib = limits.wxrCommentsCharsMax / 1_048_576
-      const text = `${commentsLeftOut} of its comments: a post brings up to ${mib} MiB of them`
-      listener.noted(post.origin, { kind: 'left out: comments beyond the limit of a post', text })
+      const text = `${commentsLeftOut} of its comments exceeded the limit of ${mib} MiB per post`
+      listener.noted(post.origin, { kind: 'skipped: comments beyond the per-post limit', text })
     }
     yield {
       post,
@@ -178,7 +181,7 @@ export type Uploads = Pick<SourceFolder, 'find' | 'close'>
 
 const usualPlaces = ['wp-content/uploads', 'uploads']
 
-/** @param given - the folder of `--media`; undefined: the usual places beside the export. */
+/** @param mediaFolder - the value of `--media`. By default the usual folders next to the export are tried. */
 export async function openUploads(
   file: string,
   given: string | undefined,
@@ -200,7 +203,7 @@ async function findUpload(
   const path = pathOf(target).replace(/^.*?(?:wp-content\/uploads|uploads|files|public)\//, '')
   const contentType = contentTypeOf(path)
   if (contentType === undefined || path.split('/').includes('..')) return undefined
-  // Instead of a missing smaller size, the original will do.
+  // Fall back to the original if a resized image is missing.
   const found = (await uploads.find(path)) ?? (await uploads.find(originalOf(path)))
   if (found === undefined) return undefined
   if (found.byteLength > limits.mediaBytesMax) return 'too large'

@@ -1,7 +1,8 @@
 /**
- * What another program has of a blog: each importer fills these records, and `old-blog-source.ts` turns them into posts.
+ * A CMS-neutral model of the blog being imported. Each importer produces these records, and `old-blog-source.ts` turns
+ * them into posts.
  *
- * Texts that are absent or empty are not known.
+ * An absent or empty string means that the value is unknown.
  */
 
 import { momentIn, wallMs } from '../../kernel/time-zone.ts'
@@ -13,38 +14,37 @@ export type OldStatus =
   | 'scheduled'
   | 'private'
   | 'waiting for review'
-  /** Its time was over. */
   | 'expired'
-  /** The source has only its beginning. */
+  /** The source contains only an excerpt. */
   | 'cut off'
   | 'in the trash'
-  /** Opened in an editor, and left without a word. */
+  /** Created by opening the editor, but never saved. */
   | 'never written'
   | 'other'
 
-/** A moment as the source writes it. Each form has what the others may lack. */
+/** A timestamp in whichever forms the source provides. */
 export interface OldDate {
   /** UTC, written without a zone: `2013-03-11 15:00:00`. */
   readonly utc?: string
   /** A time with its offset: `Mon, 11 Mar 2013 15:00:00 +0000`. */
   readonly zoned?: string
-  /** What a clock at the author's place showed, without a zone. */
+  /** The author's local time, without a zone. */
   readonly local?: string
 }
 
 /** A category or a tag. */
 export interface OldTerm {
   readonly name: string
-  /** The last part of its address. */
+  /** The last segment of the term's URL. */
   readonly slug?: string
-  /** Absent: an ordinary category or tag. */
+  /** Absent for an ordinary category or tag. */
   readonly taxonomy?: string
 }
 
 export interface OldComment {
   readonly id?: string
   readonly parent?: string
-  /** HTML, as is the text. */
+  /** `author` and `text` are HTML. */
   readonly author: string
   readonly email?: string
   readonly website?: string
@@ -52,52 +52,52 @@ export interface OldComment {
   readonly text: string
   readonly status: 'approved' | 'pending' | 'spam'
   readonly isInTrash?: boolean
-  /** Absent: a comment; others are `pingback`, `trackback`, `review` … */
+  /** Such as `pingback`, `trackback` or `review`. Absent for an ordinary comment. */
   readonly type?: string
 }
 
 export interface OldPost {
-  /** An id that stays when the source is exported again: the post's id is made of it, or else of its address. */
+  /** An id that is stable across exports. The post id is derived from it, or from the URL if it is absent. */
   readonly guid?: string
-  /** What feeds called it; `{site}` stands for the site's address. Absent: its `guid`, where that is an address. */
+  /** The id used in feeds, with `{site}` as a placeholder for the site's URL. Defaults to `guid` if that is a URI. */
   readonly feedId?: string
-  /** Its number, which links may have: `?p=42`. */
+  /** The numeric id, as in `?p=42`. */
   readonly number?: string
   readonly address?: string
   readonly otherAddress?: string
   readonly slug?: string
-  /** `post`, `page`, or what a plugin calls it. Absent: a post. */
+  /** `post` (the default), `page` or a custom post type. */
   readonly type?: string
-  /** Absent: published. */
+  /** Defaults to `published`. */
   readonly status?: OldStatus
   readonly hasPassword?: boolean
   readonly isForMembers?: boolean
   readonly isSticky?: boolean
   readonly areCommentsClosed?: boolean
-  /** HTML, as is the excerpt. */
+  /** `title` and `excerpt` are HTML. */
   readonly title: string
-  /** HTML with the shortcodes of WordPress, where empty lines make paragraphs. */
+  /** WordPress-style HTML: it may contain shortcodes, and blank lines separate paragraphs. */
   readonly text: string
   readonly isMarkdown?: boolean
   readonly excerpt?: string
   readonly author?: string
-  /** In place of `author`, where there are several: their names or logins. */
+  /** The names or logins of co-authors. Overrides `author`. */
   readonly authors?: readonly OldTerm[]
   readonly published?: OldDate
   readonly changed?: OldDate
   readonly terms?: readonly OldTerm[]
   readonly comments?: readonly OldComment[]
-  /** How many more it has than are read. */
+  /** The number of comments dropped because of the size limit. */
   readonly commentsLeftOut?: number
-  /** Somebody has worked on it in an editor: forms and orders of plugins are posts, too. */
+  /** Whether a person edited it. Plugins also store form submissions and orders as posts. */
   readonly isEdited?: boolean
   readonly formerSlugs?: readonly string[]
-  /** The picture above the text, by the number of its file. */
+  /** The attachment id of the featured image. */
   readonly pictureNumber?: string
-  /** JSON of WordPress's editor. */
+  /** The block editor's footnotes, as JSON. */
   readonly footnotes?: string
   readonly customFields?: readonly SourceField[]
-  /** Absent: it is looked for in the custom fields. */
+  /** If absent, the custom fields are searched for one. */
   readonly enclosure?: Enclosure | undefined
 }
 
@@ -107,9 +107,9 @@ export interface OldFile extends Picture {
   readonly title: string
   /** HTML. */
   readonly caption: string
-  /** The number of the post that it was uploaded for. */
+  /** The numeric id of the post it is attached to. */
   readonly post: string
-  /** Where its page was. */
+  /** The URL of the attachment page. */
   readonly address: string
   readonly commentsCount: number
 }
@@ -117,19 +117,21 @@ export interface OldFile extends Picture {
 export type OldRecord =
   | { readonly kind: 'post'; readonly post: OldPost }
   | { readonly kind: 'file'; readonly file: OldFile }
-  /** A pattern or a table, which several posts may show. */
+  /** A reusable block or table that several posts may embed. */
   | { readonly kind: 'shared'; readonly key: string; readonly html: string }
-  /** The name that readers see. A guest has no account, and `login` is the slug of a term. */
+  /** Maps a login to a display name. A guest has no account, so `login` is a term slug. */
   | {
       readonly kind: 'author'
       readonly login: string
       readonly name: string
       readonly isGuest?: boolean
     }
-  /** The address of the old site; empty where the source says something else about it. */
+  /** The old site's URL. Empty if the record was some other site-level field. */
   | { readonly kind: 'site'; readonly address: string; readonly isExact?: boolean }
 
-/** Other programs write line breaks as elements, and paragraphs as two of them; WordPress has line feeds for both. */
+/**
+ * Converts ordinary HTML to WordPress's convention: newlines become spaces, and a double `<br>` becomes a blank line.
+ */
 export function withWordPressBreaks(html: string): string {
   return html
     .split(/(<pre\b[^]*?<\/pre>)/i)
@@ -141,23 +143,23 @@ export function withWordPressBreaks(html: string): string {
     .join('')
 }
 
-/** Other programs have no shortcodes: brackets are words. */
+/** Escapes brackets in content from other platforms, so that they are not parsed as shortcodes. */
 export const withPlainBrackets = (html: string): string => html.replace(/\[/g, '&#91;')
 
-/** HTML of a program that knows neither shortcodes nor paragraphs without a tag. */
+/** Adapts HTML from a platform that has neither shortcodes nor implicit paragraphs. */
 export const asWordPressHtml = (html: string): string =>
   withPlainBrackets(withWordPressBreaks(html))
 
 const plain = (iso: string): string => iso.slice(0, 19).replace('T', ' ')
 
-/** @param written - `2013-03-11 16:00:00`, of a clock in `zone`. */
+/** @param localTime - such as `2013-03-11 16:00:00`, in `zone`. */
 export function clockDate(written: string | undefined, zone: string): OldDate {
   const iso = written?.replace(' ', 'T')
   const moment = iso === undefined ? undefined : momentIn(zone, iso)
   return iso === undefined || moment === undefined ? {} : { local: plain(iso), utc: plain(moment) }
 }
 
-/** @param seconds - since 1970. @param zone - the site's. */
+/** @param seconds - Unix time. @param zone - the site's time zone. */
 export function unixDate(seconds: string, zone: string): OldDate {
   const ms = Number(seconds) * 1_000
   if (seconds === '' || !(Math.abs(ms) < 8e15)) return {}
@@ -168,6 +170,6 @@ export function unixDate(seconds: string, zone: string): OldDate {
 export interface Picture {
   readonly url: string
   readonly alt: string
-  /** Plain words; empty for none. */
+  /** Plain text, possibly empty. */
   readonly caption: string
 }

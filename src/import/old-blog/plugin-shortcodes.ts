@@ -1,6 +1,5 @@
 /**
- * Shortcodes of plugins and page builders, which only their program can show. Readers saw words and pictures, never the
- * brackets:
+ * Approximates the shortcodes of plugins and page builders, keeping the text, links and images that readers saw:
  *
  *     [vc_row][vc_column]Words[/vc_column][/vc_row]          ──▶  Words
  *     [vc_custom_heading text="About us"]                    ──▶  <p><strong>About us</strong></p>
@@ -10,7 +9,7 @@
  *     [vc_single_image image="42"]                           ──▶  the picture
  *     [contact-form-7 id="7" title="Write to us"]            ──▶  (nothing)
  *
- * `[sic]` and `[x = 5]` are words.
+ * `[sic]` and `[x = 5]` are ordinary text.
  */
 
 import { decodeUri } from '../../kernel/text.ts'
@@ -20,15 +19,15 @@ import { replaceEnclosed } from '../text/fences.ts'
 
 export interface PluginShortcodes {
   readonly html: string
-  /** Names of those that are gone. */
+  /** The names of the removed shortcodes. */
   readonly gone: readonly string[]
 }
 
 const tagSource = String.raw`(\[?)\[(\/?)([a-z][\w-]{1,40})((?:\s[^[\]]*)?)\/?\]`
 const anyTag = new RegExp(tagSource, 'gi')
-/** Tags side by side are those of a layout. */
+/** Adjacent tags indicate a layout. */
 const runOfTags = new RegExp(String.raw`${tagSource}(?:\s{0,99}${tagSource})*`, 'gi')
-/** Brackets within the values of a shortcode or an element: references mean the same there. */
+/** Matches attribute values that contain brackets, which can safely become character references. */
 const bracketsInside = /=(?:"[^"<>]*[[\]][^"<>]*"|'[^'<>]*[[\]][^'<>]*')/g
 const rawHtml = /\[vc_raw_html[^[\]]*\]([\w+/=\s]*)\[\/vc_raw_html\]/g
 
@@ -38,7 +37,7 @@ const loneTag =
 const closingTag = /\[\/([a-z][\w-]{1,40})\]/gi
 
 const namesMax = 20
-/** Longer words are no link: the address is that of a column or a box. */
+/** Longer content is not link text: the URL then belongs to a column or container. */
 const linkCharsMax = 200
 const titles = new Set(['title', 'heading', 'text', 'button_text', 'header'])
 const furtherWords = new Set(['subtitle', 'sub_title', 'subheading', 'caption', 'description'])
@@ -48,17 +47,17 @@ const pictureNames = [
   ...['image_id', 'image_ids', 'gallery_ids', 'attachment_id', 'attachment_ids', 'attachments'],
 ]
 const speakers = ['cite', 'author', 'name', 'by', 'source', 'client_name', 'person']
-/** Their title is one for the editor. */
+/** The titles of these shortcodes are shown only in the editor. */
 const untitled = /form|slider|menu|map|gallery|mailchimp/i
 
 export function withoutPluginShortcodes(html: string, pictures: FindPictures): PluginShortcodes {
   const meant = new Set([
-    // One that has no pictures any more.
+    // A gallery is still present at this point only if its images are missing.
     'gallery',
     ...[...html.matchAll(closingTag), ...html.matchAll(loneTag)].map(([, name = '']) => name),
   ])
   const gone = new Set<string>()
-  /** A shortcode has arguments or a closing tag. A link within brackets has its own. */
+  /** A shortcode has attributes or a closing tag. Attributes of an HTML link inside brackets do not count. */
   const isMeant = (outer: string, name: string, rest: string): boolean =>
     outer === '' &&
     (meant.has(name) || /^[^<]*\s[\w-]+=["'“”″]|^(?:\s+[\w-]+=[^\s"']+)+[\s/]*$/.test(rest))
@@ -84,13 +83,13 @@ export function withoutPluginShortcodes(html: string, pictures: FindPictures): P
 
 const withWords = /\[([a-z][\w-]{1,40})(\s[^[\]]{1,4000})\]/gi
 
-/** Shortcodes around words that say what these are: a link, or what somebody said. */
+/** Converts enclosing shortcodes that represent a link or a quotation. */
 function withMeaning(html: string): string {
   const closed = new Set(Array.from(html.matchAll(closingTag), ([, name]) => name))
   return replaceEnclosed(
     html,
     withWords,
-    // Names without an end share one that is never there, and is searched for once.
+    // Unclosed names share one terminator that never occurs, so it is searched for only once.
     ([, name = '']) => (closed.has(name) ? `[/${name}]` : '\u0000'),
     (inner, [, name = '', rest = '']) => {
       const words = inner.trim()
@@ -115,7 +114,7 @@ function shortcodeHtml(
   const given = pictureNames.map((each) => attributes.get(each) ?? '')
   const ids = given.find((each) => /^\d+(?:\s*,\s*\d+)*$/.test(each))?.split(/\s*,\s*/) ?? []
   const url = given.find(isPicture)
-  // NextGEN has numbers of its own for its pictures.
+  // NextGEN's image ids are not attachment ids.
   const attached = ids.length > 0 && !name.startsWith('ngg') ? pictures({ ids }) : []
   const images =
     url === undefined ? attached : [{ url, alt: attributes.get('alt') ?? '', caption: '' }]
@@ -134,7 +133,7 @@ function shortcodeHtml(
   return paragraphs(parts)
 }
 
-/** The address alone, of which this blog makes a player. */
+/** Returns a bare URL, which is rendered as an embed. */
 function playerOf(
   name: string,
   attributes: ReadonlyMap<string, string>,
@@ -145,7 +144,7 @@ function playerOf(
   return address !== undefined && /^https?:/.test(address) ? address : ''
 }
 
-/** Both are HTML already. */
+/** Both arguments are already HTML. */
 const link = (address: string, words: string): string =>
   `<a href="${address.replace(/"/g, '&quot;')}">${words}</a>`
 
@@ -162,7 +161,7 @@ function addressIn(values: readonly string[]): string | undefined {
     .find((value) => /^(?:https?:\/|mailto:)?\/?[^\s/#]/i.test(value) && /[/:]/.test(value))
 }
 
-/** WPBakery packs HTML twice. */
+/** WPBakery URL-encodes raw HTML and then Base64-encodes it. */
 function unpacked(text: string): string {
   const html = decodeUri(Buffer.from(text, 'base64').toString())
   return `\n\n${html}\n\n`

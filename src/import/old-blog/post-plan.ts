@@ -1,4 +1,4 @@
-/** Collects in the first pass what the posts need of each other: ids, slugs, authors, pictures. */
+/** Collects the data that posts share during the first pass: ids, slugs, authors and images. */
 
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
@@ -24,17 +24,17 @@ export class PostPlan {
   readonly paths: Map<string, string> = new Map()
   /** Attachment pages → their file. */
   readonly files: Map<string, string> = new Map()
-  /** Logins → names that readers see. */
+  /** Display names, keyed by login. */
   readonly authors: Map<string, string> = new Map()
-  /** Authors without an account: names of their terms → names that readers see. */
+  /** Display names of authors without an account, keyed by term slug. */
   readonly guests: Map<string, string> = new Map()
   /** Keyed by attachment id. */
   readonly pictures: Map<string, Picture> = new Map()
   /** Ids of attachments, by the post that they belong to. */
   readonly picturesOf: Map<string, string[]> = new Map()
-  /** Patterns by id, tables by `tableKey`. */
+  /** Reusable blocks keyed by id, and tables keyed by `tableKey`. */
   readonly shared: Map<string, string> = new Map()
-  /** Ids and slugs that differ from `idAndSlugOf`, by the post's place in the source. */
+  /** Ids and slugs that differ from `deriveIdAndSlug`, keyed by the post's position in the source. */
   readonly renamed: Map<number, IdAndSlug> = new Map()
   readonly #ownSlug = uniqueSlugs()
   readonly #ids = new Set<string>()
@@ -64,19 +64,19 @@ export class PostPlan {
     if (place !== '') this.files.set(place, url)
   }
 
-  /** A pattern or a table. */
+  /** Registers a reusable block or a table. */
   addShared(key: string, html: string): void {
     this.#sharedChars += html.length
     if (this.#sharedChars <= limits.wxrSharedCharsMax) this.shared.set(key, html)
   }
 
-  /** Tables that no text shows. */
+  /** Returns the tables that no post uses. */
   unshownTables(): readonly string[] {
     const tables = [...this.shared.keys()].filter((key) => key.startsWith(tableKey('')))
     return tables.filter((key) => !this.#tablesShown.has(key))
   }
 
-  /** @param importedSlug - what the last import of a post called it. */
+  /** @param importedSlug - looks up the slug that the last import assigned. */
   async addPost(
     place: number,
     post: OldPost,
@@ -115,11 +115,11 @@ const factsOf = ({ number = '', title, published }: OldPost): readonly string[] 
   published?.local ?? '',
 ]
 
-/** In exports of Squarespace it may be `2023/4/5/name`, or `name.html`. */
+/** Squarespace exports a slug as `2023/4/5/name` or `name.html`. */
 const statedSlug = ({ slug = '' }: OldPost): string =>
   slugOfName(pathOf(slug).replace(/^.*\/|\.html?$/g, ''))
 
-/** The old addresses of a post: its permalink, older slugs, and the addresses by number. */
+/** Lists a post's old URLs: its permalink, former slugs and `?p=` forms. */
 export function aliasesOf(post: OldPost): readonly string[] {
   const { number = '', type, formerSlugs = [] } = post
   const aliases = new Set<string>()
@@ -131,7 +131,7 @@ export function aliasesOf(post: OldPost): readonly string[] {
     if (address === undefined) continue
     const query = queryOf(address)
     if (query !== undefined) aliases.add(query)
-    // Squarespace writes `/blog/name`. A part of a page is no address of its own.
+    // Squarespace writes `/blog/name`. A URL with a fragment is not an alias.
     const isPlace = /^(?:https?:\/\/|\/)[^#]*$/i.test(address) && query === undefined
     const path = isPlace ? pathOf(address) : ''
     if (path === '' || path.length > limits.aliasCharsMax || /(?:^|\/)\.{1,2}(?:\/|$)/.test(path))

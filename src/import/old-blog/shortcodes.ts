@@ -12,7 +12,7 @@ import { csvRows, separatorOf } from '../text/csv.ts'
 import type { Picture } from './old-post.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
-/** What a gallery shows: pictures by their ids; without ids those of a post, its own if none is named. */
+/** Selects a gallery's images: by id, or else all attachments of `post`, which defaults to the current post. */
 export interface GalleryChoice {
   readonly ids: readonly string[]
   readonly post?: string | undefined
@@ -32,7 +32,7 @@ const codeNames =
   'matlab|yaml|diff'
 const codeShortcode = new RegExp(`(\\[?)\\[(${codeNames})(\\s[^[\\]]{0,2000})?\\]`, 'g')
 const captionShortcode = /\[((?:wp_)?caption)(\s[^[\]]{0,4000})?\]/g
-/** Jetpack calls it a slideshow, too. */
+/** Includes Jetpack's slideshow variants. */
 const galleryShortcode =
   /\[(?:gallery|slideshow|gallery-slider|tiled_gallery)(\s[^[\]]{0,8000})?\]/g
 const playerShortcode = /\[(audio|video)(\s[^[\]]{0,4000})?\](?:\s{0,99}\[\/\1\])?/g
@@ -40,7 +40,7 @@ const embedShortcode =
   /\[embed(?:\s[^[\]]{0,2000})?\]\s{0,99}(https?:\/\/[^\s[\]<]{1,2000})\s{0,99}\[\/embed\]/g
 const filmShortcode =
   /\[(?:youtube|vimeo|youtu|tweet|twitter|instagram|soundcloud|dailymotion|tiktok|gist|googlemaps)[ =]{1,9}["']?(https?:\/\/[^\s\]"']{1,2000})["']?[^[\]]{0,2000}\]/g
-/** A shortcode with only the number, or the name, that the film has at its service. */
+/** A shortcode that contains only a video id. */
 const filmOfId =
   /\[(youtube|vimeo|dailymotion|wpvideo|videopress)\s{1,9}(?:(?:clip_)?id=)?["']?([\w-]{5,20})["']?(?:\s[^[\]]{0,2000})?\]/g
 const attributePattern = /([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s'"\]]+))/g
@@ -51,7 +51,7 @@ export function codeShortcodes(text: string): string {
   return replaceEnclosed(
     text,
     codeShortcode,
-    // `[[code]…[/code]]` is an escaped shortcode. Names without an end share one that is never there.
+    // `[[code]…[/code]]` is an escaped shortcode. Unclosed names share one terminator that never occurs.
     ([, outer = '', name = '']) =>
       closed.has(name) ? `[/${name}]${outer === '' ? '' : ']'}` : '\u0000',
     (inner, [whole, outer = '', name = '', attributes = '']) => {
@@ -63,7 +63,7 @@ export function codeShortcodes(text: string): string {
         (/^(?:source)?code$|^source$|^highlight$|^crayon$|^codecolorer$|^cc[a-z]*$/i.test(name)
           ? ''
           : name.replace(/^cc[a-z]*_/i, ''))
-      // The editor stores characters as typed or as references.
+      // The editor may store special characters literally or as entities.
       const plain = inner
         .replace(/^\n/, '')
         .trimEnd()
@@ -139,13 +139,13 @@ export function attributesOf(text: string): ReadonlyMap<string, string> {
 }
 
 /*
- * Tables of plugins, which a post shows by a shortcode:
+ * Converts the shortcodes of table plugins:
  *
- *     [table id=3 /]                 the table 3 of TablePress, which is an item of its own in the export
- *     [table]Day,Hours⏎…[/table]     cells with commas between them
+ *     [table id=3 /]                 TablePress table 3, a separate item in the export
+ *     [table]Day,Hours⏎…[/table]     comma-separated cells
  */
 
-/** What texts call a table. */
+/** The key of a table among the shared blocks. */
 export const tableKey = (id: string): string => `table ${id}`
 
 const tableShortcode = /\[table\s{1,9}id=["']?([\w-]{1,80})["']?(?:\s[^[\]]{0,2000})?\/?\]/g
@@ -178,7 +178,7 @@ export function cellsHtml(rows: readonly (readonly string[])[], hasHead: boolean
   )
 }
 
-/* A post with a part for members becomes a draft as a whole, as only the plugin knew which part was public. */
+/* A post with a members-only section becomes a draft, because only the plugin knew which part was public. */
 
 const blocksForMembers = /<!--\s*wp:(?:premium-content\/|jetpack\/paywall|pmpro\/membership)/
 

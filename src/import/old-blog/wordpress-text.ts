@@ -1,4 +1,4 @@
-/** Converts the text of a WordPress post. */
+/** Converts the body of a WordPress post. */
 
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
@@ -18,19 +18,19 @@ import type { Picture } from './old-post.ts'
 
 export interface TextOptions {
   readonly html: 'keep' | 'markdown'
-  /** Inserted above the text unless the text contains it. */
+  /** Inserted above the body unless the body already contains it. */
   readonly featured: Picture | undefined
-  /** JSON of the block editor; empty where there are none. */
+  /** The block editor's footnotes as JSON, or an empty string. */
   readonly footnotes: string
   readonly pictures: FindPictures
   readonly shared: SharedTexts
-  /** The text is Markdown already, as some programs have it that write the same items. */
+  /** Whether the body is already Markdown, as in some other CMSs. */
   readonly isMarkdown: boolean
 }
 
 const moreMark = /<!--\s{0,99}more\b[^<>]{0,999}-->/i
 
-/** @returns the text, and as `teaser` its plain words before `<!--more-->`; empty without such a mark. */
+/** @returns the body, and as `teaser` the plain text before `<!--more-->`, if there is such a marker. */
 export function readText(
   content: string,
   options: TextOptions,
@@ -55,31 +55,31 @@ function toHtml(text: string, options: TextOptions, notes: Note[]): string {
   const known = shortcodesToHtml(written, options.pictures)
   const { html, gone } = withoutPluginShortcodes(known, options.pictures)
   if (gone.includes('gallery')) {
-    const text = 'in Tools → Export, "All content" has them, and "Posts" does not'
-    notes.push({ kind: 'galleries whose pictures are not in the export', text })
+    const text = 'in Tools → Export, choose "All content" instead of "Posts"'
+    notes.push({ kind: 'galleries whose images are not in the export', text })
   }
   const others = gone.filter((name) => name !== 'gallery')
   if (others.length > 0) {
     notes.push({
-      kind: 'shortcodes of plugins, of which the words were kept',
+      kind: 'plugin shortcodes reduced to their text',
       text: others.map((name) => `[${name}]`).join(' '),
     })
   }
   const bare = withoutMarks(unescapedShortcodes(html), notes)
-    // A file block has a link, and beside it a preview and a button that lead to the same.
+    // A file block has a link, a preview and a button for the same file. Keep only the link.
     .replace(/<object\b[^<>]{0,4000}><\/object>(?=\s{0,99}<a\b)/gi, '')
     .replace(/(?<=<\/a>\s{0,99})<a\b[^<>]*>[^<]*<\/a>/gi, (link) =>
       link.includes('wp-block-file__button') ? '' : link,
     )
-    // The `+` that unfolds a part of an accordion.
+    // Remove the `+` toggle of an accordion.
     .replace(/<span\b[^<>]*>[^<]{0,9}<\/span>/gi, (span) =>
       span.includes('wp-block-accordion-heading__toggle-icon') ? '' : span,
     )
     // Older cover blocks have their picture as a background.
     .replace(/<div\b[^<>]{0,4000}>/gi, (tag) => tag + backgroundOf(tag))
-  // Also for texts of blocks: a classic block among them has no paragraph tags.
+  // Block content needs this too, because a classic block has no paragraph tags.
   const whole = autop(bare)
-  // An address alone in a paragraph is an embed. Markdown makes a link of it, HTML needs one.
+  // A URL alone in a paragraph is an embed. Markdown autolinks it, but HTML needs an explicit link.
   return options.html === 'markdown'
     ? whole
     : whole.replace(
@@ -107,24 +107,24 @@ function withFeatured(html: string, featured: Picture | undefined): string {
 
 const teaserOf = (html: string): string => cut(plainWordsOf(html), limits.summaryCharsMax)
 
-/** The words of a text, without shortcodes. */
+/** Extracts the plain text, without shortcodes. */
 export const plainWordsOf = (html: string): string =>
   plainLine(withoutMarks(html, []).replace(/\[[^[\]]*\]/g, ' '))
 
-/** Simple Footnotes, Modern Footnotes, Easy Footnotes, Footnotes Made Easy and others have these. */
+/** The shortcodes of Simple Footnotes, Modern Footnotes, Easy Footnotes, Footnotes Made Easy and others. */
 const shortcode =
   /\[(ref|mfn|modern_footnote|efn_note|footnote|footnotes?_note|fn|fnote|sidenote|bg_footnote)(?:\s[^[\]]{0,400})?\]/g
-/** MCI Footnotes has them directly behind a word. */
+/** MCI Footnotes uses double parentheses directly after a word. */
 const inBrackets = /(?<=[^\s(])\(\((?=[^()]{0,400}\s)((?:[^()]|\([^()]{0,400}\)){9,4000})\)\)/g
-/** Where plugins put the list. */
+/** The shortcodes that position the footnote list. */
 const place = /\[(?:footnotes?(?:_list)?|efn_reference|references|reference_container)\s{0,9}\/?\]/g
 
 /**
- * Footnotes of WordPress: those of its editor stand beside the text, those of plugins within it.
+ * Converts the inline footnotes of plugins. The block editor stores its own separately.
  *
  *     Bread needs time[ref]Twelve hours.[/ref]      ──▶      Bread needs time¹ … 1. Twelve hours. ↩
  *
- * @returns the text, and behind it the footnotes that stood in it.
+ * @returns the body followed by its footnotes.
  */
 function withFootnotes(text: string): string {
   const found: string[] = []
@@ -163,7 +163,7 @@ function footnotesHtml(json: string, notes: Note[]): string {
     return isWhole ? [footnoteHtml(id, printable(content, notes))] : []
   })
   if (items.length > 0) return listHtml(items)
-  notes.push({ kind: 'footnotes that cannot be read', text: json.slice(0, 200) })
+  notes.push({ kind: 'unreadable footnotes', text: json.slice(0, 200) })
   return ''
 }
 
@@ -185,7 +185,7 @@ const listHtml = (items: readonly string[]): string => `\n<hr />\n<ol>${items.jo
  * Source: wordpress-develop src/wp-includes/class-wp-block-parser.php.
  */
 
-/** Patterns, which several posts may show, by post id. */
+/** Reusable blocks (synced patterns), keyed by post id. */
 export type SharedTexts = ReadonlyMap<string, string>
 
 interface LoneBlock {
@@ -194,7 +194,7 @@ interface LoneBlock {
   readonly attributes: JsonObject
 }
 
-/** Ends patterns that contain themselves. */
+/** Stops patterns that include themselves. */
 const sharedDepthMax = 5
 /** Blocks without visible content. */
 const silent = new Set(['more', 'nextpage', 'footnotes', 'spacer', 'separator'])
@@ -218,8 +218,8 @@ function withShared(text: string, shared: SharedTexts, notes: Note[]): string {
     })
   const whole = expand(text, 0)
   if (missing > 0) {
-    const kind = 'patterns that several posts share and that are not in the export'
-    notes.push({ kind, text: `${missing} of them` })
+    const kind = 'synced patterns missing from the export'
+    notes.push({ kind, text: `${missing} missing` })
   }
   return whole
 }
@@ -247,15 +247,15 @@ function withoutMarks(text: string, notes: Note[]): string {
     },
   )
   for (const [kind, names] of [
-    ['blocks that WordPress fills by itself, left out', filled],
-    ['blocks of plugins, of which the words were kept', plugins],
+    ['skipped: dynamic WordPress blocks', filled],
+    ['plugin blocks reduced to their text', plugins],
   ] as const) {
     if (names.size > 0) notes.push({ kind, text: [...names].join(', ') })
   }
   return bare
 }
 
-/** What a list of posts would say if it had none. */
+/** Removes the "no results" message of query blocks. */
 const withoutEmptyCases = (text: string): string =>
   replaceEnclosed(
     text,

@@ -1,7 +1,7 @@
 /**
- * Opens an export of `ringpost export` and verifies its checksums.
+ * Opens an archive written by `ringpost export` and verifies its checksums.
  *
- * Invariant: only files named in its list of checksums are read, and only with a safe name.
+ * Invariant: only files that are in the checksum list and have a safe name are read.
  */
 
 import { stat } from 'node:fs/promises'
@@ -16,7 +16,7 @@ import { Sha256 } from '../../kernel/ids.ts'
 
 export interface OwnArchive extends ArchiveReader {
   readonly manifest: Manifest
-  /** What is missing or changed, in sentences. */
+  /** Messages describing missing or modified files. */
   readonly damage: readonly string[]
   /** Names of record files, in order. */
   readonly records: readonly string[]
@@ -25,9 +25,9 @@ export interface OwnArchive extends ArchiveReader {
 }
 
 /**
- * @param path - a folder, or a zip.
- * @returns undefined where there is no export of ringpost.
- * @throws ArchiveError for an export that this version cannot read; the system's error where there is no file.
+ * @param path - a folder or a zip.
+ * @returns undefined if it is not a Ringpost export.
+ * @throws ArchiveError if this version cannot read the export, or a system error if the path does not exist.
  */
 export async function openOwnArchive(path: string): Promise<OwnArchive | undefined> {
   const archive = await openArchive(path)
@@ -45,7 +45,7 @@ export async function openOwnArchive(path: string): Promise<OwnArchive | undefin
   return undefined
 }
 
-/** Whether there is an export of ringpost. A zip that cannot be opened counts as one, so that the error says why. */
+/** Whether the path is a Ringpost export. An unreadable zip counts as one, so that the error explains the problem. */
 export async function isOwnExport(path: string): Promise<boolean> {
   try {
     if (/\.zip$/i.test(path)) {
@@ -56,7 +56,7 @@ export async function isOwnExport(path: string): Promise<boolean> {
       const names = zip?.files.map(({ name }) => name) ?? []
       if (names.length === 0 || names.some((name) => name.endsWith('.ndjson'))) return true
     }
-    // Web apps have a file of this name as well.
+    // Check the manifest's content, because web apps use the same file name.
     return (await manifestAt(path)).kind !== 'other'
   } catch {
     // Opening it as another format reports the error.
@@ -84,24 +84,24 @@ async function checkSums(
   for await (const { number, text } of linesOf(hashed(sums, hash))) {
     const sum = readSumLine(text)
     if (sum === undefined) {
-      tell(`${sumsName}, line ${number}: it names no file of an export`)
+      tell(`${sumsName}, line ${number}: not a valid checksum entry`)
       continue
     }
     if (number > limits.exportFilesMax) {
-      throw new ArchiveError(`its ${sumsName} names more files than any export has`)
+      throw new ArchiveError(`its ${sumsName} lists too many files`)
     }
     const isPage = sum.name.endsWith('/index.md')
     if (!isPage && !sum.name.endsWith('.ndjson')) continue
     // A hostile list could make a large file be read again and again.
     // defence: files-listed-again
     if (seen.has(sum.name)) {
-      tell(`${sumsName}, line ${number}: it names ${sum.name} again`)
+      tell(`${sumsName}, line ${number}: duplicate entry for ${sum.name}`)
       continue
     }
     seen.add(sum.name)
     const fault = await faultOf(archive, sum)
     if (isPage) {
-      // A missing file does not delete the post: its records are whole.
+      // A missing `index.md` does not delete the post, whose records are complete.
       if (fault === changed) edited.push(sum.name)
       continue
     }
@@ -111,12 +111,12 @@ async function checkSums(
   if (hash.digest() !== manifest.sums) {
     damage.unshift(`${sumsName}: ${changed}`)
   }
-  if (unlisted > 0) damage.push(`${counted(unlisted, 'more file')} not as written`)
+  if (unlisted > 0) damage.push(`${counted(unlisted, 'more file')} missing or modified`)
   return { damage, records, edited }
 }
 
 const missing = 'it is missing'
-const changed = 'it is not as it was written'
+const changed = 'checksum mismatch'
 
 async function faultOf(
   archive: ArchiveReader,

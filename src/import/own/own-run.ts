@@ -1,14 +1,14 @@
 /**
- * Restores an export: merges its records with the stored ones.
+ * Restores an export by merging its records with the stored ones.
  *
- *     records ──in order──▶ at most 48 at once ──▶ blog.copies.bring
+ *     records ──in order──▶ at most 48 concurrently ──▶ store
  *        revision, revision ─┐
  *        post ◀──────────────┘ waits for its own revisions only
  *
- * May be repeated, and killed at any moment: each record is merged by itself, and unchanged ones are not written.
+ * A run is idempotent and safe to interrupt: each record is merged independently, and unchanged ones are not written.
  *
- * Invariants: records in memory are bounded by number and size. A record that fails is reported and the rest goes on; an
- * unreachable store ends the run.
+ * Invariants: the number and size of records in memory are bounded. A failed record is reported and the run continues;
+ * an unreachable store stops it.
  */
 
 import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
@@ -27,14 +27,14 @@ import type { ImportOptions } from '../run/import-run.ts'
 import { changedFields, readIndex } from '../../export/index-page.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
-/** Records that are imported at the same time … */
+/** The maximum number of records in flight. */
 const bringAtOnce = 48
-/** … and their length together. */
+/** The maximum total size of the records in flight. */
 const bringCharsMax = 16_777_216
 
 export type RestoreCounts = Readonly<Record<RestoreOutcome | 'failed', number>>
 
-/** What is counted apart. */
+/** The categories that the report counts separately. */
 type RecordKind = ExportRecordType | 'subscribers'
 
 const kindOf = ({ type, key }: ExportRecord): RecordKind =>
@@ -44,9 +44,9 @@ export interface RestoreReport {
   readonly of: Readonly<Record<RecordKind, RestoreCounts>>
   /** Edited `index.md` files. */
   readonly edited: RestoreCounts
-  /** Lines that are no valid records. */
+  /** The number of lines that are not valid records. */
   readonly broken: number
-  /** What is missing or changed in the export. */
+  /** Messages describing missing or modified files. */
   readonly damage: readonly string[]
 }
 
@@ -56,7 +56,7 @@ export interface RestoreListener {
   failed(what: string, reason: string): void
 }
 
-/** The store refused, after several tries: the run ended early. */
+/** The run stopped early because the store kept failing after retries. */
 export class RestoreStoppedError extends Error {
   override readonly name = 'RestoreStoppedError'
   readonly report: RestoreReport
@@ -148,7 +148,7 @@ class OwnRun {
           this.#listener.failed(`${name}, line ${number}`, copy)
           continue
         }
-        // The revisions of a post stand right before it.
+        // A post's revisions immediately precede it in the file.
         const waitsFor = copy.type === 'posts' ? before : []
         if (copy.type !== 'revisions') before = []
         const task = this.#start(copy, waitsFor)
@@ -212,13 +212,15 @@ class OwnRun {
     return retryWhileBusy(this.#clock, () => this.#blog.copies.bringMedia(copy, bytes))
   }
 
-  /** Asks the log, not the counts of this run: an earlier one may have been killed before this. */
+  /**
+   * Checks the import log rather than this run's counts, because an earlier run may have been killed before this step.
+   */
   async #announce(): Promise<void> {
     const { importLog, walk, copies } = this.#blog
     await retryWhileBusy(this.#clock, async () => {
       const [last] = await importLog.list()
       if ((last?.untilMs ?? 0) > (await walk.restoredAtMs())) await copies.noteRestored()
-    }).catch((error: unknown) => this.#fail('the end of the import', error, this.#edited))
+    }).catch((error: unknown) => this.#fail('finishing the import', error, this.#edited))
   }
 
   async #edit(name: string): Promise<void> {
@@ -233,7 +235,7 @@ class OwnRun {
     }
   }
 
-  /** An error that is not about this record alone ends the run. */
+  /** An error that is not specific to this record stops the run. */
   #fail(what: string, error: unknown, counts: { failed: number }): void {
     if (error instanceof ArchiveError || isAboutOnePost(error)) {
       counts.failed += 1
@@ -248,7 +250,7 @@ class OwnRun {
     for (const type of ['posts', 'revisions', 'drafts', 'comments', 'media'] as const) {
       const found = total(this.#counts[type])
       if (found >= counts[type]) continue
-      this.#damage.push(`${type}: ${counts[type]} written, ${found} in its files`)
+      this.#damage.push(`${type}: expected ${counts[type]}, found ${found}`)
     }
   }
 }
@@ -274,7 +276,7 @@ async function saveEditedPage(
   if (typeof read === 'string') throw new ArchiveError(read)
   const { id, revision } = read
   const fields = await copies.fieldsAt(id, revision.split('.'))
-  if (fields === undefined) throw new ArchiveError('the post it names is not among the records')
+  if (fields === undefined) throw new ArchiveError('the post it refers to is not among the records')
   const changed = changedFields(read, { ...fields, id, revision })
   if (Object.keys(changed).length === 0) return 'unchanged'
   await entry.begin()

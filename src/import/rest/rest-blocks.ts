@@ -1,8 +1,8 @@
 /**
- * The blocks of reStructuredText → HTML: sections, lists, tables, quotations and code.
+ * Converts reStructuredText blocks to HTML: sections, lists, tables, quotations and code.
  *
- * Indentation tells what belongs to what, so the lines of a block are converted in the same way without it. Not here:
- * marks within a paragraph (`rest-inline.ts`).
+ * Indentation defines nesting, so a block's lines are dedented and converted recursively. See `rest-inline.ts` for
+ * inline markup.
  */
 
 import {
@@ -19,24 +19,24 @@ import { csvRows } from '../text/csv.ts'
 import { filmPlaces } from '../text/links.ts'
 
 export interface Text extends References {
-  /** Signs under and above headings, in the order of their levels. */
+  /** Heading adornment styles, ordered by level. */
   readonly levels: string[]
-  /** The level of headings that stand first: 1, or 2 below a title of its own. */
+  /** The level of top headings: 1, or 2 if the document has a title. */
   readonly firstLevel: number
   readonly depth: number
-  /** Counts the notes themselves, as `counter` counts their marks. */
+  /** Numbers footnote definitions, as `counter` numbers their references. */
   readonly definitions: { notes: number }
 }
 
 interface HtmlBlock {
   readonly html: string
-  /** The line behind it. */
+  /** The index of the line after the block. */
   readonly end: number
 }
 type Lines = readonly string[]
 type Block = (lines: Lines, at: number, text: Text) => HtmlBlock | undefined
 
-/** Deeper ones are shown as they were typed. */
+/** Blocks nested deeper than this are shown as preformatted text. */
 const depthMax = 24
 
 export function blocksHtml(lines: Lines, outer: Text): string {
@@ -108,7 +108,7 @@ const section: Block = (lines, at, text) => {
   return { html: `<h${level}>${words}</h${level}>`, end: at + (isOver ? 3 : 2) }
 }
 
-/** What begins with two dots: directives, notes, addresses and comments. */
+/** Explicit markup starts with two dots: directives, footnotes, link targets and comments. */
 const explicit: Block = (lines, at, text) => {
   const line = lines[at] ?? ''
   if (/^__ \S/.test(line)) return { html: '', end: at + 1 }
@@ -179,7 +179,7 @@ const list: Block = (lines, at, text) => {
   return { html: `<${element}${start}>${items.join('')}</${element}>`, end }
 }
 
-/** A single paragraph is the item itself. */
+/** An item with a single paragraph needs no `<p>`. */
 const itemHtml = (lines: Lines, text: Text): string =>
   blocksHtml(lines, text).replace(/^<p>((?:(?!<p>)[^])*)<\/p>$/, '$1')
 
@@ -223,12 +223,12 @@ function paragraph(lines: Lines, at: number, text: Text): HtmlBlock {
 }
 
 /*
- * Directives of reStructuredText, `.. name:: words`, → HTML. Of unknown ones the text within them stays.
+ * Converts directives (`.. name:: argument`) to HTML. Unknown directives keep their content.
  *
  * Source: docutils (directives), Sphinx, getnikola.com/handbook, docs.getpelican.com.
  */
 
-/** Stand around the kind of a box until the text is Markdown. */
+/** Placeholders that enclose an alert type until the HTML has been converted to Markdown. */
 export const boxBegins = '\uE012'
 export const boxEnds = '\uE013'
 
@@ -239,12 +239,12 @@ const boxes: Readonly<Record<string, string>> = {
   ...{ caution: 'CAUTION', danger: 'CAUTION', error: 'CAUTION' },
 }
 const quotes = /^(?:epigraph|highlights|pull-quote)$/
-/** What only the program that made the site needs. */
+/** Directives that only matter to the site generator. */
 const unseen =
   /^(?:contents|sectnum|meta|class|rst-class|role|default-role|index|toctree|include|literalinclude|post-list|header|footer|target-notes|title|tags)$/
 const places: typeof filmPlaces = { ...filmPlaces, gist: 'https://gist.github.com/' }
 
-/** @param words - the rest of its first line. @param lines - what is indented below it. */
+/** @param argument - the rest of the first line. @param lines - the indented content. */
 function directiveHtml(stated: string, words: string, lines: Lines, text: Text): string {
   const inner = (part: Lines): string => blocksHtml(part, text)
   const title = (name: string, line: string): string =>
@@ -298,7 +298,7 @@ function csvTableHtml(options: ReadonlyMap<string, string>, body: Lines, text: T
   )
 }
 
-/** Options, such as `:alt: The sea`, stand above the text. */
+/** Options such as `:alt: The sea` precede the content. */
 function partsOf(lines: Lines): { options: ReadonlyMap<string, string>; body: Lines } {
   const options = new Map<string, string>()
   let at = 0

@@ -1,20 +1,22 @@
-/** Marks within a paragraph of reStructuredText → HTML. Source: docutils.sourceforge.io/docs/ref/rst/restructuredtext.html */
+/**
+ * Converts inline reStructuredText markup to HTML. Source: docutils.sourceforge.io/docs/ref/rst/restructuredtext.html
+ */
 
 import { escapeText, linkHtml } from '../html/escape-html.ts'
 
-/** What a text defines in one place and names in others. */
+/** Definitions that inline markup can refer to. */
 export interface References {
   /** Names in lower case → addresses. */
   readonly links: ReadonlyMap<string, string>
-  /** Addresses of links without a name, in their order. */
+  /** Anonymous link targets, in order. */
   readonly nameless: string[]
-  /** What stands for `|name|`, as HTML. */
+  /** The HTML for each `|name|` substitution. */
   readonly replaced: ReadonlyMap<string, string>
-  /** Notes without a number, in their order. */
+  /** The counter for auto-numbered footnotes. */
   readonly counter: { notes: number }
 }
 
-/** Stand for the brackets of a note, such as `[^1]`, until the text is Markdown. */
+/** Placeholders for the brackets of a footnote such as `[^1]`, until the HTML has been converted to Markdown. */
 export const noteBegins = '\uE010'
 export const noteEnds = '\uE011'
 
@@ -51,7 +53,7 @@ export function inlineHtml(text: string, references: References): string {
   return html + escapeText(text.slice(at))
 }
 
-/** @returns undefined for words that only look like a mark. */
+/** @returns undefined for text that only looks like markup. */
 function markHtml(
   found: Readonly<Record<string, string | undefined>>,
   references: References,
@@ -78,7 +80,7 @@ function markHtml(
       : references.links.get(word.toLowerCase())
     return target === undefined ? undefined : linkHtml(target, word)
   }
-  // An escaped blank joins what stands beside it.
+  // Escaped whitespace is removed.
   return /\s/.test(escaped ?? '') ? '' : escapeText(escaped ?? '')
 }
 
@@ -88,7 +90,7 @@ export function noteName(name: string, counter: { notes: number }): string {
   return `n${counter.notes}`
 }
 
-/** `Words <https://a.example>`_, or words that are the name of an address. */
+/** Converts `Text <https://a.example>`_, or a reference to a named target. */
 function phraseLink(content: string, mark: string, references: References): string {
   const phrase = content.replace(/\\(?:\s|(\S))/g, '$1')
   const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(phrase) ?? []

@@ -1,9 +1,9 @@
-/** Tables that are drawn with signs → rows of cells, each with its lines. */
+/** Parses grid tables and simple tables into rows of cells. */
 
 export interface DrawnTable {
   readonly rows: readonly (readonly string[])[]
   readonly headRows: number
-  /** The line behind it. */
+  /** The index of the line after the table. */
   readonly end: number
 }
 

@@ -1,5 +1,5 @@
 /**
- * Texts in reStructuredText, as Pelican and Nikola have them → Markdown, with their front matter above.
+ * Converts the reStructuredText of Pelican and Nikola to Markdown with front matter.
  *
  *     To Porto                       Title: To Porto
  *     ########                       date: 2019-03-05
@@ -9,7 +9,7 @@
  *
  *     .. _slowly: https://a.example/
  *
- * A text that is nested too deeply stays as it is.
+ * A document that is nested too deeply is left unchanged.
  */
 
 import { imageHtml } from '../html/escape-html.ts'
@@ -17,17 +17,17 @@ import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { blocksHtml, boxBegins, boxEnds } from './rest-blocks.ts'
 import { inlineHtml, noteBegins, noteEnds, type References } from './rest-inline.ts'
 
-/** Directives, and links behind their words; Nikola calls such texts `.txt`. */
+/** Detects directives and links, because Nikola stores reStructuredText in `.txt` files. */
 const telling =
   /^\.\. (?:[\w:-]+::|_[^:\n]{1,200}:)(?: |$)|^__ \S|(?<!`)`[^`\n]{1,500}`__?(?![\w`])/m
 
 export const isRest = (path: string, text: string): boolean =>
   /\.re?st$/i.test(path) || (/\.txt$/i.test(path) && telling.test(text))
 
-/** The words of a box follow at once. */
+/** Also consumes the blank line after the marker, so that the alert's text follows directly. */
 const boxMark = new RegExp(`${boxBegins}(\\w+)${boxEnds}(?:\\n[ >]*>[ \\t]*(?=\\n))?`, 'g')
 
-/** @param whole - LF line ends. */
+/** @param source - has LF line endings. */
 export function markdownOfRest(whole: string): string {
   const { head, title, rest } = headOf(whole.replace(/\t/g, '        '))
   const text = {
@@ -42,7 +42,7 @@ export function markdownOfRest(whole: string): string {
   return head.length === 0 ? shown : `${head.join('\n')}\n\n${shown}`
 }
 
-/** Nikola has comments, Pelican a title and fields below it. */
+/** Nikola stores metadata in comments, and Pelican in a field list below the title. */
 function headOf(text: string): { head: readonly string[]; title: string; rest: string } {
   const [comments = ''] = /^\s*(?:\.\. [\w-]+:(?: [^\n]*)?\n)+/.exec(text) ?? []
   const isNikola = /^\s*\.\. (?:title|slug|date):/m.test(comments)

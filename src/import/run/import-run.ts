@@ -1,14 +1,14 @@
 /**
- * The import run: stores what a format gives as posts, comments and files.
+ * Runs an import: stores the posts, comments and files of a source.
  *
  *     ImportSource ──plan──▶ posts, one after another ──▶ (32 at once) files, post, comments ──▶ counts
  *                                                                      └─ 500 together ─▶ listings
  *
- * A run may be repeated, and killed at any moment: ids are derived from the source, so a post that is there already is
- * recognised and not created twice.
+ * A run is idempotent and safe to interrupt: ids are derived from the source, so an existing post is never created
+ * twice.
  *
- * Invariant: texts in memory are bounded by what the source holds and `postsAtOnce`.
- * Not here: reading a format (`markdown/`, `wordpress/`), saving a post (`import-target.ts`).
+ * Invariant: memory holds at most `postConcurrency` posts beyond what the source caches. See `import-target.ts` for how
+ * a post is saved.
  */
 
 import {
@@ -62,19 +62,19 @@ export interface ImportReport extends ImportCounts {
   readonly commentsCreated: number
   readonly commentsUnchanged: number
   readonly commentsRefused: number
-  /** What was guessed or left out. */
+  /** Notes on anything guessed or skipped. */
   readonly noted: readonly CountedKind[]
 }
 
 export interface ImportListener extends SourceListener {
-  /** Before the first post is stored: how many there are, with those that have failed already. */
+  /** Called before the first post is stored, with the total including posts that already failed. */
   found(posts: number): void
   done(counts: ImportCounts): void
-  /** So many comments are stored so far: those of one post may take minutes. */
+  /** Reports the number of comments stored so far. The comments of one post can take minutes. */
   commented?(comments: number): void
 }
 
-/** The store refused, after several tries: the run ended early. */
+/** The run stopped early because the store kept failing after retries. */
 export class ImportStoppedError extends Error {
   override readonly name = 'ImportStoppedError'
   readonly report: ImportReport
@@ -92,7 +92,7 @@ export interface ImportOptions {
   readonly blog: Blog
   readonly clock: Clock
   readonly listener: ImportListener
-  /** Name of the file or folder, in the list of imports. */
+  /** The file or folder name shown in the import log. */
   readonly name?: string
   /** Reads and compares everything, and writes nothing. */
   readonly isDryRun?: boolean
@@ -102,20 +102,20 @@ export interface ImportOptions {
   readonly isUpload?: boolean
 }
 
-/** Posts saved at the same time: the store writes them to its disk together. 64 take 3 % more time. */
+/** The store batches concurrent saves into one disk write. A value of 64 is 3 % slower. */
 const postsAtOnce = 32
-/** Each write of a listing costs its length, so it is written once for so many posts. */
+/** Writing a listing costs time proportional to its length, so it is written once per batch. */
 const postsListedTogether = 500
-/** Comments of one post stored together: its thread is written once for them. */
+/** A post's comment thread is written once per batch. */
 const commentsAtOnce = 500
-/** An export may have nearly every post so, without its author ever having chosen it. */
+/** Flags are reported because an export may set one on nearly every post without the author knowing. */
 const flagNotes: Readonly<Record<FlagName, Note>> = {
-  commentsClosed: { kind: closedPosts, text: '“Comments” in its editor opens them' },
-  pinned: { kind: 'sticky or featured posts, which are pinned', text: 'it is pinned' },
-  unlisted: { kind: 'posts that only their link opens', text: 'no list or feed has it' },
+  commentsClosed: { kind: closedPosts, text: 'reopen them under “Comments” in the editor' },
+  pinned: { kind: 'sticky or featured posts, now pinned', text: 'it is pinned' },
+  unlisted: { kind: 'unlisted posts', text: 'it does not appear in listings or feeds' },
 }
 
-/** Collects the report of a run, and tells its listener. */
+/** Builds a run's report and notifies its listener. */
 export class Tally implements SourceListener {
   readonly #listener: ImportListener
   readonly #notes = new CountedNotes()
@@ -156,7 +156,7 @@ export class Tally implements SourceListener {
     return { ...this.counts, noted: this.#notes.kinds() }
   }
 
-  /** @param total - how many there were to import. */
+  /** @param total - the number of items in the source. */
   stopped(total: number, cause: StoreError): ImportStoppedError {
     const { created, updated, unchanged, failed } = this.counts
     return new ImportStoppedError(
@@ -180,7 +180,7 @@ class Run {
   readonly #tally: Tally
   readonly #render: ImportOptions['render']
   #stoppedBy: StoreError | undefined
-  /** Posts that are saved and not listed yet. */
+  /** The number of saved posts not yet added to the listings. */
   #unlisted = 0
   #listing: Promise<void> | undefined
   #isFetching = false
@@ -199,7 +199,7 @@ class Run {
   }
 
   async toEnd(source: ImportSource): Promise<ImportReport> {
-    // Where the store is away, the first post that is saved reports it.
+    // If the store is unreachable, the first save reports it.
     const settings = await this.#blog.settings().catch(ignoreStoreError)
     const plan = await source.plan(this.#tally, {
       nowMs: this.#clock.nowMs(),
@@ -209,7 +209,7 @@ class Run {
     })
     this.#isFetching = source.isFetching === true
     this.#listener.found(plan.total)
-    // The blog takes the site's time zone, so that posts keep the days that readers saw.
+    // Adopt the old site's time zone, so that posts show the same dates as before.
     const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)
     const guess = { isGuess: true }
     if (zone !== undefined)
@@ -239,8 +239,8 @@ class Run {
 
   async #leadToTags(addresses: ReadonlyMap<string, string>): Promise<void> {
     if (addresses.size > limits.tagAddressesMax) {
-      const text = `${addresses.size - limits.tagAddressesMax} of them lead nowhere`
-      this.#tally.noted('tags', { kind: 'old addresses of tags beyond the limit', text })
+      const text = `${addresses.size - limits.tagAddressesMax} of them will not redirect`
+      this.#tally.noted('tags', { kind: 'tag redirects beyond the limit', text })
     }
     if (addresses.size === 0 || this.#stoppedBy !== undefined) return
     await this.#write((blog) => blog.leadToTags(addresses))
@@ -297,8 +297,8 @@ class Run {
       if (wanted[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
     if (!isConflict) return
     this.#tally.counts.conflicts += 1
-    const text = 'the blog and the file changed the same place: a conflict'
-    this.#tally.noted(post.origin, { kind: 'conflicts for an author to look at', text })
+    const text = 'the same part was changed in both the blog and the source'
+    this.#tally.noted(post.origin, { kind: 'edit conflicts to review', text })
   }
 
   /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */
@@ -329,7 +329,7 @@ class Run {
       )
       for (const { id, reason } of refused) {
         const text = `comment ${id}: ${reason}`
-        this.#tally.noted(post.origin, { kind: 'comments that the store does not take', text })
+        this.#tally.noted(post.origin, { kind: 'comments rejected by the store', text })
       }
     }
     for await (const comment of comments) {
@@ -340,10 +340,10 @@ class Run {
   }
 }
 
-/** The fields as the store keeps them, for comparing with the stored post. */
+/** Normalises the fields as the store does, so that they can be compared with the stored post. */
 function wantedOf(post: SourcePost, body: string): PostFields {
   const revisedAt = revisedAtOf(post)
-  // Pages take no comments here, and are not on the home page.
+  // Pages have no comments and cannot be pinned.
   const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
   const fields = { ...fieldsOf(post), ...pageFlags, body }
   return normaliseFields(
@@ -351,7 +351,7 @@ function wantedOf(post: SourcePost, body: string): PostFields {
   )
 }
 
-/** Without a date of change a post was last changed when it was published. */
+/** The modification date defaults to the publication date. */
 function revisedAtOf({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
   if (status !== 'published' || publishedAt === null) return revisedAt
   return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt

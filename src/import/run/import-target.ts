@@ -1,6 +1,5 @@
 /**
- * Saves posts, comments and files in the store, each once however often the import runs. A dry run reads and compares,
- * and writes nothing.
+ * Saves posts, comments and files idempotently. A dry run reads and compares, but writes nothing.
  *
  * A post that has changed in the source is saved with the last imported revision as its parent, so that edits made in
  * the blog since are merged and not overwritten. An unchanged post is not written, unless a killed run may have left it
@@ -29,7 +28,7 @@ import { destinationsOf, withDestinations } from '../text/links.ts'
 import { matchScore } from './post-identity.ts'
 
 const by = ownNames.importer
-/** Unrelated posts that may share one key. */
+/** The maximum number of unrelated posts that may share one key. */
 const namesakesMax = 1_000
 
 export interface SaveOutcome {
@@ -59,7 +58,7 @@ export class ImportTarget {
   readonly #retried: <T>(ask: () => Promise<T>) => Promise<T>
   readonly #entry: LogEntry
   readonly #inTurn = atATime(1)
-  /** Hashes of stored files, and those with a former path: many texts may show the same one. */
+  /** The files stored and redirects created in this run. Many posts may use the same file. */
   readonly #stored = new Set<string>()
   readonly #redirected = new Set<string>()
   /** The posts that a dry run has found in the blog. */
@@ -77,7 +76,7 @@ export class ImportTarget {
     this.#entry = logEntry(blog, clock, name, folder)
   }
 
-  /** Makes a request that writes, unless the run is dry. */
+  /** Performs a write with retries, unless this is a dry run. */
   async write<T>(ask: (blog: Blog) => Promise<T>): Promise<T | undefined> {
     return this.#isDryRun ? undefined : this.#retried(() => ask(this.#blog))
   }
@@ -86,7 +85,7 @@ export class ImportTarget {
     return (await this.#retried(() => this.#blog.walk.look([id]))).get(id)?.post
   }
 
-  /** Stores one file at a time, as each may be large. @returns the number of those that this run had not stored before. */
+  /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
   files(files: readonly ImportedFile[]): Promise<number> {
     return this.#inTurn(async () => {
       const before = this.#stored.size
@@ -105,7 +104,7 @@ export class ImportTarget {
     })
   }
 
-  /** @param wanted - the post's fields, as the store keeps them. */
+  /** @param wanted - the post's normalised fields. */
   async post(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
     let namesake: string | undefined
     for (let number = 0; number < namesakesMax; number++) {
@@ -129,7 +128,7 @@ export class ImportTarget {
     throw new InvalidInputError([{ field: 'id', message }])
   }
 
-  /** Whether `last` is an earlier version of the post, and no later namesake is a closer match. */
+  /** Whether `last` is an earlier version of the post, and no later post with the same key is a closer match. */
   async #isBestMatch(post: SourcePost, last: Imported, number: number): Promise<boolean> {
     if (post.localKey === undefined) return true
     const score = await this.#score(post, last)
@@ -167,7 +166,7 @@ export class ImportTarget {
     return { created: comments.length - unchanged, unchanged, refused: [] }
   }
 
-  /** Marks in the store that the run has ended. If that fails, the sweeper or the next run lists the rest. */
+  /** Records that the run has ended. If that fails, the sweeper or the next run completes the listings. */
   async end(): Promise<void> {
     await this.write(({ importRuns }) => importRuns.end()).then(
       () => this.#entry.end(),
@@ -187,12 +186,12 @@ export class ImportTarget {
       .then(this.#entry.begin))
   }
 
-  /** Creates first: for a known id the store answers with the post, and no new id needs an expensive read. */
+  /** Tries to create first. The store returns the existing post for a known id, so new ids avoid an expensive read. */
   async #create(id: string, wanted: PostFields): Promise<PostView | 'created' | undefined> {
     try {
       const options = { id, by, isOneOfMany: true, beforeNew: this.#begin }
       const { changed, post } = await this.#retried(() => this.#blog.posts.create(wanted, options))
-      // An answer may be lost, and an older post may be found at the second try only.
+      // A response can be lost, and an older post may only be found on a retry.
       const isOfRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
       return isOfRun && (changed || isSame(wanted, post)) ? 'created' : post
     } catch (error) {
@@ -213,18 +212,18 @@ export class ImportTarget {
     if (there?.isPending === false && isSame(keepGuesses(post, wanted, there), there))
       return unchanged
     const last = await this.#lastImported(id)
-    const message = 'a post with this id was not made by an import'
+    const message = 'a post with this id exists but was not created by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
     const input = keepGuesses(post, wanted, last.fields)
     if (isSame(input, last.fields)) return unchanged
     if (!(await this.#isBestMatch({ ...post, body: input.body }, last, number))) return 'unrelated'
-    // A post whose import was taken back comes anew.
+    // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
     if (this.#isDryRun) return { outcome, isConflict: false }
-    // Feeds call it as before: it may have been imported when that id was not kept.
+    // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _kept, revisedAt: _guessed, ...changes } = input
     const revisedAt = there?.revision === last.revisionId ? post.revisedAt : undefined
-    // The store would keep what is absent: the old spelling of the tags, a pin.
+    // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
     const fields = { tagNames: [], ...flagsOf({}), ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const how = { ifMatch: [last.revisionId], mode: 'replace', by } as const
@@ -244,12 +243,12 @@ const numberedId = (id: string, number: number): string =>
 const runId = (folder: string | undefined, sinceMs: number): string | undefined =>
   folder && derivedId('import', 'run', folder, String(sinceMs))
 
-/** The entry of one run in the list of imports. It is made before the first write, so a run without one has none. */
+/** A run's entry in the import log. It is created just before the first write, so a run without writes has none. */
 export interface LogEntry {
   readonly sinceMs: number
   readonly begin: () => Promise<unknown>
   readonly note: RecordImportSteps
-  /** Where the store refuses, the next import ends it. */
+  /** If the store fails, the next import closes the entry. */
   end(): Promise<void>
 }
 
@@ -276,9 +275,9 @@ function isSame(a: PostFields, b: PostFields): boolean {
 }
 
 /**
- * Keeps of a stored post what the import can only guess: a date taken from the file's time (a copy of the folder has
- * another), an author that only the site's configuration names, the number behind a slug that two posts wanted, and
- * links to files that were stored once and are missing this time.
+ * Prefers the stored values for anything the import can only guess: a date from the file's modification time (which
+ * copying changes), the site-wide default author, a slug's numeric suffix, and links to files that were stored earlier
+ * but are missing now.
  */
 function keepGuesses(post: SourcePost, wanted: PostFields, there: PostFields): PostFields {
   const base = (slug: string): string => slug.replace(/-\d+$/, '')
@@ -293,8 +292,7 @@ function keepGuesses(post: SourcePost, wanted: PostFields, there: PostFields): P
 }
 
 /**
- * Makes links of `wanted` lead to the stored files of `there` that are the same, by the address that is used there, or
- * have the same names.
+ * Rewrites the links in `wanted` to the media URLs already used in `existing`, matching by content hash or file name.
  */
 function withFilesOf(there: string, wanted: string): string {
   if (there === wanted || !there.includes('/media/')) return wanted
@@ -325,10 +323,9 @@ export interface Imported {
   readonly fields: PostFields
 }
 
-/** Revisions per read. */
 const revisionsAtOnce = 100
 
-/** Finds the newest revision by an import, past authors' later saves. @returns undefined where there is none. */
+/** Finds the newest imported revision, skipping later edits by authors. @returns undefined if there is none. */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
   for await (const { id: revisionId, by: saver, savedAt } of revisionsOf(posts, id)) {
     if (saver !== by) continue
@@ -338,7 +335,7 @@ export async function lastImported(posts: Posts, id: string): Promise<Imported |
   return undefined
 }
 
-/** Newest first. */
+/** Yields a post's revisions, newest first. */
 export async function* revisionsOf(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
   let cursor: string | null = ''
   while (cursor !== null) {
@@ -358,7 +355,7 @@ const codes: ReadonlySet<string> = new Set([
   'BLOG_BAD_REQUEST',
 ])
 
-/** Whether only this post or record fails, and the run goes on. */
+/** Whether the error affects only one post or record, so that the run can continue. */
 export function isAboutOnePost(error: unknown): error is StoreError {
   return error instanceof StoreError && codes.has(error.code)
 }

@@ -1,12 +1,13 @@
 /**
- * Takes an import back, by ordinary saves: nothing is erased, and an edit made at the same moment wins.
+ * Undoes an import using ordinary saves, so nothing is erased and a concurrent edit wins.
  *
- *     a post that it brought       is deleted, unless a reader has commented on it since
- *     a post that it changed       gets the fields that it had before
- *     a comment on any other post  is deleted, unless somebody has answered it since
- *     changed since, by anybody    stays
+ *     a created post               is deleted, unless a reader has commented on it since
+ *     an updated post              gets its previous fields back
+ *     a comment on any other post  is deleted, unless somebody has replied to it since
+ *     anything edited since        is kept
  *
- * The saves are the importer's, so the same file brings its posts again. It may be repeated, and killed at any moment.
+ * The saves are attributed to the importer, so the same file can be imported again. An undo is idempotent and safe to
+ * interrupt.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -21,32 +22,32 @@ import type { Blog, ImportStep, LoggedImport, PostInput, PostStep } from '../../
 import type { RevisionSummary, ImportUndoCounts } from '../../store/blog/blog.ts'
 import { revisionsOf } from './import-target.ts'
 
-/** What becomes of a post. `changed`, `commented`: why it stays. */
+/** The outcome for one post. `changed` and `commented` are reasons for keeping it. */
 export type Fate = 'deleted' | 'restored' | 'changed' | 'commented'
 
 export interface UndoOptions {
   readonly blog: Blog
   readonly clock: Clock
-  /** Judges every post, and writes nothing. */
+  /** Classifies every post, but writes nothing. */
   readonly isDryRun: boolean
-  /** Called for each post of the import that is not as before it. */
+  /** Called for each imported post that differs from its state before the import. */
   readonly onPost: (fate: Fate, post: { readonly id: string; readonly title: string }) => void
   readonly onProgress?: (done: number, total: number) => void
 }
 
-/** Posts saved at the same time: their listings are written together. */
+/** Posts in a batch are saved concurrently, and their listings are written together. */
 const postsAtOnce = 256
-/** New comments of a post among which one that is no spam is looked for; with more it stays. */
+/** How many new comments are checked for one that is not spam. A post with more is kept. */
 const commentsLookedAt = 100
 const commentsAtOnce = 1_000
 
-/** @throws StoreError: some of it may be done. Repeat it. */
+/** @throws StoreError, possibly after partial progress. It is safe to retry. */
 export async function undoImport(
   logged: LoggedImport,
   options: UndoOptions,
 ): Promise<ImportUndoCounts> {
   const { blog, clock, isDryRun } = options
-  // Else these saves would count as those of an import that was interrupted.
+  // Otherwise these saves would be attributed to an interrupted import.
   if (!isDryRun) await blog.importLog.close()
   const steps = await blog.importLog.steps(logged)
   const copied = new Map<string, PostStep>()
@@ -75,7 +76,7 @@ export async function undoImport(
   const others = await withoutAnswered(blog, logged, steps, newPosts)
   const rest = await blog.copies.takeBack(others.steps, isDryRun)
   await blog.settle()
-  // While nodes are away the index may lack posts: then it stays in the list, to be repeated.
+  // While nodes are unreachable the index may miss posts, so the import stays in the log for a retry.
   if (!isDryRun && (await blog.health()).isSettled) await blog.importLog.remove(logged)
   return { ...rest, comments: { ...rest.comments, kept: rest.comments.kept + others.answered } }
 }
@@ -84,7 +85,7 @@ async function undoPost(logged: LoggedImport, change: Change, options: UndoOptio
   const { blog, isDryRun, onPost } = options
   const { id, title } = change
   const plan = await planFor(blog, logged, change)
-  // A run that was killed may have left it in the listings.
+  // An interrupted undo may have left the post in the listings.
   if (plan === 'done' && !isDryRun) await blog.posts.complete(id)
   if (plan === 'done') return
   let { fate } = plan
@@ -104,13 +105,13 @@ interface Change {
   readonly id: string
   readonly title: string
   readonly latest: RevisionSummary
-  /** Its heads before the import, and its fields then. */
+  /** The post's heads and fields before the import. */
   readonly heads: readonly string[]
   readonly before: PostFields | undefined
-  /** Its heads after the import. */
+  /** The post's heads after the import. */
   readonly after: readonly string[]
   readonly isNew: boolean
-  /** It came from an export of Ringpost. */
+  /** Whether the post was restored from a Ringpost export. */
   readonly isCopy: boolean
 }
 
@@ -147,7 +148,7 @@ interface Plan {
   readonly save?: { readonly input: PostInput; readonly ifMatch: readonly string[] }
 }
 
-/** @returns `done` where nothing of the import is left. */
+/** @returns `done` if there is nothing left to undo. */
 async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promise<Plan | 'done'> {
   const { id, latest, before, after, isNew } = change
   let ifMatch = after
@@ -155,7 +156,7 @@ async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promis
   if (change.isCopy || latest.id !== after[0] || before !== undefined) {
     const post = await blog.posts.read(id)
     if (post === undefined) return 'done'
-    // The store gives a post another slug where its own is taken.
+    // The store changes a slug that is already taken.
     const isOwnSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
     const isLike = (fields: PostFields | undefined, isAnySlug: boolean): boolean =>
       fields !== undefined &&
@@ -179,7 +180,7 @@ async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promis
   return { fate: 'deleted', save: { input: { status: 'deleted' }, ifMatch } }
 }
 
-/** Leaves out the comments of new posts, which go or stay with them, and those that somebody has answered since. */
+/** Excludes comments on newly created posts, which follow their post, and comments that have received a reply since. */
 async function withoutAnswered(
   { comments }: Blog,
   { sinceMs }: LoggedImport,
@@ -210,7 +211,7 @@ async function withoutAnswered(
   return { steps: rest, answered: steps.length - rest.length }
 }
 
-/** Imported comments have their old dates. */
+/** Imported comments keep their original dates, so they do not count. */
 async function hasCommentSince({ comments }: Blog, id: string, sinceMs: number): Promise<boolean> {
   const createdAt = new Date(sinceMs).toISOString()
   const cursor = comments.cursorAt({ id: '0'.repeat(26), createdAt })

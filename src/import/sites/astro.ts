@@ -1,6 +1,7 @@
 /**
- * Astro: collections in `src/content/` or `src/data/`, and pages in `src/pages/`. The address of a collection is set in
- * JavaScript and not known, so texts keep their folders and names as address.
+ * Astro sites have collections in `src/content/` or `src/data/`, and pages in `src/pages/`. A collection's route is
+ * defined in JavaScript, so old URLs are assumed to follow the file paths.
+ *
  * Source: docs.astro.build/en/guides (content-collections, markdown-content).
  */
 
@@ -14,7 +15,7 @@ const collectionFiles = ['ts', 'js', 'mjs', 'mts'].flatMap((ending) => [
   `src/content.config.${ending}`,
   `src/content/config.${ending}`,
 ])
-const allTaken = '; its texts are in none of the folders that it names, and all were taken'
+const allTaken = '; its content folders are empty, so all files were imported'
 const usual = ['src/content', 'src/data', 'src/pages']
 
 export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
@@ -24,12 +25,12 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   const folders = [...new Set([...usual, ...foldersNamed(collections?.text ?? '')])]
   const hasTexts = folder.files.some(({ path }) => folderOf(path, folders) !== undefined)
   return {
-    seen: { origin: found.path, text: `it looks like a site of Astro${hasTexts ? '' : allTaken}` },
+    seen: { origin: found.path, text: `detected an Astro site${hasTexts ? '' : allTaken}` },
     place: (text) => placeText(text, hasTexts ? folders : ['']),
   }
 }
 
-/** Folders of loaders: `glob({ base: './posts', pattern: '…' })`. */
+/** Finds the folders of content loaders: `glob({ base: './posts', pattern: '…' })`. */
 function foldersNamed(collections: string): readonly string[] {
   const setting = /\b(base|pattern)\s*:\s*\[?\s*["'`]([^"'`\n]{1,300})["'`]/g
   return [...collections.matchAll(setting)].flatMap(([, name, value = '']) => {
@@ -40,7 +41,7 @@ function foldersNamed(collections: string): readonly string[] {
   })
 }
 
-/** The innermost of nested folders. */
+/** Returns the innermost folder that contains the path. */
 function folderOf(path: string, folders: readonly string[]): string | undefined {
   return folders
     .filter((folder) => pathBelow(folder, path) !== undefined)
@@ -50,7 +51,7 @@ function folderOf(path: string, folders: readonly string[]): string | undefined 
 function placeText(text: SiteText, known: readonly string[]): ClassifiedText | string {
   const { path, head, body } = text
   const folder = folderOf(path, known)
-  // Outside known folders a text without front matter is a README.
+  // Outside the known folders, a file without front matter is probably a README.
   if (folder === undefined || (folder === '' && head === undefined)) return leftOut.outside
   const inner = folder === '' ? path : path.slice(folder.length + 1)
   const isOfPages = folder === 'src/pages'

@@ -1,5 +1,5 @@
 /**
- * Eleventy: its content folder, and data files that add front matter to texts.
+ * Reads an Eleventy site's input folder and its data cascade:
  *
  *     blog/blog.json < blog/2020/2020.json < blog/2020/hello.json < the front matter of blog/2020/hello.md
  *
@@ -22,14 +22,14 @@ const configFiles = [
   '.eleventy.js',
 ]
 const dataEndings = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
-/** Tags that only collect texts for templates. */
+/** Tags that only define collections for templates. */
 const collections = /^(?:all|nav|posts?|pages?)$/i
-/** Other folders with `_`, such as `_posts`, are texts as all are. */
+/** Template folders. Other folders starting with `_`, such as `_posts`, hold ordinary content. */
 const templates = /^_(?:includes?|layouts?|data|site|components?|partials?|templates?|tests?)$/i
 const postTag = /^(?:posts?|blog|articles?)$/i
 
 interface Eleventy {
-  /** Empty, or with a slash at its end. */
+  /** The input folder: empty, or with a trailing slash. */
   readonly input: string
   readonly data: ReadonlyMap<string, HeadTable>
   readonly ignored: readonly string[]
@@ -41,7 +41,7 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   if (found === undefined) return undefined
   const { path: origin, text: config } = found
   const setting = /\b(?:input\s*:|setInputDirectory\()\s*["'`]([\w./-]+)["'`]/
-  // Where the program computes the folder, it is the one with the templates.
+  // If the configuration computes the input folder, assume it is the one that contains `_includes`.
   const layout = folder.files.find(({ path }) => /(?:^|\/)_includes\//.test(path))?.path
   const guessed = /\binput\s*:/.test(config) ? layout?.replace(/_includes\/.*/, '') : undefined
   const input = plainFolder(setting.exec(config)?.[1] ?? guessed)
@@ -56,14 +56,14 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   return {
     seen: {
       origin,
-      text: `it looks like a site of Eleventy with ${counted(data.size, 'data file')}; what is said in JavaScript is not read`,
+      text: `detected an Eleventy site with ${counted(data.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
     place: (text) => placeText(eleventy, text),
   }
 }
 
-/** Data files of existing folders and texts; broken ones are skipped. */
+/** Reads the data files that apply to existing content, skipping invalid ones. */
 async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, HeadTable>> {
   const data = new Map<string, HeadTable>()
   const wanted = new Set(folder.files.flatMap(({ path }) => dataPathsOf(path)))
@@ -76,7 +76,7 @@ async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, He
   return data
 }
 
-/** Literal values in a JavaScript data file that hide texts. */
+/** Extracts the literal visibility settings from a JavaScript data file. */
 function literalsIn(program: string): HeadTable {
   const setting =
     /\b(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
@@ -85,7 +85,7 @@ function literalsIn(program: string): HeadTable {
   )
 }
 
-/** Data files for a text, from the outermost folder inwards: later ones override earlier ones. */
+/** Lists a post's data files, outermost first. Later ones override earlier ones. */
 function dataPathsOf(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
   const stems = parts.map((name, depth) => `${parts.slice(0, depth + 1).join('/')}/${name}`)
@@ -102,7 +102,7 @@ function placeText(eleventy: Eleventy, text: SiteText): ClassifiedText | string 
     !text.path.startsWith(input) ||
     folders.some((folder) => templates.test(folder)) ||
     ignored.some((each) => each !== '' && (text.path === each || text.path.startsWith(`${each}/`)))
-  // A README.
+  // A top-level file without front matter is probably a README.
   if (isOutside || (folders.length === 0 && text.head === undefined)) return leftOut.outside
   if (/^404\.\w+$/.test(path)) return leftOut.errors
   const own: HeadTable = text.head ?? new Map()
@@ -122,7 +122,7 @@ function placeText(eleventy: Eleventy, text: SiteText): ClassifiedText | string 
   }
 }
 
-/** Joins lists, and merges tables name by name. */
+/** Concatenates lists and merges tables recursively. */
 function merged(below: HeadTable, above: HeadTable): HeadTable {
   const all = new Map(below)
   for (const [name, value] of above) {

@@ -28,7 +28,7 @@ import {
 import { readConfig, plainFolder, type AddressFacts, type Site, type SiteFolder } from './site.ts'
 import { datePart, fillPattern, feedIdsBelow, fits } from './patterns.ts'
 
-/** Time for all patterns of `ignoreFiles`; 10,000 paths take a few milliseconds. */
+/** The timeout for matching all `ignoreFiles` patterns. 10,000 paths take a few milliseconds. */
 const ignoredFilesMs = 1_000
 
 const endings = ['toml', 'yaml', 'yml', 'json']
@@ -70,20 +70,18 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
       const isHidden =
         disabled.includes(language ?? first) ||
         isYes(tableAt(languages, language ?? first)?.get('disabled'))
-      const reason = ignored(file) ?? (isHidden ? 'its language is switched off' : undefined)
-      // `cascade` gives front matter from the configuration, and from each section above a text.
+      const reason = ignored(file) ?? (isHidden ? 'its language is disabled' : undefined)
+      // `cascade` supplies front matter from the configuration and from every parent section.
       const cascades = [table, ...foldersAbove(path).map((above) => heads.get(above))]
       const entries = cascades.flatMap((each) => [...cascadeFor(path, each?.get('cascade'))])
       return withReason(new Map(entries), reason)
     },
     seen: {
       origin: config.path,
-      text: `it looks like a site of Hugo, with addresses ${
-        permalinks === undefined ? 'as its folders are' : 'as its permalinks say'
-      }${config.problem}`,
+      text: `detected a Hugo site; old URLs follow ${permalinks === undefined ? 'its folder structure' : 'its permalink settings'}${config.problem}`,
     },
     zone: textAt(table, 'timezone'),
-    // As Hugo's own feed template has it; older versions had it outside of `params`.
+    // Matches Hugo's feed template. Older versions had `author` outside `params`.
     author: [tableAt(table, 'params'), table].flatMap((each) => namesOf(each?.get('author')))[0],
     roots: [{ folder: plainFolder(content), language: undefined }, ...languageRoots, ...mounted],
     languages: { known, first },
@@ -113,7 +111,7 @@ function cascadeFor(path: string, cascade: HeadValue | undefined): HeadTable {
   }, new Map())
 }
 
-/** From version 0.131 on there is a table for each kind of page. */
+/** Since version 0.131, `permalinks` has one table per page kind. */
 function pathOf(
   place: SectionPlace,
   facts: AddressFacts,
@@ -151,7 +149,7 @@ function sliced(folders: readonly string[], slice: string | undefined): readonly
 
 /** A folder that is mounted below `content`. */
 interface Mount extends TextRoot {
-  /** @param path - below the folder. */
+  /** @param path - relative to the mounted folder. */
   readonly isIn: (path: string) => boolean
 }
 
@@ -167,7 +165,7 @@ function contentMounts(module: HeadTable | undefined): readonly Mount[] {
   })
 }
 
-/** Newer versions have `files` for both kinds: `! drafts/**` excludes. */
+/** Newer versions use `files` for both includes and excludes: `! drafts/**` excludes. */
 function filterOf(mount: HeadTable | undefined): (path: string) => boolean {
   const files = textsAt(mount, 'files').map((each) => each.trim())
   const not = files.filter((each) => each.startsWith('!')).map((each) => each.slice(1).trim())
@@ -197,7 +195,7 @@ function fitsFile(pattern: string, path: string): boolean {
  *
  * Source: gohugoio/hugo source/sourceSpec.go, modules/config.go, hugofs/glob/filename_filter.go.
  *
- * @returns why the site does not read a file; undefined: it does.
+ * @returns a function that gives the reason a file is ignored, or undefined if it is not.
  */
 function ignoredFiles(
   paths: readonly string[],
@@ -206,11 +204,11 @@ function ignoredFiles(
 ): (path: string) => string | undefined {
   const byName = ignoredByName(paths, textsAt(config, 'ignorefiles'))
   return (path) => {
-    if (byName(path)) return 'ignoreFiles names it'
+    if (byName(path)) return 'it matches ignoreFiles'
     const around = mounts.filter(({ folder }) => path.startsWith(`${folder}/`))
     const isMounted = around.some(({ folder, isIn }) => isIn(path.slice(folder.length + 1)))
     if (mounts.length === 0 || isMounted) return undefined
-    return around.length === 0 ? 'no mount names its folder' : 'its mount leaves it out'
+    return around.length === 0 ? 'its folder is not mounted' : 'its mount excludes it'
   }
 }
 
@@ -223,7 +221,7 @@ function ignoredByName(
   const isIgnored = (path: string): boolean =>
     withFolders(path).some((each) => tests.some((test) => test(each)))
   try {
-    // The timeout of `vm` also interrupts a regular expression. No text of the site runs as a program.
+    // The `vm` timeout can interrupt a regular expression. No code from the site is executed.
     const work = (): Set<string> => new Set(paths.filter(isIgnored))
     const timeout = ignoredFilesMs
     const found = runInNewContext('work()', { work }, { timeout }) as ReadonlySet<string>
@@ -233,7 +231,7 @@ function ignoredByName(
   }
 }
 
-/** Go's regular expressions, or globs, which people write in their place: `*.bak`. */
+/** Compiles a Go regular expression, falling back to a glob, which people often write instead: `*.bak`. */
 function testOf(pattern: string): (path: string) => boolean {
   const [, flags = '', rest = ''] = /^(?:\(\?([ims]+)\))?([^]*)$/.exec(pattern) ?? []
   const words = rest

@@ -26,12 +26,12 @@ import { datePart, fillPattern, feedIdsBelow, fits } from './patterns.ts'
 
 interface Jekyll {
   readonly config: HeadTable
-  /** The site has a configuration. */
+  /** Whether the site has a configuration file. */
   readonly isKnown: boolean
   readonly isHexo: boolean
-  /** Keys that texts use → names that readers saw. */
+  /** Display names, keyed by the author keys used in front matter. */
   readonly authors: ReadonlyMap<string, string>
-  /** Content folder; empty: the imported folder. */
+  /** The content folder. Empty for the imported folder itself. */
   readonly source: string
 }
 
@@ -51,13 +51,13 @@ const styles: Readonly<Record<string, string>> = {
   none: '/:categories/:title:output_ext',
 }
 
-/** @param how - `with its configuration`: folders alone are not enough. */
+/** @param requirement - if set, the folder layout alone is not enough to detect the site. */
 export async function openJekyll(
   folder: SiteFolder,
   how?: 'with its configuration',
 ): Promise<Site | undefined> {
   const found = await readConfig(folder, ['_config.yml', '_config.yaml', '_config.toml'])
-  // A site of pages alone has layouts, too, which are no texts.
+  // `_layouts` identifies a site that has pages but no posts.
   const folders =
     found === undefined ? /(?:^|\/)_(?:posts|drafts)\// : /(?:^|\/)_(?:posts|drafts|layouts)\//
   if (!folder.files.some(({ path }) => folders.test(path))) return undefined
@@ -76,8 +76,8 @@ export async function openJekyll(
     seen: {
       origin: found?.path ?? '_posts',
       text:
-        `it looks like a site of ${isHexo ? 'Hexo' : 'Jekyll'}` +
-        (found?.problem ?? ' without its _config.yml: old addresses are those of a new site'),
+        `detected a ${isHexo ? 'Hexo' : 'Jekyll'} site` +
+        (found?.problem ?? ' without _config.yml: default permalinks are assumed'),
     },
     zone: textAt(config, 'timezone'),
     isLiquid: !isHexo,
@@ -119,7 +119,7 @@ function placeText(jekyll: Jekyll, text: SiteText): ClassifiedText | string {
   const place = classifyPath(path, config)
   if (place === undefined || isExcluded(path, config)) return leftOut.outside
   const isPage = place.type === 'pages'
-  // Without front matter Jekyll copies a file unchanged: a README. Texts without marks are for programs: robots.txt.
+  // Jekyll copies files without front matter unchanged (a README). Plain text files such as robots.txt are not pages.
   if (isPage && (text.head === undefined || /\.txt$/i.test(path))) return leftOut.outside
   if (isPage && /^404\.\w+$/.test(path)) return leftOut.errors
   if (isPage && isList(text.body)) return leftOut.lists
@@ -138,24 +138,23 @@ function placeText(jekyll: Jekyll, text: SiteText): ClassifiedText | string {
   }
 }
 
-/** @returns undefined for a text that the site published. */
+/** @returns undefined if the site published the post. */
 function whyNotPublic(
   { type, inner }: JekyllPlace,
   { config, isKnown, isHexo }: Jekyll,
 ): string | undefined {
   const name = inner.slice(inner.lastIndexOf('/') + 1)
-  if (isHexo)
-    return /(?:^|\/)_/.test(inner) ? 'Hexo passes over names that begin with _' : undefined
+  if (isHexo) return /(?:^|\/)_/.test(inner) ? 'Hexo ignores names that start with _' : undefined
   if (type === 'posts') {
     const isPost = !isKnown || /^\d{2,4}-\d{1,2}-\d{1,2}-/.test(name)
-    return isPost ? undefined : 'Jekyll passes over posts whose names begin with no date'
+    return isPost ? undefined : 'Jekyll ignores posts whose file name does not start with a date'
   }
   if (type === 'pages' || type === 'drafts') return undefined
   const isPublic = isYes(tableAt(tableAt(config, 'collections'), type)?.get('output'))
   return isPublic ? undefined : `output is not true for the collection ${type}`
 }
 
-/** Jekyll splits `tags` at blanks; with commas it was meant as a list. */
+/** Jekyll splits `tags` at whitespace. A value with commas was meant as a comma-separated list. */
 function withSpacedTags(head: HeadTable): HeadTable {
   const split = ['tags', 'categories'].flatMap((name) => {
     const text = head.get(name)

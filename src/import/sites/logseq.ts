@@ -1,5 +1,5 @@
 /**
- * A graph of Logseq: pages and days of a journal as outlines, of which the author shows some or all.
+ * Reads a Logseq graph: pages and journal entries written as outlines, some or all of which are public.
  *
  *     logseq/config.edn      pages/Bread___Rye.md      journals/2024_05_03.md      public:: true
  *
@@ -23,8 +23,8 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
     seen: {
       origin: config,
       text: areAllPublic
-        ? 'it is a graph of Logseq, of which all pages are public'
-        : 'it is a graph of Logseq: pages that do not say "public:: true" are drafts',
+        ? 'detected a Logseq graph in which all pages are public'
+        : 'detected a Logseq graph: pages without "public:: true" become drafts',
     },
     isVault: true,
     dialect: { hasHardBreaks: true, hasHighlights: true },
@@ -34,7 +34,7 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
       if (place === undefined) return leftOut.outside
       if (!/[^\s-]/.test(body)) return leftOut.lists
       return {
-        head: withReason(head, isShown(head) ? undefined : 'it does not say "public:: true"'),
+        head: withReason(head, isShown(head) ? undefined : 'it is not marked "public:: true"'),
         kind: 'post',
         path: place === 'journals' ? name.replaceAll('_', '-') : name.replaceAll('___', ' '),
       }
@@ -44,7 +44,7 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
 
 const named = /^[ \t]*- (.*)\n(?:[ \t]+[\w.-]+:: .*\n)*?[ \t]+id:: ([\da-f-]{36})/gm
 
-/** The words of blocks to which others refer: `((680fb9ee-…))` shows them, unless their page is private. */
+/** Collects the blocks that `((680fb9ee-…))` references can embed, excluding those on private pages. */
 async function namedBlocks(
   { files, readData }: SiteFolder,
   isShown: (head: HeadTable) => boolean,
@@ -62,7 +62,7 @@ const reference =
   /\{\{embed \(\(([\da-f-]{36})\)\)\s*\}\}|\[([^[\]]*)\]\(\(\([\da-f-]{36}\)\)\)|\(\(([\da-f-]{36})\)\)/g
 
 const property = /^(?:- )?([\w-]+):: ?(.*)\n?/
-/** What the program keeps of a block, and readers never see. */
+/** Logseq's internal block properties, which readers never see. */
 const blockProperty =
   /^[ \t]*(?:- )?(?:id|collapsed|heading|background-color|created-at|updated-at|ls-type|(?:card|hl|query|logseq)[\w.-]*):: .*\n?/gm
 

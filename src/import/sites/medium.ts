@@ -1,5 +1,5 @@
 /**
- * An export of Medium: a page for each text, marked up as an h-entry.
+ * Reads a Medium export, which has one h-entry HTML page per post.
  *
  *     posts/2016-09-04_A-trip-to-Porto-c6f875e29db7.html      posts/draft_Not-yet-0a1b2c3d4e5f.html
  *
@@ -14,21 +14,24 @@ import { headWith } from '../front-matter/names.ts'
 const named = /(?:^|\/)posts\/(?:\d{4}-\d\d-\d\d|draft)_[^/]*-[\da-f]{8,12}\.html$/
 const titleInText = /<h\d[^>]*\bgraf--title\b[^>]*>([^]*?)<\/h\d>/
 const id = /-([\da-f]{8,12})(?=\.html$)/
-/** `https://medium.com/@ann/two-ba9876543210`, also at an own domain, and `https://medium.com/p/ba9876543210`. */
+/**
+ * Matches `https://medium.com/@ann/two-ba9876543210`, the same on a custom domain, and
+ * `https://medium.com/p/ba9876543210`.
+ */
 const linkToText = /(\shref=")https?:\/\/[^"/]+\/[^"?#]*?([\da-f]{8,12})(?:[?#][^"]*)?(?=")/g
 
 export function openMedium({ files }: SiteFolder): Site | undefined {
   const found = files.find(({ path }) => named.test(path))
   if (found === undefined) return undefined
   const pathsById = new Map(files.map(({ path }) => [id.exec(path)?.[1], path]))
-  // A link to a file leads to the post that it becomes.
+  // Point links at the exported files, which are later resolved to posts.
   const linked = (html: string): string =>
     html.replace(linkToText, (link, before: string, text: string) => {
       const path = pathsById.get(text)
       return path === undefined ? link : `${before}/${path.replace(/html$/, 'md')}`
     })
   return {
-    seen: { origin: found.path, text: 'it is an export of Medium' },
+    seen: { origin: found.path, text: 'detected a Medium export' },
     readHead(html, path) {
       const body = /<section data-field="body" class="e-content">([^]*)<\/section>\s*<footer>/.exec(
         html,
@@ -37,7 +40,7 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
       const stated = (pattern: RegExp): string => plainLine(pattern.exec(html)?.[1] ?? '')
       const name = stated(/<h1 class="p-name">([^]*?)<\/h1>/)
       const head = headWith({
-        // Lists and browser tabs have a shorter one.
+        // Prefer the title in the body, because `p-name` may be shortened.
         title: stated(titleInText) || name,
         summary: stated(/class="p-summary">([^]*?)<\/section>/),
         author: stated(/class="p-author[^"]*">([^]*?)<\/a>/),
@@ -48,7 +51,7 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
         draft: String(/(?:^|\/)draft_[^/]*$/.test(path)),
       })
       const reason = isResponse(html, name, body)
-        ? 'it seems to be a response to the text of another'
+        ? 'it appears to be a response to another post'
         : undefined
       return { kind: 'head', head: withReason(head, reason), body: linked(withoutFrame(body)) }
     },
@@ -60,13 +63,13 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
   }
 }
 
-/** They are among the posts, but nobody gave them a title, a subtitle or tags: their first words name them. */
+/** Medium exports responses as posts. They have no title, subtitle or tags, and are named after their first words. */
 const isResponse = (html: string, name: string, body: string): boolean =>
   !titleInText.test(html) &&
   !/class="p-(?:summary|tag)"/.test(html) &&
   plainLine(body).startsWith(name.replace(/…$/, '').slice(0, 12).trim())
 
-/** The line above the text, the title, and the ends of code blocks within code are no part of it. */
+/** Removes the leading divider and the title, and merges adjacent code blocks. */
 function withoutFrame(body: string): string {
   return withWholeCode(
     body
@@ -77,7 +80,7 @@ function withoutFrame(body: string): string {
 
 const betweenCode = /<\/pre><pre\b[^>]*\bgraf-after--pre\b[^>]*>/
 
-/** A block ends at an empty line; in texts that were typed or pasted line by line, at each line. */
+/** Medium splits code into blocks at blank lines, or at every line if it was entered line by line. */
 function withWholeCode(html: string): string {
   const parts = html.split(betweenCode)
   let made = ''

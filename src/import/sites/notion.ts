@@ -1,6 +1,5 @@
 /**
- * An export of Notion, as Markdown or HTML: pages in folders, each name with an id behind it, and properties below the
- * title.
+ * Reads a Notion export in Markdown or HTML. Every page and folder name ends in an id, and properties follow the title.
  *
  *     Blog 0f1e….md      Blog 0f1e…/Summer in Porto 1a2b….md      Blog 0f1e…/Summer in Porto 1a2b…/Untitled.png
  *
@@ -14,19 +13,19 @@ import type { Site, SiteFolder } from './site.ts'
 
 const id = / [\da-f]{32}(?=\.(?:md|html)$|\/)/g
 
-/** A box around words, which are Markdown; an icon of Notion's may stand before them. */
+/** A callout with Markdown content, which may start with a Notion icon. */
 const boxes = /^([ \t]*)<(\/?)aside>[ \t]*$/gm
 const icon = /<img src="https:\/\/www\.notion\.so\/icons\/[^<>]*>\s*/g
-/** Links to pages that are no part of the one in which they stand. */
+/** Links to pages other than subpages are exported as notion.so URLs. */
 const ownLink = /\]\(https:\/\/(?:www\.)?notion\.so\/[^\s()]*?([\da-f]{32})(?:\?[^\s()]*)?\)/g
 
 export function openNotion({ files }: SiteFolder): Site | undefined {
   const named = files.filter(({ path }) => / [\da-f]{32}\.(?:md|html)$/.test(path))
   const [found] = named
-  // Some people keep single pages of one among other texts.
+  // A few Notion pages among other files do not make the folder a Notion export.
   if (found === undefined || named.length < files.length / 2) return undefined
   return {
-    seen: { origin: found.path, text: 'it is an export of Notion' },
+    seen: { origin: found.path, text: 'detected a Notion export' },
     readHead: (text, path) => {
       if (path.endsWith('.html')) return readPage(text)
       const shown = text
@@ -45,7 +44,7 @@ export function openNotion({ files }: SiteFolder): Site | undefined {
   }
 }
 
-/** People name properties in their language; these types have one meaning. */
+/** Property names are user-defined, so these are mapped by type instead. */
 const names: Readonly<Record<string, string>> = {
   created_time: 'created time',
   last_edited_time: 'last edited time',
@@ -74,9 +73,9 @@ function readPage(html: string): FrontMatter | undefined {
     /class="page-cover-image" src="(?!https:\/\/www\.notion\.so\/)([^"]*)"/.exec(frame) ?? []
   const head = new Map<string, HeadValue>([['title', title], ['cover', cover], ...properties])
   const body = text
-    // Each item is a list of its own.
+    // Notion exports each list item as a separate list.
     .replace(/<\/(ul|ol)>\s*<\1\b[^>]*class="(?:bulleted|numbered|to-do)-list"[^>]*>/g, '')
-    // Pictures lead to themselves.
+    // Unwrap images that link to themselves.
     .replace(/<a href="([^"]*)">(<img\b[^>]*\ssrc="\1"[^>]*>)<\/a>/g, '$2')
     // `file-links.ts` finds the post.
     .replace(/(?<=(?: |%20)[\da-f]{32}\.)html(?=["#])/g, 'md')

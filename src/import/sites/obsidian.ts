@@ -19,13 +19,13 @@ const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
   (name) => `.obsidian/${name}.json`,
 )
 
-/** Notes that are read to tell a folder of a vault. */
+/** How many notes are sampled to recognise a subfolder of a vault. */
 const notesSeenMax = 200
 
 export const openVault: OpenSite = async (folder) =>
   vaultOf(folder, await firstOf(folder, configFiles))
 
-/** A folder of a vault has no configuration: its notes link to each other by name. */
+/** A subfolder of a vault has no configuration, so it is recognised by its wiki links. */
 export const openPartOfVault: OpenSite = async (folder) =>
   vaultOf(folder, await linkingNote(folder))
 
@@ -38,8 +38,8 @@ async function vaultOf(folder: SiteFolder, found: DataFile | undefined): Promise
     seen: {
       origin: found.path,
       text: isChosen
-        ? 'it is a vault of Obsidian: notes that do not say "publish: true" are drafts'
-        : 'it is a vault of Obsidian; no note says "publish: true", and all were taken',
+        ? 'detected an Obsidian vault: notes without "publish: true" become drafts'
+        : 'detected an Obsidian vault: no note has "publish: true", so all were imported',
     },
     isVault: true,
     dialect: {
@@ -53,13 +53,13 @@ async function vaultOf(folder: SiteFolder, found: DataFile | undefined): Promise
   }
 }
 
-/** A new note has a date where its template has `{{date}}` or `<% tp.date.now() %>`. */
+/** Templates contain placeholders such as `{{date}}` or `<% tp.date.now() %>`. */
 const isForm = (head: HeadTable): boolean =>
   [...head.values()].some(
     (value) => typeof value === 'string' && /^(?:\{\{[^{}]*\}\}|<%.*%>)$/.test(value.trim()),
   )
 
-/** Folders of templates, as the program's own plugin and Templater name them. */
+/** Lists the template folders configured for the core Templates plugin and for Templater. */
 async function formFolders({ readData }: SiteFolder): Promise<readonly string[]> {
   const files = ['templates.json', 'plugins/templater-obsidian/data.json']
   const texts = await Promise.all(files.map((file) => readData(`.obsidian/${file}`)))
@@ -80,9 +80,9 @@ async function linkingNote({ files, readData }: SiteFolder): Promise<DataFile | 
   return undefined
 }
 
-/** Hides a note unless it is marked as public, in vaults and sites whose author chooses them. */
+/** Makes a note a draft unless it is marked as public. */
 export function onlyIfChosen(head: HeadTable): HeadTable {
-  return withReason(head, isPublicNote(head) ? undefined : 'it does not say "publish: true"')
+  return withReason(head, isPublicNote(head) ? undefined : 'it is not marked "publish: true"')
 }
 
 function isPublicNote(head: HeadTable): boolean {

@@ -1,7 +1,8 @@
 /**
- * Recognises the generator of a site, by its configuration, else by its folders.
+ * Detects a site's generator from its configuration, or failing that, its folder layout.
  *
- * The site may be in a subfolder (`docs/`, `blog/`, an unpacked zip): then its rules apply to the texts in there only.
+ * A site may be in a subfolder (`docs/`, `blog/`, an unpacked zip). Its rules then apply only to the files in that
+ * subfolder.
  */
 
 import { openAstro } from './astro.ts'
@@ -20,7 +21,7 @@ import { openDocusaurus, openOwnProgram, textFolders } from './text-folders.ts'
 import { openZola, languagesSeen, sectionSite } from './sections.ts'
 import { openBludit, openLektor, openGrav, openKirby } from './page-folders.ts'
 
-/** @returns undefined for a folder of texts that is no site. */
+/** @returns undefined for a plain folder of files. */
 export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
   const site =
     (await openConfigured(folder)) ??
@@ -30,7 +31,7 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
     (await openOwnProgram(folder)) ??
     (await openPartOfVault(folder)) ??
     (await openMetadataTable(folder))
-  // A plugin of that name exists for every program.
+  // Every generator has a wiki link plugin with such a name.
   const hasWikiLinks = /wiki-?link/i.test((await folder.readData('package.json')) ?? '')
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)
 }
@@ -51,7 +52,7 @@ async function openConfigured(folder: SiteFolder): Promise<Site | undefined> {
   return undefined
 }
 
-/** Subfolders are searched only where there are no more. */
+/** Subfolders are searched only if there are at most this many. */
 const foldersMax = 30
 
 async function openWithin(folder: SiteFolder): Promise<Site | undefined> {
@@ -99,15 +100,15 @@ function openContentFolder({ files }: SiteFolder): Site | undefined {
   if (section === undefined && known.size === 0) return undefined
   return sectionSite(files, {
     seen: {
-      origin: section ?? 'names of files',
+      origin: section ?? 'file names',
       text:
         section === undefined
-          ? `there are texts in other languages: ${[...known].sort().join(', ')}`
-          : 'it looks like texts of Hugo or Zola; with the folder above them, old addresses are known as well',
+          ? `detected translations: ${[...known].sort().join(', ')}`
+          : 'detected Hugo or Zola content; import the parent folder to also redirect the old URLs',
     },
     roots: [{ folder: '', language: undefined }],
     languages: { known, first: '' },
-    // The name of the folder itself, which would tell posts from pages, is not known.
+    // The folder's own name, which would distinguish posts from pages, is unknown.
     areAllPosts: true,
     address: () => undefined,
   })

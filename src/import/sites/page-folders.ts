@@ -1,6 +1,6 @@
 /**
- * Grav, Kirby, Lektor and Bludit: a page is a folder. In the first two it has a number where menus or lists show it, and
- * its text is named after its template.
+ * Flat-file CMSs that store each page in a folder: Grav, Kirby, Lektor and Bludit. In Grav and Kirby, listed pages have
+ * a numeric prefix, and the content file is named after its template.
  *
  *     user/pages/01.blog/to-porto/item.de.md
  *     content/1_blog/20240503_to-porto/article.de.txt
@@ -32,16 +32,16 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   const seen = folder.files.flatMap(({ path }) => /\.([a-z]{2})\.md$/.exec(path)?.[1] ?? [])
   const languages = stated.length === 0 ? seen : stated
   return {
-    seen: { origin: root, text: `it looks like a site of Grav${config?.problem ?? ''}` },
+    seen: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
     readHead: (text) => {
       const read = readFrontMatter(text)
-      // The end of the summary.
+      // Remove the summary delimiter.
       return { ...read, body: read.body.replace(/\n\s*\n===[ \t]*\n(?=\s*\n)/, '\n') }
     },
     place: placeIn(root, languagesOf(languages), (head) => {
-      // `visible` is about menus there.
+      // In Grav, `visible` only affects menus.
       const shown = [...head].filter(([name]) => name !== 'visible')
-      // As PHP reads it, 03-04-2017 is of April, and 03/04/2017 of March.
+      // PHP reads 03-04-2017 as 3 April, and 03/04/2017 as 4 March.
       const date = (textAt(head, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
       return new Map([...shown, ...headWith({ taxonomies: head.get('taxonomy') ?? '', date })])
     }),
@@ -58,7 +58,7 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
     codes.map((code) => folder.readData(`site/languages/${code}.php`)),
   )
   const first = codes.find((_, at) => /'default'\s*=>\s*true/.test(settings[at] ?? ''))
-  /** Folders of which some pages have a number: lists show only those. */
+  /** Folders that contain numbered pages. Kirby lists only the numbered ones. */
   const withNumbers = new Set(
     paths.flatMap((path) => /^(.+)\/\d+[-_][^/]+\/[^/]+$/.exec(path)?.[1] ?? []),
   )
@@ -68,7 +68,7 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
     return withReason(head, isUnlisted ? 'its folder has no number' : undefined)
   }
   return {
-    seen: { origin, text: 'it looks like a site of Kirby' },
+    seen: { origin, text: 'detected a Kirby site' },
     readHead: readKirbyFields,
     place: placeIn('content', languagesOf([first ?? '', ...codes]), headOf),
   }
@@ -97,7 +97,7 @@ function placeIn(
       .map((name) => name.replace(numbered, datePrefix))
     const template = path.replace(/^.*\/|\.\w+$/g, '')
     const name = folders.pop()
-    // `sea.png.txt` tells of a picture.
+    // A file such as `sea.png.txt` holds image metadata.
     if (name === undefined || template.includes('.')) return leftOut.outside
     if (/^_(?!drafts$)/.test(name)) return leftOut.parts
     if (name === 'error') return leftOut.errors
@@ -112,14 +112,14 @@ function placeIn(
 }
 
 /*
- * A text of Kirby: fields with lines between them, and tags of its own.
+ * A Kirby content file has fields separated by dashes, and may contain KirbyTags.
  *
  *     Title: To Porto
  *     ----
  *     Text: By (link: https://trains.example/ text: train).
  */
 
-/** What models usually call their texts. */
+/** Common names for the body field. */
 const textNames: readonly string[] = ['text', 'body', 'content', 'article']
 
 function readKirbyFields(text: string): FrontMatter {
@@ -134,7 +134,7 @@ function readKirbyFields(text: string): FrontMatter {
 
 type Field = readonly [name: string, value: string]
 
-/** @param line - what stands between two fields. */
+/** @param separator - the delimiter between fields. */
 function fieldsOf(text: string, line: RegExp): readonly Field[] {
   return text.split(line).flatMap((part): Field[] => {
     const [, name, value = ''] = /^\s*([\w-]+):([^]*)$/.exec(part) ?? []
@@ -170,7 +170,7 @@ function withoutKirbyTags(text: string): string {
 }
 
 /*
- * Lektor: a page is a folder, and its text has fields with lines between them.
+ * Lektor: each page is a folder with a content file, whose fields are separated by dashes.
  *
  *     content/blog/to-porto/contents.lr        title: To Porto
  *     content/blog/to-porto/contents+fr.lr     ---
@@ -187,7 +187,7 @@ export function openLektor(folder: SiteFolder): Site | undefined {
   const found = folder.files.find(({ path }) => textFile.test(path))
   if (found === undefined) return undefined
   return {
-    seen: { origin: found.path, text: 'it looks like a site of Lektor' },
+    seen: { origin: found.path, text: 'detected a Lektor site' },
     dialect: { hasWholeBlocks: true },
     readHead: readLektorFields,
     place: ({ path, head = new Map(), body }) => {
@@ -203,7 +203,7 @@ export function openLektor(folder: SiteFolder): Site | undefined {
   }
 }
 
-/** Within a value, a line of dashes has one more. Lektor's own fields begin with `_`. */
+/** Inside a value, a line of dashes is escaped with an extra dash. System fields start with `_`. */
 function readLektorFields(text: string): FrontMatter {
   const fields = fieldsOf(text, /\n---[ \t]*(?:\n|$)/)
   const head = new Map(
@@ -218,7 +218,7 @@ function readLektorFields(text: string): FrontMatter {
 const headName =
   /^(?:_.*|title|summary|description|excerpt|abstract|authors?|tags|categories|.*(?:image|img|xml|rss|feed).*)$/
 
-/** Each site names its fields as it likes: a long one is a text, too. */
+/** Field names are site-specific, so any long field also counts as body text. */
 function isText([name, value]: Field): boolean {
   const isLong = value.length > 150 || value.includes('\n')
   return textNames.includes(name) || (isLong && !headName.test(name))
@@ -236,15 +236,15 @@ function fieldValue(name: string, value: string): HeadValue {
   return /^(?:tags|categories)$/.test(name) ? value.split(/\n(?:\s*- )?|^- /) : value
 }
 
-/** `#### A part` is a heading. */
+/** Whether a value consists of flow blocks. `#### A part` is just a heading. */
 const isOfBlocks = (value: string): boolean => /^#### [\w-]+ ####[ \t]*(?:\n|$)/.test(value)
 
-/** `#### person ####` above fields of its own, with `----` between them. */
+/** A flow block is a header such as `#### person ####`, followed by fields separated by `----`. */
 const blocksOf = (value: string): readonly (readonly Field[])[] =>
   value.split(/^#### [\w-]+ ####[ \t]*$/m).map((block) => fieldsOf(block, /\n----[ \t]*(?:\n|$)/))
 
 /*
- * Bludit: what is known of its pages stands in one file, and the text of each, in Markdown or HTML, in a folder of its name.
+ * Bludit stores all page metadata in one file, and each body (Markdown or HTML) in a folder named after the page.
  *
  *     bl-content/databases/pages.php           {"to-porto": {"title": "To Porto", "type": "published", …}}
  *     bl-content/pages/to-porto/index.txt      By <b>train</b>.
@@ -253,7 +253,7 @@ const blocksOf = (value: string): readonly (readonly Field[])[] =>
  */
 
 export async function openBludit(folder: SiteFolder): Promise<Site | undefined> {
-  // The folder `bl-content` alone has all texts.
+  // The imported folder may be `bl-content` itself.
   const root = folder.files.some(({ path }) => path.startsWith('bl-content/')) ? 'bl-content/' : ''
   const origin = `${root}databases/pages.php`
   const pages = await readDatabase(folder, origin)
@@ -268,7 +268,7 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       ? path.slice(root.length + 'pages/'.length, -'/index.txt'.length)
       : ''
   return {
-    seen: { origin, text: 'it looks like a site of Bludit' },
+    seen: { origin, text: 'detected a Bludit site' },
     zone: textAt(site, 'timezone'),
     readHead: (text, path) => {
       const page = tableAt(pages, keyOf(path).toLowerCase())
@@ -286,14 +286,14 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
         categories: textAt(category, 'name') ?? '',
         cover: coverOf(page),
       })
-      // Its editor writes the whole address of a picture.
+      // Bludit's editor writes absolute image URLs.
       const body = text.replace(/(["(])https?:\/\/[^\s"()]*(?=\/bl-content\/uploads\/)/g, '$1')
       return { kind: 'head', head, body }
     },
     place: ({ path, head = new Map(), body }) => {
       const key = keyOf(path)
       const type = textAt(head, 'status')
-      // `autosave` is a copy of what is written at the moment.
+      // An `autosave` page is a temporary copy of a page being edited.
       if (key === '' || type === undefined || type === 'autosave') return leftOut.outside
       if (body.trim() === '') return leftOut.lists
       const kind = type === 'static' ? 'page' : 'post'
@@ -302,7 +302,7 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
   }
 }
 
-/** Reads the JSON after a line of PHP that keeps it from readers. */
+/** Reads the JSON that follows the PHP access guard on the first line. */
 async function readDatabase(folder: SiteFolder, path: string): Promise<HeadTable | undefined> {
   const text = (await folder.readData(path)) ?? ''
   const value = parsedJson(text.replace(/^<\?php[^\n]*\n/, ''))

@@ -1,5 +1,6 @@
 /**
- * Patterns of configurations: those of old addresses (`/:year/:month/:slug/` → `2013/03/hello`), and globs.
+ * Expands permalink patterns (`/:year/:month/:slug/` → `2013/03/hello`) and matches globs.
+ *
  * Source: gohugo.io/configuration/permalinks, jekyllrb.com/docs/permalinks.
  */
 
@@ -19,7 +20,7 @@ export function fillPattern(
   return address?.replace(/\/{2,}/g, '/')
 }
 
-/** Replaces every match by its value. @returns undefined where one has none. */
+/** Replaces every match with its value. @returns undefined if any match has no value. */
 export function replaceWhole(
   text: string,
   pattern: RegExp,
@@ -62,8 +63,8 @@ export function datePart(token: string, written: string | undefined): string | u
 }
 
 /**
- * Whether an old address needs no redirect, as the blog searches unknown addresses by the slug at their end
- * (`http/old-addresses.ts`). Addresses of tags end alike and need one.
+ * Whether an old URL works without a redirect, because the blog looks up unknown URLs by their last segment. URLs that
+ * look like tag pages still need one.
  */
 export function isFoundBySlug(address: string, slug: string): boolean {
   const path = address.replace(/^\/+|\/+$/g, '')
@@ -84,17 +85,17 @@ export function strftime(format: string, written: string | undefined): string | 
 }
 
 /**
- * What the feeds of a generator call a post: its whole address, as its own templates have it.
+ * Derives feed ids as the generator's default templates do, from the post's absolute URL.
  *
- * @param base - the address of the site, from its configuration.
- * @param isBare - without `.html` and the slash at its end, as Jekyll has it.
+ * @param base - the site's URL, from its configuration.
+ * @param isBare - omits `.html` and the trailing slash, as Jekyll does.
  */
 export function feedIdsBelow(
   base: string | undefined,
   isBare: boolean = false,
 ): Pick<Site, 'feedIdAt'> {
   const root = `${base?.replace(/\/+$/, '') ?? ''}/`
-  // Themes come with the address of an example.
+  // Ignore the example.com placeholder that themes ship with.
   if (!/^https?:\/\/[^/]+\.[^/]+\//i.test(root) || /\/\/(?:www\.)?example\.\w+\//.test(root))
     return {}
   return {
@@ -109,11 +110,11 @@ export function feedIdsBelow(
 /*
  * Matches glob patterns of configurations: `drafts/**`, `*.{txt,md}`.
  *
- * Patterns come from a stranger's configuration, so the time is bounded by the product of both lengths; glob libraries
+ * Patterns come from an untrusted configuration, so the time is bounded by the product of both lengths; glob libraries
  * compile to regular expressions, which can take exponential time.
  */
 
-/** Nested `{a,b}` expand to at most so many patterns. */
+/** The maximum number of patterns that brace expansion may produce. */
 const patternsMax = 50
 
 export function fits(pattern: string, path: string): boolean {

@@ -28,7 +28,7 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const site = settingOf((await folder.readData('publishconf.py')) ?? '', 'SITEURL')
   const { feedIdAt } = feedIdsBelow(site || settingOf(config, 'SITEURL'))
   return {
-    seen: { origin, text: 'it looks like a site of Pelican' },
+    seen: { origin, text: 'detected a Pelican site' },
     feedIdAt: (address, day) => {
       const url = parseUrl(feedIdAt?.(address, day) ?? '')
       return url && `tag:${url.hostname},${day}:${url.pathname}`
@@ -45,8 +45,8 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
 }
 
 /**
- * `{static}/a.png` and `|filename|b.md` are files; `{tag}oven`, `{category}`, `{author}` and `{index}` are lists. So it is in
- * Nikola with `link://filename/b.md`, `link://slug/b` and `link://tag/oven`.
+ * Resolves internal links. In Pelican, `{static}/a.png` and `|filename|b.md` are files, and `{tag}oven`, `{category}`,
+ * `{author}` and `{index}` are listings. Nikola uses `link://filename/b.md`, `link://slug/b` and `link://tag/oven`.
  */
 function withoutMarks(body: string): string {
   return withDestinations(body, (target) => {
@@ -58,7 +58,7 @@ function withoutMarks(body: string): string {
   })
 }
 
-/** @returns undefined also for a computed value. */
+/** @returns undefined if the setting is missing or computed. */
 function settingOf(config: string, name: string): string | undefined {
   return new RegExp(`^${name}[ \\t]*=[ \\t]*u?r?(["'])(.{0,300}?)\\1`, 'm').exec(config)?.[2]
 }
@@ -79,7 +79,7 @@ function placeText(config: string, root: string, text: SiteText): ClassifiedText
     statedDate(head) !== undefined ||
     dateOfPath(path) !== undefined ||
     /^DEFAULT_DATE\s*=/m.test(config)
-  const reason = 'Pelican passes over articles without a date'
+  const reason = 'Pelican ignores articles without a date'
   return {
     head: withReason(head, isDated ? undefined : reason),
     kind: isPage ? 'page' : 'post',
@@ -117,7 +117,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
   }
   const ending = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
   return {
-    seen: { origin, text: 'it looks like a site of Nikola' },
+    seen: { origin, text: 'detected a Nikola site' },
     ...feedIdsBelow(settingOf(config, 'SITE_URL')),
     zone: settingOf(config, 'TIMEZONE'),
     dialect: { hasWholeBlocks: true },

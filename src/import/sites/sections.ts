@@ -16,11 +16,11 @@ import { slugOfName } from '../../../buckets/names.ts'
 import { feedIdsBelow, fits } from './patterns.ts'
 
 export interface TextRoot {
-  /** Empty: the imported folder itself. */
+  /** Empty for the imported folder itself. */
   readonly folder: string
-  /** Language of everything in it; undefined: each text has its own. */
+  /** The language of all its content. Undefined if it is set per file. */
   readonly language: string | undefined
-  /** Where the site mounts it below its content, if elsewhere. */
+  /** The mount target inside the content folder, if any. */
   readonly within?: string
 }
 
@@ -52,7 +52,7 @@ export interface SectionOptions {
 
 export function sectionSite(files: readonly SourceFile[], options: SectionOptions): Site {
   const found = files.flatMap(({ path }) => placeIn(path, options) ?? [])
-  /** Folders that are a single page: other texts in them belong to it. */
+  /** Leaf bundles: folders that form a single page, including any other files in them. */
   const leaves = new Set(
     found.flatMap(({ path }) =>
       /^index\.\w+$/i.test(posix.basename(path)) ? [folderOf(path)] : [],
@@ -124,7 +124,7 @@ export async function sectionHeads(
   return heads
 }
 
-/** The folders above a text, the outermost (`""`) first. */
+/** Lists a file's ancestor folders, starting with the root (`""`). */
 export function foldersAbove(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
   return ['', ...parts.map((_, depth) => parts.slice(0, depth + 1).join('/'))]
@@ -134,7 +134,7 @@ function folderOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')))
 }
 
-/* Languages of texts: `hello.de.md` beside `hello.md`, or `de/hello.md` beside `en/hello.md`. */
+/* Translations are marked by a suffix (`hello.de.md`) or a folder (`de/hello.md`). */
 
 /** Codes may be long: `es-419`, `zh-hant-tw`, `english`. */
 const marked = /^(.+)\.([^./]{1,35})(\.\w{1,12})$/
@@ -146,7 +146,7 @@ export interface Languages {
   readonly first: string
 }
 
-/** A path without its language's suffix or folder, and that language; undefined: the default one. */
+/** A path without its language suffix or folder. `language` is undefined for the default language. */
 export type TextLanguage = { readonly path: string; readonly language: string | undefined }
 
 /** @param path - relative to the content folder. */
@@ -159,7 +159,7 @@ export function languageOf(path: string, { known, first }: Languages): TextLangu
   return { path: isSuffix ? name + ending : rest, language: code === first ? undefined : code }
 }
 
-/** Where no configuration names the languages, they are the suffixes of files that exist without a suffix as well. */
+/** Infers languages from the suffixes of files that also exist without a suffix. */
 export function languagesSeen(paths: readonly string[]): ReadonlySet<string> {
   const all = new Set(paths)
   const seen = new Set<string>()
@@ -196,11 +196,11 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
     const draft = foldersAbove(path).find((each) => isYes(sections.get(each)?.get('draft')))
     if (draft !== undefined) return `its section ${draft} is a draft`
     const pattern = ignored.find((each) => fits(each, path) || fits(`**/${each}`, path))
-    return pattern === undefined ? undefined : `ignored_content names it: ${pattern}`
+    return pattern === undefined ? undefined : `it matches ignored_content: ${pattern}`
   }
   const site = sectionSite(folder.files, {
     inherited: (path) => withReason(new Map(), isHidden(path)),
-    seen: { origin: config.path, text: `it looks like a site of Zola${config.problem}` },
+    seen: { origin: config.path, text: `detected a Zola site${config.problem}` },
     author: nameIn(textAt(config.table, 'author') ?? ''),
     roots: [{ folder: 'content', language: undefined }],
     languages: { known, first },
@@ -210,7 +210,7 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
   return { ...site, hasTags: true, ...feedIdsBelow(textAt(config.table, 'base_url')) }
 }
 
-/** Sites with an RSS feed have the form that RSS wants: `ann@example.org (Ann Bee)`. */
+/** Extracts the name from RSS's author format: `ann@example.org (Ann Bee)`. */
 function nameIn(author: string): string {
   const [, name = author] = /^\S+@\S+\s+\((.+)\)$/.exec(author) ?? []
   return /^\S+@\S+$/.test(name) ? '' : name

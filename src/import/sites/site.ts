@@ -1,10 +1,11 @@
 /**
- * What a site generator knows of a text beyond the text itself: whether it is a post, a page or neither, defaults for
- * its front matter, and its old address.
+ * The interface to a site generator's rules: whether a file is a post, a page or neither, its front matter defaults,
+ * and its old URL.
  *
- *     hugo.toml, _config.yml, posts/posts.json … ──open──▶ Site ──place(text)──▶ ClassifiedText
+ *     hugo.toml, _config.yml, posts/posts.json … ──open──▶ Site ──classify(file)──▶ ClassifiedFile
  *
- * Invariant: no code of a site is run. Configurations in JavaScript or Python are searched for plain values.
+ * Invariant: a site's code is never executed. JavaScript and Python configurations are only searched for literal
+ * values.
  */
 
 import type { PostKind } from '../../../buckets/post-fields.ts'
@@ -14,17 +15,17 @@ import type { SourceFolder } from '../source/source-folder.ts'
 import { dateOfPlace, statedDate } from '../front-matter/text-date.ts'
 import { isHtmlName } from '../source/text-names.ts'
 
-/** A text of a site, as read from its file. */
+/** A parsed content file. */
 export interface SiteText {
   /** Relative to the imported folder. */
   readonly path: string
-  /** Its front matter; undefined: it has none. */
+  /** Undefined if the file has no front matter. */
   readonly head: HeadTable | undefined
   readonly body: string
 }
 
 export interface ClassifiedText {
-  /** Its front matter, with the site's defaults for what it does not say. */
+  /** The front matter, merged with the site's defaults. */
   readonly head: HeadTable
   readonly kind: PostKind
   /** The path for reading name and date: without the generator's folders and a language suffix. */
@@ -35,17 +36,17 @@ export interface ClassifiedText {
   address?(facts: AddressFacts): string | undefined
 }
 
-/** What an old address is made of. */
+/** The values that permalink patterns can use. */
 export interface AddressFacts {
   readonly title: string
   /** The slug that front matter gives; may be empty. */
   readonly slug: string
-  /** Local date and time, ISO 8601 without a zone; undefined: no date. */
+  /** The local time in ISO 8601 without a zone. Undefined if the post has no date. */
   readonly written: string | undefined
 }
 
 export interface SeenSite {
-  /** The file by which it was recognised. */
+  /** The file that identified the generator. */
   readonly origin: string
   readonly text: string
 }
@@ -55,34 +56,34 @@ export interface Site {
   readonly seen: SeenSite
   /** Liquid tags are processed before Markdown, also within code. */
   readonly isLiquid?: boolean
-  /** Its configuration, as far as texts show it: `{{ site.email }}`. */
+  /** The configuration values available to templates, as in `{{ site.email }}`. */
   readonly values?: HeadTable
-  /** Its program processes `{% … %}` in texts. */
+  /** Whether the generator processes `{% … %}` in content. */
   readonly hasTags?: boolean
-  /** How its Markdown differs. */
+  /** How the site's Markdown differs from CommonMark. */
   readonly dialect?: Dialect
-  /** Its Markdown is pandoc's. */
+  /** Whether the site uses pandoc's Markdown. */
   readonly isPandoc?: boolean
-  /** Brackets around a name are a link, as in a vault. */
+  /** Whether `[[name]]` is a link. */
   readonly hasWikiLinks?: boolean
   /** An Obsidian vault: notes link to each other by name. */
   readonly isVault?: boolean
-  /** Reads front matter of another kind. @returns undefined for one with the usual kind, or none. */
+  /** Parses a custom front matter format. @returns undefined to use the standard parser. */
   readonly readHead?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
-  /** Who wrote the posts that name no author. */
+  /** The default author. */
   readonly author?: string | undefined
-  /** What its feeds called the post at an old address. Absent: not known. @param day - `2013-03-11`, local. */
+  /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
   readonly feedIdAt?: (address: string, day: string) => string | undefined
-  /** @returns a text where the file is neither post nor page: what it is instead, in the plural. */
+  /** @returns a skip reason if the file is neither a post nor a page. */
   place(text: SiteText): ClassifiedText | string
 }
 
-/** The folder's files, as far as a site needs them. */
+/** The subset of `SourceFolder` that site detection needs. */
 export type SiteFolder = Pick<SourceFolder, 'files' | 'dataFiles' | 'readData' | 'readText'>
 
-/** Returns undefined for the folder of another program. */
+/** Returns undefined if the folder does not belong to this generator. */
 export type OpenSite = (folder: SiteFolder) => Promise<Site | undefined> | Site | undefined
 
 /** Folders in which blogs keep their posts. */
@@ -92,11 +93,11 @@ const blogFolder =
 export const isBlogFolder = (name: string): boolean => blogFolder.test(name)
 
 /**
- * A text is a page if it is on the first level, has no date in its address, and other posts have folders; or if it has
- * no date at all, and no folder above it has the name of a blog.
+ * Decides between post and page. A top-level file is a post if its URL has a date, or if it is dated and the site has
+ * no subfolders. Any other file is a post if it is dated or inside a blog folder.
  *
- * @param folders - those above the text, and `path`: both relative to the content folder.
- * @param site.postFolders - in lower case: folders that the site's configuration names.
+ * @param folders - the file's ancestors. Like `path`, they are relative to the content folder.
+ * @param site.postFolders - the configured post folders, in lower case.
  */
 export function kindOf(
   folders: readonly string[],
@@ -117,20 +118,20 @@ export function kindOf(
 
 /** Reasons for not importing a file, as counted in the report. */
 export const leftOut = {
-  headless: 'files of HTML or plain text that have no front matter',
-  copies: 'copies, whose names differ only in how accents are stored',
-  sources: 'sources of texts that lie beside them',
-  outside: 'files that are no texts of the site',
-  lists: 'lists of posts, which this blog makes itself',
+  headless: 'HTML or plain text files without front matter',
+  copies: 'duplicates whose names differ only in Unicode normalisation',
+  sources: 'source files whose rendered output is imported instead',
+  outside: 'files outside the site content',
+  lists: 'listing pages, which Ringpost generates',
   contents: 'tables of contents',
-  errors: 'pages for errors',
-  parts: 'texts that are parts of other pages',
-  templates: 'pages that templates make',
+  errors: 'error pages',
+  parts: 'partials of other pages',
+  templates: 'template-generated pages',
   forms: 'templates for new notes',
-  drawings: 'drawings, boards and tables that a plugin shows',
+  drawings: 'plugin drawings, boards and tables',
 } as const
 
-/** A table of contents of GitBook or mdBook, or what Docsify and wikis show beside all pages. */
+/** Whether a file is a GitBook or mdBook table of contents, or a Docsify or wiki navigation file. */
 export function isContents(path: string, body: string): boolean {
   return (
     /(?:^|\/)_(?:sidebar|navbar|coverpage|footer)\.md$/i.test(path) ||
@@ -151,7 +152,7 @@ export function isTemplate(path: string, body: string): boolean {
 export interface SiteConfig {
   readonly path: string
   readonly table: HeadTable
-  /** Why it cannot be read, as the end of a sentence; else empty. */
+  /** A clause to append to the report if the file is unreadable, or an empty string. */
   readonly problem: string
 }
 
@@ -167,11 +168,15 @@ export async function readConfig(
   const read = readHead(text, language)
   if (read.kind === 'head') {
     const [odd] = read.odd ?? []
-    const problem = odd === undefined ? '' : `; lines of it cannot be read as YAML (${odd})`
+    const problem = odd === undefined ? '' : `; some lines are not valid YAML (${odd})`
     return { path, table: read.head, problem }
   }
-  const why = read.kind === 'prose' ? 'it holds no names with values' : read.reason
-  return { path, table: new Map(), problem: `; it cannot be read, and was not used (${why})` }
+  const why = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
+  return {
+    path,
+    table: new Map(),
+    problem: `; the configuration is unreadable and was ignored (${why})`,
+  }
 }
 
 export interface DataFile {
@@ -195,7 +200,7 @@ export async function firstOf(
 export const plainFolder = (folder: string = ''): string =>
   folder.replace(/^(?:\.?\/)+|^\.$|\/+$/g, '')
 
-/** The path relative to a folder; undefined for one outside of it. @param folder - empty: the imported one. */
+/** Returns the path relative to `folder`, or undefined if it is outside. An empty `folder` is the root. */
 export function pathBelow(folder: string, path: string): string | undefined {
   if (folder === '') return path
   return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : undefined

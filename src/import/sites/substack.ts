@@ -1,5 +1,5 @@
 /**
- * An export of Substack: the texts as HTML, and what is known of them in a table.
+ * Reads a Substack export: HTML bodies, with their metadata in a CSV file.
  *
  *     posts.csv      posts/123456.a-trip-to-porto.html
  *
@@ -28,7 +28,7 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
     }),
   )
   return {
-    seen: { origin: 'posts.csv', text: 'it is an export of Substack' },
+    seen: { origin: 'posts.csv', text: 'detected a Substack export' },
     readHead(html, path) {
       const [, id, slug = ''] = named.exec(path) ?? []
       const post = posts.get(id)
@@ -49,18 +49,18 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
       return { kind: 'head', head, body }
     },
     place: ({ path, head }) =>
-      head === undefined ? 'files that are none of its posts' : { head, kind: 'post', path },
+      head === undefined ? 'files that are not Substack posts' : { head, kind: 'post', path },
   }
 }
 
-/** Elements that a script fills: what they show is in an attribute. Pictures lead to themselves. */
+/** Converts script-rendered elements from their data attribute, and unwraps images that link to themselves. */
 function withCards(html: string): string {
   return (
     html
       .replace(/<a\b[^<>]*\shref="https:\/\/substackcdn\.com\/image\/fetch\/[^<>]*>/g, '')
       .replace(/<a\b[^<>]*\sclass="footnote-anchor"[^<>]*>\d+<\/a>/g, '<sup>$&</sup>')
       .replace(/(<a\b[^<>]*>\d+<\/a>)(<div class="footnote-content"><p>)/g, '$2$1 ')
-      // Buttons to subscribe, to share, and to comment lead nowhere here.
+      // Subscribe, share and comment buttons would not work here.
       .replace(/<p\b[^<>]*\sclass="button-wrapper"[^<>]*>[^]*?<\/p>/g, (button) =>
         /href="[^"]*(?:%%|\/subscribe\b|action=share|\/comments\b)/.test(button) ? '' : button,
       )

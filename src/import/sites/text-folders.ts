@@ -1,6 +1,7 @@
 /**
- * Programs that make a page of each text in a folder, and know little more of it: MkDocs, VitePress, VuePress, Gatsby,
- * Quarto and Quartz; and sites with a program of their own, beside whose texts lies a `package.json`.
+ * Generators that simply render every file in a folder, such as MkDocs, VitePress, VuePress, Gatsby, Quarto and Quartz,
+ * and custom sites, which are recognised by their `package.json`.
+ *
  * Source: squidfunk.github.io/mkdocs-material/plugins/blog, vitepress.dev/guide/routing, vuepress.vuejs.org/guide/page,
  * quarto.org/docs/websites, quartz.jzhao.xyz/configuration.
  */
@@ -30,7 +31,7 @@ import { authorNames, withAuthorNames } from '../front-matter/names.ts'
 interface Program extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   readonly name: string
   readonly configs: readonly string[]
-  /** Where its texts are, unless its configuration says it. */
+  /** The default content folder. */
   readonly folder?: string
 }
 
@@ -56,13 +57,13 @@ const programs: readonly Program[] = [
   { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
   { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
 ]
-const ownProgram: Program = { name: 'a program of its own', configs: ['package.json'] }
+const ownProgram: Program = { name: 'custom', configs: ['package.json'] }
 
 export const textFolders: readonly OpenSite[] = programs.map(
   (program) => (folder) => openProgram(program, folder),
 )
 
-/** Such a site has its texts in a folder: a package may be documented in its own. */
+/** Requires content in a subfolder, because top-level Markdown may just be a package's documentation. */
 export async function openOwnProgram(folder: SiteFolder): Promise<Site | undefined> {
   const hasFolders = folder.files.some(({ path }) => path.includes('/'))
   return hasFolders ? openProgram(ownProgram, folder) : undefined
@@ -77,13 +78,13 @@ async function openProgram(program: Program, folder: SiteFolder): Promise<Site |
   const root = plainFolder(textAt(config, 'docs_dir') ?? program.folder)
   const rendered = textsAt(tableAt(config, 'project'), 'render')
   const withReason = hidingTexts(found.text, config)
-  // Quarto says there whether readers see code.
+  // Quarto's `execute` setting controls whether code is shown.
   const execute = config?.get('execute')
   const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
   const hasBlog = folder.files.some(({ path }) => isOfBlog(pathBelow(root, path) ?? ''))
   return {
     ...program,
-    seen: { origin: found.path, text: `it looks like a site of ${program.name}` },
+    seen: { origin: found.path, text: `detected a ${program.name} site` },
     place: (text) => {
       const path = pathBelow(root, text.path)
       if (path === undefined || !isRendered(text.path, rendered)) return leftOut.outside
@@ -95,14 +96,14 @@ async function openProgram(program: Program, folder: SiteFolder): Promise<Site |
   }
 }
 
-/** Files that repositories have beside their texts. */
+/** Repository boilerplate files. */
 const aboutSources =
   /^(?:readme|changelog|contribut\w*|code_of_conduct|licen[cs]e|security|support|authors|todo|roadmap|agents|claude)(?:[._-]|$)/
 
 const isOfBlog = (path: string): boolean =>
   path.split('/').slice(0, -1).slice(0, 2).some(isBlogFolder)
 
-/** @param patterns - Quarto's: `posts/**`, `!drafts/`; `*.qmd` are those of all folders. */
+/** @param patterns - Quarto's render targets, such as `posts/**` and `!drafts/`. `*.qmd` matches in every folder. */
 function isRendered(path: string, patterns: readonly string[]): boolean {
   const isIn = (pattern: string): boolean => {
     const whole = pattern.endsWith('/') ? `${pattern}**` : pattern
@@ -134,7 +135,7 @@ function placed(
     const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((each) => head.has(each))
     if (/^(?:index|readme)$/.test(name) && (isList || body.trim() === '')) return leftOut.lists
   }
-  // Notes without a blog among them are the blog.
+  // If the site has no blog folder, its notes become the posts.
   const isPost = folders.length > 0 && !hasBlog
   return {
     head,
@@ -156,13 +157,13 @@ function addressOfPost(path: string, { slug, title, written }: AddressFacts): st
 const lists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
 
 /**
- * What a site's configuration keeps from readers, although it lies among its texts:
+ * Applies the settings that exclude content from a site:
  *
  *     VitePress    srcExclude: ['drafts/**']
  *     Quartz       ignorePatterns: ['private'], Plugin.ExplicitPublish()
  *     MkDocs       exclude_docs, draft_docs: a pattern on each line
  *
- * @returns front matter with the reason for which a text was not public; the same where it was.
+ * @returns a function that adds the reason to the front matter of an excluded file.
  */
 function hidingTexts(
   script: string,
@@ -184,7 +185,7 @@ function hidingTexts(
         fits(each, path),
       ),
     )
-    if (named !== undefined) return withReason(head, `the site hides ${named}`)
+    if (named !== undefined) return withReason(head, `the site excludes ${named}`)
     return areChosen ? onlyIfChosen(head) : head
   }
 }
@@ -207,7 +208,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   const files = ['yml', 'yaml', 'json'].map((ending) => `blog/authors.${ending}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
   return {
-    seen: { origin: found.path, text: 'it looks like a site of Docusaurus' },
+    seen: { origin: found.path, text: 'detected a Docusaurus site' },
     place: ({ path, head }): ClassifiedText | string => {
       const [, language, type, inner = ''] = translated.exec(path) ?? []
       const postPath = type === 'blog' ? inner : blogPath.exec(path)?.[1]

@@ -1,22 +1,25 @@
 /**
- * Bytes of a text file → text: UTF-8, UTF-16 as Windows saves it, or ISO-2022-JP, which cannot be taken for another.
+ * Decodes text files in the encodings that can be detected reliably: UTF-8, UTF-16 and ISO-2022-JP.
  *
- * For other bytes the code page is never guessed, as a wrong guess would change words without notice: the user names it
- * with `--encoding`, and the error shows how the text would read in the likely ones.
+ * Other encodings are never guessed, because a wrong guess would silently corrupt the text. The user passes
+ * `--encoding`, and the error message previews the likely candidates.
  */
 
 import { readFile, stat } from 'node:fs/promises'
 import { limits } from '../../kernel/limits.ts'
 import { SourceError, type Undecoded } from './import-source.ts'
 
-/** @param codePage - for bytes that are no UTF-8 or UTF-16. @returns undefined where the text cannot be decoded. */
+/** @param codePage - the fallback encoding. @returns undefined if the text cannot be decoded. */
 export function decodeText(bytes: Uint8Array, codePage?: string): string | undefined {
   const text = decoded(bytes, encodingOf(bytes))
   if (text !== undefined || codePage === undefined || isDamaged(bytes)) return text
   return decoded(bytes, codePage)
 }
 
-/** UTF-8 with some broken bytes: read in a code page, all its other letters would be wrong. */
+/**
+ * Whether this is UTF-8 with a few corrupt bytes. Decoding it with a code page would garble every other non-ASCII
+ * character.
+ */
 function isDamaged(bytes: Uint8Array): boolean {
   const signs = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/g) ?? []
   const broken = signs.filter((sign) => sign === '\uFFFD').length
@@ -35,7 +38,7 @@ export function isEncoding(name: string): boolean {
 function decoded(bytes: Uint8Array, encoding: string): string | undefined {
   try {
     const decoder = new TextDecoder(encoding, { fatal: true })
-    // At once, Node 20 reads windows-1252 as Latin-1, without quotes and dashes.
+    // Without streaming, Node 20 decodes windows-1252 as Latin-1, which loses quotes and dashes.
     return encoding === 'utf-8'
       ? decoder.decode(bytes)
       : decoder.decode(bytes, { stream: true }) + decoder.decode()
@@ -44,7 +47,7 @@ function decoded(bytes: Uint8Array, encoding: string): string | undefined {
   }
 }
 
-/** The byte order mark tells; without one, UTF-16 has zero bytes beside Latin letters and line feeds. */
+/** Uses the byte order mark. Without one, UTF-16 is recognised by the zero bytes in its ASCII characters. */
 function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso-2022-jp' {
   const [a, b] = bytes
   if (a === 0xff && b === 0xfe) return 'utf-16le'
@@ -54,7 +57,7 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso
   const zerosAt = (place: number): number =>
     start.filter((byte, at) => byte === 0 && at % 2 === place).length
   const [even, odd] = [zerosAt(0), zerosAt(1)]
-  // A few may be mistakes in a UTF-8 text.
+  // A UTF-8 file may contain a few stray zero bytes.
   if (even + odd < Math.min(8, bytes.length / 8)) return 'utf-8'
   if (odd > 4 * even) return 'utf-16le'
   return even > 4 * odd ? 'utf-16be' : 'utf-8'
@@ -65,7 +68,7 @@ const otherCodePages = [
   ...['windows-1251', 'koi8-r', 'windows-1253', 'windows-1255', 'windows-1256', 'windows-874'],
   ...['gb18030', 'big5', 'shift_jis', 'euc-jp', 'euc-kr'],
 ]
-/** The most frequent letters of the languages written in these: a wrong code page gives few of them. */
+/** The most frequent characters of the languages that use these encodings. A wrong encoding yields few of them. */
 const frequent = new Set(
   'éèàçêâîôûëïüöäßñœáíóúãõ’“”–…«»ąęłńśżźćěščřžýůőűışğ' +
     'оеаинтсрвлкмдпуяыαοιετσνηυρκμπςάέίόύή' +
@@ -85,11 +88,11 @@ export function notUtf8(bytes: Uint8Array): Undecoded & { readonly reason: strin
   const number = before.split('\n').length
   if (isDamaged(bytes)) {
     const shown = new TextDecoder().decode(line).trim().slice(0, 60)
-    return { reason: `line ${number} has a letter that is no UTF-8: write it again in "${shown}"` }
+    return { reason: `line ${number} contains invalid UTF-8: retype the character in "${shown}"` }
   }
   const beginning = bytes.subarray(0, 16_384)
   const foreign = beginning.filter((byte) => byte > 127).length
-  // Accented Latin letters stand apart; other scripts give runs of such bytes.
+  // Accented Latin characters are isolated high bytes, whereas other scripts produce runs of them.
   const runs = beginning.filter((byte, at) => byte > 127 && (bytes[at + 1] ?? 0) > 127).length
   const found = (runs * 2 > foreign ? otherCodePages : latinCodePages)
     .map((name) => ({ name, share: shareOfFrequent(beginning, name) }))
@@ -102,7 +105,7 @@ export function notUtf8(bytes: Uint8Array): Undecoded & { readonly reason: strin
     const isText = text !== '' && !/[\p{Cc}\p{Co}\p{Cn}\uFFFD]/u.test(text.replace(/\s/g, ''))
     if (isText && !readings.has(text)) readings.set(text, name)
   }
-  const how = 'say which with --encoding, or save it as UTF-8'
+  const how = 'specify the encoding with --encoding, or save it as UTF-8'
   const likely = [...readings].slice(0, shownMax)
   const shown = likely.map(([text, name]) => `"${text}" in ${name}`).join(', ')
   const seen = shown === '' ? '' : `; it reads ${shown}`
@@ -118,7 +121,7 @@ function shareOfFrequent(bytes: Uint8Array, codePage: string): number {
 
 /** The decoder for an XML or JSON export: by the byte order mark, else by the XML declaration; UTF-8 where there is neither. */
 export function decoderOf(beginning: Uint8Array): TextDecoder {
-  // UTF-16 has a mark, or zero bytes beside ASCII letters, whatever its XML declaration says.
+  // UTF-16 is identified by its byte order mark or zero bytes, regardless of the XML declaration.
   const [first = 0, second = 0] = beginning
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) {
     return new TextDecoder('utf-16le')
@@ -134,32 +137,32 @@ export function decoderOf(beginning: Uint8Array): TextDecoder {
   return new TextDecoder(isUsable ? named : 'utf-8')
 }
 
-/** ISO-2022-JP, of old pages and mails: it has ASCII alone, and an escape before Japanese letters. */
+/** ISO-2022-JP is a 7-bit encoding with an escape sequence before Japanese text. */
 function isOldJapanese(bytes: Uint8Array): boolean {
   const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const isEscaped = ['\x1b$B', '\x1b$@'].some((escape) => whole.includes(escape))
   return isEscaped && bytes.every((byte) => byte < 128)
 }
 
-/** Reads an export that is one document, such as JSON. @throws SourceError where it is too large for the memory. */
+/** Reads a single-document export such as JSON. @throws SourceError if it is too large to load. */
 export async function wholeText(path: string): Promise<string> {
-  const bytes = await wholeFile(path, 'such an export')
+  const bytes = await wholeFile(path, 'this type of export')
   return decoderOf(bytes)
     .decode(bytes)
     .replace(/^\uFEFF/, '')
 }
 
-/** @param what - for the message. @throws SourceError where it is too large for the memory. */
+/** @param what - names the format in the error. @throws SourceError if the file is too large to load. */
 export async function wholeFile(path: string, what: string): Promise<Uint8Array> {
   assertSize(path, (await stat(path)).size, what)
   return readFile(path)
 }
 
-/** @param what - for the message. @throws SourceError where it is too large to be read whole. */
+/** @param what - names the format in the error. @throws SourceError if the size exceeds the limit. */
 export function assertSize(path: string, bytes: number, what: string): void {
   if (bytes <= limits.jsonExportBytesMax) return
   const mib = Math.ceil(bytes / 1_048_576)
   throw new SourceError(
-    `${path} has ${mib} MiB, and ${what} is read whole: at most ${limits.jsonExportBytesMax / 1_048_576}`,
+    `${path} is ${mib} MiB, but ${what} is loaded into memory and is limited to ${limits.jsonExportBytesMax / 1_048_576} MiB`,
   )
 }

@@ -1,9 +1,10 @@
 /**
- * Downloads files of the old site; only with `--fetch-media`.
+ * Downloads files from the old site when `--fetch-media` is set.
  *
- * Invariants: each address is requested once in a run, a few at the same time. Downloads wait in a temporary folder,
- * not in memory, until they are stored. What fails is reported, and the text keeps its link.
- * Not here: which addresses may be requested at all (`runtime/public-downloads.ts`).
+ * Invariants: each URL is requested once per run, with limited concurrency. Downloads are buffered in a temporary
+ * folder, not in memory. A failure is reported, and the post keeps its original link.
+ *
+ * The `Downloads` port decides which URLs may be requested.
  */
 
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -22,9 +23,8 @@ import type { Note } from '../text/notes.ts'
 import { missingFiles, type ImportedFile } from './import-source.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-/** Files that are downloaded at the same time. */
 const fetchesAtOnce = 4
-/** After so many downloads in a row without an answer, the others from that server are skipped. */
+/** Circuit breaker: a host is skipped after this many consecutive connection failures. */
 const fetchHostFailuresMax = 5
 
 export interface FetchedMedia {
@@ -37,7 +37,10 @@ export interface FetchedMedia {
 /** A dry run reports each file, and downloads none. */
 export const fetchNothing: FetchedMedia = {
   fetch: (address, notes) => {
-    notes.push({ kind: 'files of the old site that would be fetched', text: address.slice(0, 200) })
+    notes.push({
+      kind: 'files that would be downloaded from the old site',
+      text: address.slice(0, 200),
+    })
     return Promise.resolve(undefined)
   },
   close: () => Promise.resolve(),
@@ -47,7 +50,7 @@ export const fetchNothing: FetchedMedia = {
  * Skips files that an earlier run stored with the post: `keepGuesses` finds them by their names. Where two files of
  * the post have one name, both are downloaded again.
  *
- * @param there - the post's text in the blog. @param body - its imported text.
+ * @param there - the stored body. @param body - the imported body.
  */
 export function withoutStored(
   fetched: FetchedMedia,
@@ -81,7 +84,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
   const fetchOne = async (address: string): Promise<ImportedFile | string> => {
     const host = parseUrl(address)?.host ?? ''
     if ((failures.get(host) ?? 0) >= fetchHostFailuresMax) {
-      return `${host} did not answer several times, and was not asked again`
+      return `${host} was unreachable several times and was not tried again`
     }
     const got = await downloads.get(address, limits.mediaBytesMax)
     if (!(got instanceof Uint8Array)) {
@@ -90,7 +93,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
     }
     failures.delete(host)
     const contentType = realTypeOf(got)
-    if (contentType === undefined) return 'it is no picture, document, film or sound'
+    if (contentType === undefined) return 'not an image, document, video or audio file'
     const hash = sha256(got)
     const path = join(folder, hash)
     await writeFile(path, got, { mode: 0o600 })

@@ -1,14 +1,14 @@
 /**
- * What every format gives to the import run: a plan, then its posts one after another.
+ * The interface between a format and the import run: a plan, followed by a stream of posts.
  *
  *     a format ──plan()──▶ ImportPlan ──posts()──▶ SourceItem, SourceItem, … ──▶ import-run ──▶ store
  *       (first pass: ids, slugs,         (second pass: texts)
  *        dates of all posts)
  *
- * A format never writes, and the run knows no format. Ids are hashes of what the source calls its posts, so that the
- * same source always gives the same ids.
+ * A format never writes, and the run is format-agnostic. Ids are hashes of the source's own identifiers, so they are
+ * deterministic.
  *
- * Invariant: texts are held one post at a time; what a plan holds grows by some hundred bytes a post.
+ * Invariant: bodies are held one post at a time, and a plan grows by a few hundred bytes per post.
  */
 
 import type { Flags, PostKind, PostStatus, TextFields } from '../../../buckets/post-fields.ts'
@@ -33,38 +33,43 @@ export const importFormats = [
 ] as const
 export type ImportFormat = (typeof importFormats)[number]
 
-/** Where a post's date comes from. A copy of a file has another `mtime`: a post that is there keeps its first one. */
+/**
+ * Where a post's date comes from. Copying a file changes its `mtime`, so an existing post keeps its first such date.
+ */
 export type DateSource = 'stated' | 'path' | 'mtime' | 'none'
 
 export interface SourcePost extends TextFields, Flags {
   readonly id: string
   /** The path or number that `id` is derived from, if another source may use the same one (`run/post-identity.ts`). */
   readonly localKey?: string
-  /** How a person finds the post in the source: a path, or a title with a number. */
+  /** Identifies the post in the report: a path, or a title and id. */
   readonly origin: string
   readonly title: string
   /** Markdown, LF line ends. */
   readonly body: string
-  /** `importTags` gives keys, and the tags as the source writes them. */
+  /** Normalised tag keys. `tagNames` has their original spelling. */
   readonly tags: readonly string[]
   readonly tagNames?: readonly string[]
   /** Unique within the run. */
   readonly slug: string
-  /** The source gives the slug. Otherwise it was made of a title or a file's name, and a post that is there keeps its number. */
+  /**
+   * Whether the source sets the slug. If it was derived from a title or file name, an existing post keeps its numeric
+   * suffix.
+   */
   readonly isSlugStated: boolean
   readonly status: PostStatus
   readonly kind: PostKind
   readonly author: string
-  /** The post names no author: it is that of the whole site. */
+  /** Set if `author` is the site-wide default. */
   readonly isAuthorOfSite?: true
   /** ISO 8601 UTC. */
   readonly publishedAt: string | null
   readonly dateSource: DateSource
-  /** What the old site's feeds called it. Absent: not known. */
+  /** The post's id in the old site's feeds, if known. */
   readonly feedId?: string
-  /** When it was last changed there, ISO 8601 UTC. Absent: not known. */
+  /** The last modification on the old site in ISO 8601 UTC, if known. */
   readonly revisedAt?: string
-  /** Old addresses without a slash at either end; `?p=42` for one that is a query. */
+  /** Old paths without leading or trailing slashes, or queries such as `?p=42`. */
   readonly aliases: readonly string[]
   readonly notes: readonly Note[]
 }
@@ -72,19 +77,19 @@ export interface SourcePost extends TextFields, Flags {
 /** Its id and its parent's are hashes of the source's own ids. */
 export type SourceComment = CommentToImport
 
-/** A picture or another file that a text links to. */
+/** An image or other file that a post links to. */
 export interface ImportedFile {
   /** SHA-256 of the bytes, hex. */
   readonly hash: string
   readonly name: string
   readonly contentType: string
-  /** Paths of it on the old site, without a slash at either end. */
+  /** The file's paths on the old site, without leading or trailing slashes. */
   readonly formerly?: readonly string[]
-  /** Read when the file is stored: memory holds one at a time. @throws SourceError where it is gone or has changed. */
+  /** Reads the file lazily, so that only one is in memory. @throws SourceError if it is missing or has changed. */
   bytes(): Promise<Uint8Array>
 }
 
-/** A text whose links lead to imported files, and these files. */
+/** A body with rewritten links, and the files they point to. */
 export interface TextWithFiles {
   readonly body: string
   readonly files: readonly ImportedFile[]
@@ -105,34 +110,34 @@ export interface SourceItem {
   readonly post: SourcePost
   readonly original: OriginalPost
   /**
-   * Finds the files that the text links to. Called once; several posts at the same time.
+   * Finds the files that the post links to. Called once per post, concurrently with other posts.
    *
-   * @param there - the text of the post in the blog: files that it shows already are not fetched again.
+   * @param storedBody - the body of the existing post, whose files are not downloaded again.
    */
   resolveFiles(there?: string): Promise<TextWithFiles>
-  /** Gives them in any order. Absent: the format has no comments. */
+  /** Yields the comments in any order. Absent if the format has none. */
   comments?(postId: string): AsyncIterable<SourceComment> | Iterable<SourceComment>
 }
 
 /** Kinds of notes that `/admin/import` counts, too. */
-export const closedPosts = 'posts that take no comments, as in the old blog'
+export const closedPosts = 'posts with comments closed, as in the old blog'
 export const incompletePosts = 'posts with missing content or leftover template syntax'
 export const missingFiles = {
-  absent: 'pictures that are not there',
-  outside: 'pictures outside the folder',
-  largePictures: 'pictures too large',
+  absent: 'missing images',
+  outside: 'images outside the folder',
+  largePictures: 'images that are too large',
   largeFiles: 'files that are too large',
-  notFetched: 'files that could not be fetched: their links stay',
+  notFetched: 'failed downloads (original links kept)',
 } as const
 
 export interface Undecoded {
-  /** Encodings that a text which is not UTF-8 may have, the likeliest first. */
+  /** Candidate encodings for a file that is not UTF-8, most likely first. */
   readonly encodings?: readonly string[]
 }
 
 /** Receives what a format reports while it reads. */
 export interface SourceListener {
-  /** Something that should have been a post and cannot be imported; once each. */
+  /** Called once for each post that cannot be imported. */
   failed(origin: string, reason: string, more?: Undecoded): void
   noted(origin: string, note: Note): void
   /** Progress of the first pass, in the units of `ImportSource.readsIn`. */
@@ -142,9 +147,9 @@ export interface SourceListener {
 export interface ImportPlan {
   /** Number of posts, with those that have failed already. */
   readonly total: number
-  /** IANA name of the site's time zone; absent: not known. */
+  /** The IANA name of the site's time zone, if known. */
   readonly timeZone?: string | undefined
-  /** The last part of old addresses of tags → the key of the tag. */
+  /** Tag keys, keyed by the slug in their old URLs. */
   readonly tagAddresses?: ReadonlyMap<string, string>
   /** Oldest first where the format allows it, which is the cheapest order to store. Called once. */
   posts(): AsyncGenerator<SourceItem, void, undefined>
@@ -152,9 +157,9 @@ export interface ImportPlan {
 
 /** What a source has to know of the blog that it is imported into. */
 export interface TargetBlog {
-  /** Wall clock, epoch ms: tells scheduled and expired texts. */
+  /** The current time in epoch ms, used to detect scheduled and expired posts. */
   readonly nowMs: number
-  /** The blog's own, for dates without a zone. Default UTC. */
+  /** The blog's time zone, for dates without one. Defaults to UTC. */
   readonly timeZone?: string
   /** The slug that the last import gave a post; undefined where there was none. */
   readonly importedSlug: (id: string) => Promise<string | undefined>
@@ -163,17 +168,17 @@ export interface TargetBlog {
 export interface ImportSource {
   /** Absolute path, if the source is a folder on disk. */
   readonly folder?: string | undefined
-  /** Files may be fetched from another server: the run passes the present text to `resolveFiles`. */
+  /** Whether files may be downloaded. If so, the run passes the stored body to `resolveFiles`. */
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */
   readonly readsIn: 'files' | 'bytes'
-  /** The first pass: reads all once, and reports what cannot be imported. @throws SourceError where nothing can. */
+  /** The first pass: reads the source and reports what cannot be imported. @throws SourceError if it is unreadable. */
   plan(listener: SourceListener, blog: TargetBlog): Promise<ImportPlan>
   /** Closes open files. */
   close?(): Promise<void>
 }
 
-/** The source, or one file of it, cannot be read: another format, another version, damaged. */
+/** The source, or one of its files, is corrupt or has an unsupported format or version. */
 export class SourceError extends Error {
   override readonly name = 'SourceError'
   readonly encodings: readonly string[]
@@ -184,7 +189,7 @@ export class SourceError extends Error {
   }
 }
 
-/** What readers of the old feeds know of a post. @param feedId - empty: not known. */
+/** Builds the fields by which feed readers recognise a post. @param feedId - empty if unknown. */
 export function knownToFeeds(
   feedId: string,
   revisedAt: string | undefined,

@@ -1,10 +1,10 @@
 /**
- * Finds the files that a text links to, and makes the links lead to where the blog keeps them.
+ * Finds the files that a post links to, and rewrites the links to their media URLs.
  *
  *     ![A map](img/map.png)  ──▶  media/<site>/<hash>  +  ![A map](/media/map-7v3m9g2qf8t4.png)
  *
- * An address is made of the name and the bytes alone, so an unchanged post is recognised before anything is stored.
- * Not here: where a format's files lie (`markdown/pictures.ts`, `old-blog/old-blog-source.ts`).
+ * A media URL depends only on the file's name and content, so an unchanged post is recognised before anything is
+ * stored. Each format locates its own files (`markdown/images.ts`, `old-blog/old-blog-source.ts`).
  */
 
 import { sha256 } from '../../kernel/ids.ts'
@@ -66,9 +66,9 @@ function fileOfDataUri(uri: string): ImportedFile | undefined {
 
 export interface FormatOptions {
   readonly html: 'keep' | 'markdown'
-  /** A folder with the site's uploads; undefined: searched beside the export. */
+  /** The folder with the site's uploads. By default it is looked for next to the export. */
   readonly media: string | undefined
-  /** The encoding of texts that are not UTF-8. */
+  /** The encoding of files that are not UTF-8. */
   readonly encoding?: string | undefined
   /** Undefined: nothing is downloaded. */
   readonly fetched?: FetchedMedia | undefined
@@ -77,7 +77,7 @@ export interface FormatOptions {
 }
 
 const unknownSite =
-  'files that were not fetched, as the export does not name the old site: give its address (--old-site) and import again'
+  'files not downloaded because the old site is unknown: pass its URL with --old-site and import again'
 
 export interface OldSite {
   /** Whether an address is that of an uploaded file. */
@@ -91,8 +91,9 @@ export interface OldSite {
 }
 
 /**
- * @param body - the text to import. @param there - the post's text in the blog.
- * @returns a function that finds the file of a link, and notes links that stay as they are.
+ * @param body - the imported body.
+ * @param storedBody - the body of the existing post.
+ * @returns a function that finds the file for a link, and reports links that are left unchanged.
  */
 export function filesOf(
   { isUpload, find, fetched, address }: OldSite,
@@ -116,7 +117,7 @@ export function filesOf(
       notes.push({ kind: unknownSite, text })
       return undefined
     }
-    notes.push({ kind: 'links to files of the old site, which stay', text })
+    notes.push({ kind: 'links that still point to files on the old site', text })
     return undefined
   }
 }
@@ -137,14 +138,14 @@ const endOfUri = /[^\w+/=;:,.%-]/g
 /** The `data:` URIs of one post. */
 export class InlineFiles {
   readonly #held = new Map<string, string>()
-  /** Set where the text is longer than a post may be: the reason to report. */
+  /** The error to report if the text exceeds the maximum post size. */
   tooLong: string | undefined
 
-  /** @returns the text with a short name for each long URI; `""` for a text that is too long. */
+  /** @returns the text with a placeholder for each long URI, or `""` if it is still too long. */
   takeFrom(text: string): string {
     const short = this.#withoutFiles(text)
     if (short.length <= limits.importTextCharsMax) return short
-    this.tooLong = `${(short.length / 1_048_576).toFixed(1)} MiB of text are too large for a post`
+    this.tooLong = `${(short.length / 1_048_576).toFixed(1)} MiB of text is too large for a post`
     return ''
   }
 
@@ -166,12 +167,12 @@ export class InlineFiles {
     return taken === 0 ? text : parts.join('') + text.slice(taken)
   }
 
-  /** The URI for such a name; other targets unchanged. */
+  /** Resolves a placeholder to its URI. Other targets are returned unchanged. */
   uriOf(target: string): string {
     return this.#held.get(target) ?? target
   }
 
-  /** Puts back the URIs that became no file. */
+  /** Restores the URIs that were not converted to files. */
   backInto(text: string): string {
     if (this.#held.size === 0) return text
     return text.replace(/data:,held\d{1,6}x\d{1,9}/g, (name) => this.uriOf(name))

@@ -1,7 +1,7 @@
 /**
- * The folder that is imported: a list of its texts, and their bytes.
+ * Lists and reads the files of the imported folder.
  *
- * Nothing outside the folder is ever read: neither symbolic links nor links in texts are followed out of it.
+ * Nothing outside the folder is ever read, whether through a symbolic link or a link in a post.
  */
 
 import {
@@ -27,13 +27,13 @@ export interface SourceFolder extends Listed {
   /** Absolute path; absent for an archive or a single file. */
   readonly root?: string
   readText(path: string): Promise<ReadText>
-  /** A configuration or a file of data. @returns undefined where there is none, or it is no text. */
+  /** Reads a configuration or data file. @returns undefined if it is missing or cannot be decoded. */
   readData(path: string): Promise<string | undefined>
   /** When a file was committed, where the folder is a repository. */
   commitsOf?(path: string): Promise<CommitTimes | undefined>
-  /** A picture beside a text. @returns undefined where there is none inside the folder. */
+  /** Finds a media file. @returns undefined if it is not inside the folder. */
   find(path: string): Promise<FoundFile | undefined>
-  /** Only a zip has it. */
+  /** Present only for a zip. */
   close?(): Promise<void>
 }
 
@@ -50,7 +50,7 @@ export interface FoundFile {
   bytes(): Promise<Uint8Array>
 }
 
-/** @param name - default: the file's own. */
+/** @param name - defaults to the file's name. */
 export async function importedFile(
   file: FoundFile,
   contentType: string,
@@ -59,7 +59,7 @@ export async function importedFile(
   return { hash: await file.hash(), name, contentType, bytes: () => file.bytes() }
 }
 
-/** Texts without a folder around them, by the paths that they would have there. */
+/** Creates an in-memory folder from file contents keyed by path. */
 export function folderOfTexts(
   texts: ReadonlyMap<string, string>,
   changedAtMs: number = 0,
@@ -75,13 +75,13 @@ export function folderOfTexts(
 
 /** Larger than any post with its pictures as `data:` URIs. */
 export const textBytesMax = 8_388_608
-/** Eleventy's front matter for a date that is asked of git. */
+/** Eleventy's keywords for taking a date from Git. */
 const commitWords = /\bgit (?:last modified|created)\b/i
 
 /**
  * @param path - a folder, or one Markdown file.
- * @param codePage - the encoding of texts that are not UTF-8; undefined: they are reported as unreadable.
- * @throws the system's error where there is neither.
+ * @param codePage - the encoding of files that are not UTF-8. Without it they are reported as unreadable.
+ * @throws a system error if the path does not exist.
  */
 export async function openSourceFolder(path: string, codePage?: string): Promise<SourceFolder> {
   const given = await stat(path)
@@ -108,7 +108,7 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
       if (found === undefined || found.byteLength > textBytesMax) return undefined
       return decodeText(await readFile(found.target).catch(() => Buffer.of(0)), codePage)
     },
-    // macOS writes accents as characters of their own, and a copy of its folder keeps them.
+    // macOS stores file names in NFD, and copies of its folders keep that form.
     find: async (file) =>
       (await findInside(root, file)) ?? (await findInside(root, file.normalize('NFD'))),
   }
@@ -150,7 +150,7 @@ async function walk(root: string): Promise<Listed> {
 /**
  * Symbolic links are not imported: a target inside the folder is imported itself, one outside may not be read.
  *
- * @returns why a link is reported; undefined for a target that is imported anyway, or is no text.
+ * @returns why a link is reported; undefined if its target is imported anyway or is irrelevant.
  */
 async function oddLink(root: string, path: string): Promise<string | undefined> {
   try {
@@ -160,14 +160,14 @@ async function oddLink(root: string, path: string): Promise<string | undefined> 
     const isOfInterest = isMarkdownName(path) || (await stat(target)).isDirectory()
     return isOfInterest ? 'a symbolic link that leaves the folder' : undefined
   } catch (error) {
-    return isMarkdownName(path) ? `a symbolic link to nothing (${systemReason(error)})` : undefined
+    return isMarkdownName(path) ? `a broken symbolic link (${systemReason(error)})` : undefined
   }
 }
 
-/** Synchronously: for small files, other threads cost several times as much as the file. */
+/** Reads synchronously, because for small files the thread pool costs several times as much as the read. */
 function readText(root: string, path: string, codePage: string | undefined): ReadText {
   try {
-    // Without blocking: the file may have been replaced by a pipe.
+    // Open non-blocking, because the file may have been replaced by a pipe.
     const file = openSync(join(root, path), constants.O_RDONLY | constants.O_NONBLOCK)
     try {
       const facts = fstatSync(file)
@@ -197,9 +197,9 @@ export function textOfFile(
 ): ReadText {
   const text = decodeText(bytes, codePage)
   if (text === undefined) return { kind: 'odd', ...notUtf8(bytes) }
-  // One may be a slip, of which the report of the import tells.
+  // Tolerate a stray zero byte or two. They are removed and reported later.
   if (text.split('\0', 4).length > 3) {
-    return { kind: 'odd', reason: 'not a text: it contains zero bytes' }
+    return { kind: 'odd', reason: 'not a text file: it contains zero bytes' }
   }
   return { kind: 'text', text, ...times }
 }
@@ -210,26 +210,26 @@ export function tooLarge(bytes: number): ReadText {
 
 /** @param size - the file's size, as far as is known. @returns undefined for more than `textBytesMax`. */
 function wholeOf(file: number, size: number): Uint8Array | undefined {
-  // One byte more than there should be. A large buffer for each file keeps the collector busy.
+  // The extra byte detects growth. A maximum-size buffer per file would strain the garbage collector.
   const bytes = Buffer.allocUnsafe(size + 1)
   for (let length = 0; length <= size;) {
     const bytesRead = readSync(file, bytes, length, bytes.length - length, length)
     if (bytesRead === 0) return bytes.subarray(0, length)
     length += bytesRead
   }
-  // It has grown meanwhile.
+  // The file has grown since its size was read.
   if (size >= textBytesMax) return undefined
   return wholeOf(file, Math.min(textBytesMax, 2 * size + 65_536))
 }
 
-/** @returns its absolute path without links; undefined for what is no regular file inside the folder. */
+/** @returns the real path and size, or undefined unless it is a regular file inside the folder. */
 async function locate(
   root: string,
   path: string,
 ): Promise<{ target: string; byteLength: number } | undefined> {
   try {
     const named = join(root, path)
-    // Most of what a text links to is no file here, and this is told without another thread.
+    // Most link targets are not local files, and this check avoids the thread pool.
     if (!existsSync(named)) return undefined
     const target = await realpath(named)
     if (!target.startsWith(root + sep) || relative(root, target).startsWith('..')) return undefined
@@ -256,7 +256,7 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
     byteLength,
     async hash() {
       const hash = new Sha256()
-      // It reads no further: a file may grow faster than it is read.
+      // Stop at the known size, because a file may grow faster than it is read.
       const chunks = byteLength === 0 ? [] : createReadStream(target, { end: byteLength - 1 })
       try {
         for await (const chunk of chunks) hash.update(chunk as Uint8Array)
@@ -276,14 +276,14 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
   }
 }
 
-/** The code alone, as the message would repeat the path. */
+/** Uses only the error code, because the message would repeat the path. */
 const systemReason = (error: unknown): string => systemCode(error) ?? String(error)
 
 /*
- * When the files of a folder were first and last committed: the dates of texts that state none.
+ * Reads the first and last commit time of each file, to date posts that have no date.
  *
- * Git runs programs that a repository's configuration names, and the folder is a stranger's: all such settings are
- * switched off, and so is the network.
+ * The folder is untrusted, and a repository's configuration can make Git run programs. All such settings are disabled,
+ * as is network access.
  */
 
 export interface CommitTimes {
@@ -292,16 +292,16 @@ export interface CommitTimes {
   readonly lastMs: number
 }
 
-/** What is known of a file besides its text. */
+/** A file's timestamps. */
 export interface FileTimes {
   /** Epoch ms. */
   readonly changedAtMs: number
   readonly createdAtMs?: number
-  /** Undefined: not asked for, or not known. */
+  /** Undefined if they are unknown or were not needed. */
   readonly commits?: CommitTimes | undefined
 }
 
-/** `git log` over 100,000 commits takes less. */
+/** Long enough for `git log` over 100,000 commits. */
 const timeoutMs = 120_000
 
 const harmless = {

@@ -1,33 +1,35 @@
-/** What the files of a folder or a zip are for an import, by their names: texts, data, pictures. */
+/** Classifies the files of a folder or zip by name: content, data or images. */
 
 import { compareText } from '../../kernel/text.ts'
 import { isPicture } from '../text/links.ts'
 
-/** The endings of Markdown in Jekyll, Hugo, Hexo and Pelican, and of what becomes Markdown: reStructuredText and notebooks. */
+/**
+ * The Markdown extensions of Jekyll, Hugo, Hexo and Pelican, plus reStructuredText and notebooks, which are converted.
+ */
 const markdownEnding =
   'mdx?|markdown|markdn|mkdn?|mkdown|mdown|mdwn|mdtxt|mdtext|mdn|text|rmd|rmarkdown|qmd|re?st|ipynb'
-/** Posts only with front matter: otherwise they are templates, or files for programs. `lr` is Lektor's. */
+/** These files are posts only if they have front matter. `lr` is Lektor's extension. */
 const otherEnding = 'html?|xhtml|njk|liquid|txt|lr'
 
 /** Some sites write `hello.html.md`. */
 const anyEnding = new RegExp(`(?:\\.html?)?\\.(?:${markdownEnding}|${otherEnding})$`, 'i')
-/** Templates of feeds, styles and lists for programs: `feed.xml.njk`. */
+/** Templates for non-HTML output, such as `feed.xml.njk`. */
 const forPrograms = /\.(?:css|js|json|xml|svg|webmanifest)\.(?:njk|liquid)$/i
 const markdown = new RegExp(`\\.(?:${markdownEnding})$`, 'i')
 const mentioned = new RegExp(`\\.(?:${markdownEnding})(?![a-z])`, 'i')
 const html = /\.(?:html?|xhtml|njk|liquid)$/i
 export const database = 'a database'
 export const drawing = 'a drawing'
-/** Formats in which people write posts, and which cannot be imported. */
+/** Authoring formats that cannot be imported. */
 const foreignFormats: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\.org$/i, 'Org mode'],
   [/\.(?:adoc|asciidoc|asc)$/i, 'AsciiDoc'],
   [/\.textile$/i, 'Textile'],
-  [/\.(?:wiki|mediawiki|creole)$/i, 'a wiki text'],
+  [/\.(?:wiki|mediawiki|creole)$/i, 'wiki markup'],
   [/\.(?:docx?|odt|rtf|pages)$/i, 'a document'],
-  [/\.(?:tex|typ|pdc|pandoc)$/i, 'a text for another program'],
+  [/\.(?:tex|typ|pdc|pandoc)$/i, 'TeX, Typst or pandoc markup'],
   [/\.(?:canvas|excalidraw)$/i, drawing],
-  // Publii keeps its texts in one.
+  // Publii stores its posts in SQLite.
   [/\.sqlite3?$/i, database],
 ]
 
@@ -35,7 +37,7 @@ export function isMarkdownName(path: string): boolean {
   return markdown.test(path)
 }
 
-/** Whether a text may link to such a file. */
+/** Whether the text may contain a link to a Markdown file. */
 export function mentionsMarkdown(text: string): boolean {
   return mentioned.test(text)
 }
@@ -59,7 +61,7 @@ export function withoutEnding(path: string): string {
 export interface SourceFile {
   /** Relative to the folder, `/` between its parts. */
   readonly path: string
-  /** Why it cannot be read: a folder with such a name, a link out of the folder, a pipe. */
+  /** Why the file cannot be read, for example because it is a folder, a pipe or a link out of the folder. */
   readonly problem?: string
   /** Path of another file whose name differs only in Unicode normalisation. */
   readonly twinOf?: string
@@ -68,17 +70,17 @@ export interface SourceFile {
 export interface Listed {
   /** Sorted by path. */
   readonly files: readonly SourceFile[]
-  /** Texts in formats that cannot be imported: path → name of the format. */
+  /** Format names of unsupported files, keyed by path. */
   readonly foreign: ReadonlyMap<string, string>
   /** Paths of data files: some generators read front matter from them. */
   readonly dataFiles: ReadonlySet<string>
-  /** Paths of pictures by their names; empty for a name that several have. */
+  /** Image paths, keyed by file name. The path is empty if the name is ambiguous. */
   readonly pictures: ReadonlyMap<string, string>
 }
 
 /** @param name - a file's or folder's name, without its path. */
 export function isLeftOut(name: string): boolean {
-  // Jekyll, Eleventy and Quarto make `_site` of the texts.
+  // `_site` is the build output of Jekyll, Eleventy and Quarto.
   return name.startsWith('.') || name === 'node_modules' || name === '_site'
 }
 
@@ -105,7 +107,7 @@ export function listed(names: Iterable<string>, odd: readonly SourceFile[] = [])
 /** Two names that differ only in Unicode normalisation have the same post id. Git keeps both where a Mac wrote one. */
 function withoutTwins(files: readonly SourceFile[]): readonly SourceFile[] {
   const known = new Map<string, string>()
-  const problem = 'another file has this name in other Unicode characters: rename one of them'
+  const problem = "another file's name differs only in Unicode normalisation: rename one of them"
   return files.map((file) => {
     const name = file.path.normalize('NFC')
     const twinOf = file.problem === undefined ? known.get(name) : undefined

@@ -1,8 +1,7 @@
 /**
- * The XML files of an export: one `.xml`, one `.xml.gz`, or a folder or `.zip` of them, whose files are one blog.
+ * Opens the XML files of one blog's export: an `.xml` or `.xml.gz` file, or a folder or `.zip` of several.
  *
- * Invariant: files are unpacked into streams only; one that unpacks to more than `wxrPackedRatioMax` times its size is
- * refused.
+ * Invariant: files are only decompressed as streams, and are rejected if they exceed `compressionRatioMax`.
  */
 
 import { pipeline } from 'node:stream'
@@ -19,17 +18,19 @@ import { SourceError, type SourceListener } from './import-source.ts'
 import { XmlReader } from './xml-records.ts'
 import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
 
-/** Unpacked bytes for each packed one: XML shrinks to a tenth, a zip bomb to a thousandth. */
+/** XML compresses by a factor of about 10, and a zip bomb by about 1,000. */
 const wxrPackedRatioMax = 200
 
 export interface XmlFile {
   /** An estimate for packed files. */
   readonly byteLength: number
-  /** @param damaged - called where data is cut off or its checksum is wrong. @throws SourceError where none is left. */
+  /**
+   * @param damaged - called if the data is truncated or fails its checksum. @throws SourceError if nothing is readable.
+   */
   chunks(damaged?: () => void): AsyncIterable<Uint8Array>
 }
 
-/** What `recordsOf` makes of each tree in the files of an export, with the faults of the files between them. */
+/** Streams the records that `convert` produces from each element, along with any errors in the files. */
 export async function* treesOf<T>(
   files: readonly XmlFile[],
   format: XmlFormat,
@@ -57,7 +58,7 @@ export async function* treesOf<T>(
   }
 }
 
-/** @returns a function to call with each piece of the files that was read. */
+/** @returns a function to call with each chunk that is read. */
 export function progressOf(
   files: readonly Pick<XmlFile, 'byteLength'>[],
   listener: SourceListener | undefined,
@@ -117,7 +118,7 @@ export async function firstBytes(path: string, countMax: number = beginningBytes
   }
 }
 
-/** A damaged stream ends where the damage is: what came before it is imported. */
+/** A corrupt stream ends at the point of corruption. Everything before it is imported. */
 async function* bounded(
   name: string,
   chunks: AsyncIterable<unknown>,
@@ -130,7 +131,7 @@ async function* bounded(
       bytes += (chunk as Uint8Array).length
       if (bytes > packedBytes * wxrPackedRatioMax + limits.wxrItemCharsMax) {
         throw new SourceError(
-          `${name} unpacks to more than ${wxrPackedRatioMax} times its size: it is no export`,
+          `${name} unpacks to more than ${wxrPackedRatioMax} times its size and may be a zip bomb`,
         )
       }
       yield chunk as Uint8Array
@@ -156,7 +157,7 @@ async function filesInZip(path: string, ending: RegExp): Promise<readonly XmlFil
   const wanted = zip.files
     .filter(({ name }) => ending.test(name) && !/(?:^|\/)(?:__MACOSX\/|\.)/.test(name))
     .sort((a, b) => compareText(a.name, b.name))
-  if (wanted.length === 0) throw new SourceError(`${path} has no .xml file in it`)
+  if (wanted.length === 0) throw new SourceError(`${path} contains no .xml file`)
   return wanted.map(({ name, byteLength, packedBytes }) => ({
     byteLength,
     chunks: async function* (damaged) {

@@ -1,8 +1,8 @@
 /**
- * A folder of Markdown that was packed as a zip, as people send one from a browser.
+ * Reads a zip as a folder, as uploaded from a browser.
  *
- * A folder that was packed with its own name has the same paths as the folder itself, so that a later import of either
- * finds the posts of the other.
+ * A single top-level folder is stripped from the paths, so a zip and the folder it was created from give the same post
+ * ids.
  */
 
 import { basename, join } from 'node:path'
@@ -21,7 +21,7 @@ import { pipeline } from 'node:stream/promises'
 
 export const isZipName = (path: string): boolean => /\.zip$/i.test(path)
 
-/** A zip, by its name, or else as `openSourceFolder`. */
+/** Opens a `.zip` as a folder, and any other path with `openSourceFolder`. */
 export async function openFolder(path: string, codePage?: string): Promise<SourceFolder> {
   const isZip = isZipName(path) && !(await stat(path)).isDirectory()
   return (isZip ? openZipFolder : openSourceFolder)(path, codePage)
@@ -63,7 +63,7 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
       return file === undefined || file.byteLength > textBytesMax ? undefined : dataOf(file)
     },
     find: (name) => {
-      // macOS writes accents as characters of their own.
+      // macOS stores file names in NFD.
       const file = files.get(name) ?? files.get(name.normalize('NFD'))
       if (file === undefined) return Promise.resolve(undefined)
       const bytes = (): Promise<Uint8Array> =>
@@ -92,10 +92,10 @@ function filesOf({ files }: ZipReader, decode: Decoder | undefined): ReadonlyMap
   return new Map(named.map(([name, file]) => [name.slice(start), file]))
 }
 
-/** Enough to have seen the letters of a language. */
+/** Enough files to sample a language's characters. */
 const textsSeenMax = 30
 
-/** What stands behind ASCII in the code pages 850, of Western Europe and America, and 852, of Central Europe. */
+/** The upper halves of code pages 850 (Western European) and 852 (Central European). */
 const tables = [
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0',
   'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐└┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\xad˝˛ˇ˘§÷¸°¨˙űŘř■\xa0',
@@ -103,10 +103,10 @@ const tables = [
 const codePages = ['ibm866', 'shift_jis', 'gb18030', 'big5', 'euc-kr', 'windows-874']
 
 /**
- * Names in a zip that Windows has packed: they are in the code page of its language, which the zip does not name. It is the
- * one in which they have the letters of the texts in the zip.
+ * Guesses the encoding of file names in a zip created on Windows, which uses an undeclared code page. It picks the one
+ * whose decoded names best match the characters in the files' contents.
  *
- * @returns undefined where no code page gives the names their letters.
+ * @returns undefined if no code page matches.
  */
 function decoderOfNames(names: readonly Uint8Array[], texts: string): Decoder | undefined {
   const letters = new Set(foreignIn(texts))
@@ -131,13 +131,12 @@ const foreignIn = (text: string): readonly string[] =>
     .match(/[^\x00-\x7f]/gu) ?? []
 
 /*
- * A zip that holds nothing but zips, as Notion gives an export out, or its posts as `posts.zip`, as Tumblr does: its parts
- * are read as one.
+ * Nested zips are read as one archive. Notion exports a zip of zips, and Tumblr includes a `posts.zip`.
  *
- * They are unpacked into a temporary folder, as a zip can only be read where any place in it can be reached.
+ * The inner zips are extracted to a temporary folder, because reading a zip needs random access.
  */
 
-/** A zip does not get smaller when it is packed again. */
+/** A real zip barely shrinks when it is compressed again. */
 const packedRatioMax = 2
 
 /** @throws ArchiveError */
@@ -156,7 +155,8 @@ async function openParts(path: string): Promise<ZipReader> {
   try {
     for (const { name, byteLength, packedBytes } of parts) {
       // defence: bytes-of-packed-parts
-      if (byteLength > packedBytes * packedRatioMax) throw new ArchiveError(`${name} is no zip`)
+      if (byteLength > packedBytes * packedRatioMax)
+        throw new ArchiveError(`${name} is not a valid zip`)
       const place = await unpack(zip, name, join(folder, `${opened.length}.zip`))
       opened.push({ zip: await openZip(place), start: name.replace(/[^/]*$/, '') })
     }
@@ -183,19 +183,21 @@ async function openParts(path: string): Promise<ZipReader> {
   }
 }
 
-/** The files of a zip, without what macOS adds. */
+/** Excludes the metadata that macOS adds. */
 function ownFiles({ files }: ZipReader): ZipReader['files'] {
   return files.filter(({ name }) => !name.startsWith('__MACOSX/'))
 }
 
-/* An export that was packed alone, as people send one and as Dotclear offers it: its format is read from a file. */
+/* A zip that contains a single export file, as Dotclear produces, is extracted so that its format can be detected. */
 
 export interface UnpackedFile {
   readonly path: string
   readonly close: () => Promise<void>
 }
 
-/** @returns undefined where `path` is no zip of one text or JSON alone. @throws ArchiveError where it is damaged. */
+/**
+ * @returns undefined unless the zip holds exactly one `.txt` or `.json` file. @throws ArchiveError if it is corrupt.
+ */
 export async function unpackedAlone(path: string): Promise<UnpackedFile | undefined> {
   const zip = await openZip(path).catch(() => undefined)
   if (zip === undefined) return undefined

@@ -1,13 +1,13 @@
-/** Rows with named columns, and tables as text: CSV, with commas, semicolons or tabs between the cells. Source: RFC 4180. */
+/** Typed rows, and a parser for comma-, semicolon- or tab-separated values. Source: RFC 4180. */
 
 import { CsvError, parse, type Options } from 'csv-parse/sync'
 
-/** The names in a list with blanks between them. */
+/** The union of the names in a space-separated list. */
 export type Column<List extends string> = List extends `${infer First} ${infer Rest}`
   ? First | Column<Rest>
   : List
 
-/** A row whose columns the compiler knows. What is NULL or missing is empty. */
+/** A row with statically known columns. NULL and missing values are empty strings. */
 export type Row<List extends string> = Readonly<Record<Column<List>, string>>
 
 export function rowOf<List extends string>(
@@ -48,7 +48,7 @@ export function csvRows(
   return parseAs({ quote: false })
 }
 
-/** Where a comma stands within numbers, spreadsheets write semicolons between cells. */
+/** Detects the separator. Spreadsheets use semicolons in locales with a decimal comma. */
 export function separatorOf(text: string): string {
   const [line = ''] = text.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1)
   const count = (sign: string): number => line.split(sign).length

@@ -1,21 +1,22 @@
 /**
- * Dates as people write them in front matter, paths and file names → ISO 8601 UTC.
+ * Parses the dates found in front matter, paths and file names into ISO 8601 UTC.
  *
- * A date without a zone is read as UTC, a day without a time as its midnight, so that the same file gives the same
- * post on every machine. Days that do not exist (30 February) are refused.
+ * A date without a zone is read as UTC, and one without a time as midnight, so the result is the same on every machine.
+ * Impossible dates such as 30 February are rejected.
  *
- * Own code: `Date.parse` reads most of these forms in the server's time zone, and 30 February as a day in March.
+ * `Date.parse` is unsuitable: it reads most of these forms in the server's time zone, and 30 February as a day in
+ * March.
  */
 
 import { isZone, wallMs } from '../../kernel/time-zone.ts'
 export interface ReadDate {
   /** ISO 8601 UTC with milliseconds. */
   readonly iso: string
-  /** How an ambiguous one was read: `03/04/2017` as `month/day/year`. */
+  /** How an ambiguous date was interpreted, such as `month/day/year` for `03/04/2017`. */
   readonly readAs?: string
   /** The local time as written: ISO 8601 without a zone. */
   readonly written: string
-  /** The text names no zone; `iso` is in UTC. */
+  /** Whether the input has no time zone. `iso` then assumes UTC. */
   readonly isLocal: boolean
 }
 
@@ -38,14 +39,14 @@ const zoneMinutes: ReadonlyMap<string, number> = new Map(
 const firstSerial = 25_569
 const lastSerial = 73_051
 
-/** @param isDayFirst - whether `03/04/2017` is of April; undefined: not known. */
+/** @param isDayFirst - whether `03/04/2017` means 3 April. Undefined if unknown. */
 export function readDate(text: string, isDayFirst?: boolean): ReadDate | undefined {
   const trimmed = text
     .trim()
     .replace(/\s+/g, ' ')
-    // Notion has spans of days: the first one counts.
+    // Use the start of a Notion date range.
     .replace(/ → .*$/, '')
-    // Grav has the time first.
+    // Grav writes the time before the date.
     .replace(/^(\d{1,2}:\d{2}(?::\d{2})?) (\S+)$/, '$2 $1')
   const read = (date: string): ReadDate | undefined =>
     epoch(date) ?? serial(date) ?? isoLike(date) ?? numeric(date, isDayFirst) ?? written(date)
@@ -82,7 +83,7 @@ function epoch(text: string): ReadDate | undefined {
   return { iso, written: iso.slice(0, -1), isLocal: false }
 }
 
-/** `45678.5`: what a spreadsheet stores, and saves where the column has no format for dates. */
+/** Parses a spreadsheet serial date such as `45678.5`, which is exported if the column has no date format. */
 function serial(text: string): ReadDate | undefined {
   const days = /^\d{5}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0
   if (days < firstSerial || days > lastSerial) return undefined
@@ -126,7 +127,7 @@ function written(text: string): ReadDate | undefined {
   )
   const groups = writtenForms.map((form) => form.exec(plain)?.groups).find(Boolean)
   const { year, month = '', day, time = '', rest = '' } = groups ?? {}
-  // For another word than a month this is 0, which `isoOf` refuses.
+  // An unknown month name gives 0, which `toIso` rejects.
   return (
     groups &&
     dated([year, monthNames.indexOf(month.slice(0, 3).toLowerCase()) + 1, day], time + rest)
@@ -205,7 +206,7 @@ const beforeNoon = /^(?:오전|午前|上午)$/
 
 let months: ReadonlyMap<string, string> | undefined
 
-/** Months, keyed by their names in a date: January is `января` there. */
+/** Maps month names, inflected as in a date (`января`), to English abbreviations. */
 function foreignMonths(): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const language of languages.split(' ')) {
@@ -225,7 +226,7 @@ function foreignMonths(): ReadonlyMap<string, string> {
 }
 
 /**
- * Dates as people write them in other languages, in English:
+ * Translates a date from another language to English:
  *
  *     2019年1月2日 14:05, 2019년 1월 2일 오후 2:05, 2019. 1. 2.    ──▶  2019-1-2 14:05 …
  *     2 de março de 2019, 1er août 2019, 2 января 2019 г.          ──▶  2 mar 2019 …
@@ -242,7 +243,7 @@ function inEnglish(date: string): string {
         (_whole, half: string, time: string) => `${time} ${beforeNoon.test(half) ? 'am' : 'pm'}`,
       )
       .replace(/\p{L}[\p{L}\p{M}]+/gu, (word) => known.get(word.toLowerCase()) ?? word)
-      // A day of the week.
+      // Drop a leading weekday.
       .replace(/^([\p{L}\p{M}]+)[.,]* (?=\d)/u, (whole, word: string) =>
         monthNames.includes(word) ? whole : '',
       )
@@ -257,7 +258,7 @@ function inEnglish(date: string): string {
 
 /* The time zone of a site, by its configuration or by the UTC offsets of its dates. */
 
-/** @param text - as configurations have it: `Europe/Berlin` or `UTC+8`. */
+/** @param text - a configuration value such as `Europe/Berlin` or `UTC+8`. */
 export function zoneNamed(text: string | undefined): string | undefined {
   const [, sign, hours] =
     /^(?:UTC|GMT)? ?([+-])0?(\d{1,2})(?::?00)?$/i.exec(text?.trim() ?? '') ?? []
@@ -289,7 +290,7 @@ export interface OffsetTime {
 /**
  * The zone whose offsets fit the dates of a site: +01:00 in winter and +02:00 in summer is Europe/Berlin.
  *
- * @returns undefined where no zone fits 90 % of the dates, or all are in UTC, which says nothing of the author.
+ * @returns undefined where no zone fits 90 % of the dates, or all are in UTC, which reveals no zone.
  */
 export function zoneOfOffsets(times: readonly OffsetTime[]): string | undefined {
   if (times.every(({ offsetMs }) => offsetMs === 0)) return undefined

@@ -1,5 +1,5 @@
 /**
- * Writes the Markdown of other programs as this blog reads it:
+ * Converts other Markdown dialects to the one Ringpost renders:
  *
  *     ##A part##                 ──▶  ## A part
  *     ![](photos/my oven.png)    ──▶  ![](<photos/my oven.png>)
@@ -11,7 +11,7 @@
  *     Done :tada:                ──▶  Done 🎉
  *     **Note:**bring salt        ──▶  <strong>Note:</strong>bring salt
  *
- * Linear in the length of the text. Code stays.
+ * Runs in linear time. Code is left unchanged.
  */
 
 import { nameToEmoji } from 'gemoji'
@@ -20,13 +20,16 @@ import { withGists } from './links.ts'
 import { withOwnBlocks, withWholeBlocks } from './whole-blocks.ts'
 
 export interface Dialect {
-  /** `#Part` is a heading, too; otherwise only in a text that has `##Parts`, as `#word` may be a tag. */
+  /**
+   * Whether `#Part` is always a heading. By default it is one only if the text also has `##Part`, because `#word` may
+   * be a tag.
+   */
   readonly hasShortHeadings?: boolean
-  /** Each line of a paragraph was shown as a line. */
+  /** Whether every newline in a paragraph is a line break. */
   readonly hasHardBreaks?: boolean
   /** `==words==` are highlighted. */
   readonly hasHighlights?: boolean
-  /** kramdown, Python-Markdown: an HTML element ends with its closing tag, and bold text wherever its marks are. */
+  /** As in kramdown and Python-Markdown, an HTML block runs to its closing tag, and `**` ignores the flanking rules. */
   readonly hasWholeBlocks?: boolean
   readonly isKramdown?: boolean
 }
@@ -35,13 +38,16 @@ export interface Dialect {
 const heading = /^((?: {0,3}(?:>|[-*+] ))* {0,3})(#{1,6})([ \t]*)([^#\s!].*?)(#*)[ \t]*$/gm
 const tightHeading = /^(?: {0,3}(?:>|[-*+] ))* {0,3}#{2,6}[^#\s]/m
 const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/
-/** markdown-it, Python-Markdown, GitLab, CSDN; kramdown replaces the list item above its mark. */
+/**
+ * Table of contents markers of markdown-it, Python-Markdown, GitLab and CSDN. kramdown's marker replaces the list item
+ * above it.
+ */
 const contents =
   /^[ \t]*(?:\[\[?_?toc_?\]\]?|@\[toc\](?:\([^()\n]*\))?)[ \t]*$|^ {0,3}(?:[-*+]|\d+\.)[ \t][^\n]{0,200}\n[ \t]{0,9}\{:[^{}\n]{0,200}\btoc\b[^{}\n]{0,200}\}[ \t]*$/gim
 const highlight = /(?<![=\w])==(?=[^\s=])([^\n=]*[^\s=])==(?![=\w])/g
 const looseTarget = /(\]\([ \t]*)((?:[^()<>"\n]|\([^()<>"\n]*\))+?)((?:[ \t]+"[^"\n]*")?[ \t]*\))/g
 
-/** Obsidian embeds films as pictures, Notion as links of their own address. */
+/** Obsidian writes a video embed as an image, and Notion as a link whose text is its URL. */
 const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm
 const film = /^https?:\/\/(?:(?:www\.|m\.)?youtube\.com\/watch|youtu\.be\/|vimeo\.com\/\d)/
 
@@ -70,7 +76,7 @@ function withoutCards(text: string): string {
   })
 }
 
-/** Where Zenn and others write only the id of what they show. */
+/** URL prefixes for embeds that Zenn and others specify only by id. */
 const servicePlaces: Readonly<Record<string, string>> = {
   youtube: 'https://youtu.be/',
   vimeo: 'https://vimeo.com/',
@@ -78,7 +84,7 @@ const servicePlaces: Readonly<Record<string, string>> = {
   slideshare: 'https://www.slideshare.net/slideshow/embed_code/key/',
 }
 
-/** Emoji have the names that GitHub, VuePress, Qiita and others know. */
+/** Emoji shortcodes, as used by GitHub, VuePress, Qiita and others. */
 const emoji = /(?<![\w:/]):([a-z\d_+-]{1,40}):(?![\w:/])/g
 
 function withEmoji(text: string): string {
@@ -94,7 +100,7 @@ function withNotesBelow(text: string): string {
   if (!text.includes('^[')) return text
   const notes: string[] = []
   const noted = replaceOutside(text, codeRanges(text), noteInText, ([, words = '']) => {
-    // `^[1]` and `^[a-z]` are none.
+    // `^[1]` and `^[a-z]` are not footnotes.
     if (!/\p{L}{2}/u.test(words)) return undefined
     const name = `[^note-${notes.length + 1}]`
     notes.push(`${name}: ${words.trim()}`)
@@ -123,7 +129,7 @@ function withPlayers(text: string): string {
     const [, indent = '', sign, words = '', address = ''] = found
     const isEmbed = sign === '!' ? film.test(address) : words === address
     if (!isEmbed) return undefined
-    // The words are the title of its card. Obsidian puts a size behind them.
+    // The label becomes the card's title. Obsidian may append a size to it.
     const title = words === address ? '' : words.replace(/(?:^|\|)[\dx]+$/, '')
     return indent + (title === '' ? address : `![${title}](${address})`)
   })
@@ -138,9 +144,11 @@ function withHighlights(text: string): string {
 const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/g
 
 /**
- * CommonMark passes over marks between a sign that they enclose and a letter, and over an end behind a blank.
+ * Converts bold text that CommonMark would ignore: `**` between inner punctuation and a letter, or a closing `**` after
+ * whitespace.
  *
- * @param isLoose - the old program took all of these; otherwise only an end behind a non-breaking space is meant.
+ * @param isLoose - whether the old renderer accepted all of these. Otherwise only `**` after a non-breaking space is
+ *   converted.
  */
 function withBold(text: string, isLoose: boolean): string {
   if (!text.includes(isLoose ? '**' : '\u00a0**')) return text
@@ -157,7 +165,9 @@ function withBold(text: string, isLoose: boolean): string {
 
 const isLetter = (sign: string): boolean => /[\p{L}\p{N}]/u.test(sign)
 
-/** Targets with blanks need angle brackets; without a folder or an ending these are words in brackets. */
+/**
+ * Adds angle brackets to link targets that contain spaces. Text without a slash or an extension is just a parenthesis.
+ */
 function withLooseTargets(text: string): string {
   if (!/\]\([^()<>\n]* /.test(text)) return text
   return replaceOutside(text, codeRanges(text), looseTarget, (found) => {
@@ -168,7 +178,7 @@ function withLooseTargets(text: string): string {
 }
 
 const paragraph = /(?:^[^\n]*\S[^\n]*(?:\n|$))+/gm
-/** Such paragraphs are no plain lines. */
+/** Blocks that are not plain paragraphs. */
 const otherBlock = /^\s*<|^(?: {4}|\t)|\$\$|^[ \t>]*\|?[ \t]*:?-+:?[ \t]*\||^[ \t]*\{[%{]/m
 const quoteMarks = /^(?: {0,3}> ?)*/
 const endsBlock =
@@ -176,10 +186,10 @@ const endsBlock =
 const beginsBlock = /^\s*(?:[-*+]\s|\d{1,9}[.)]\s|#{1,6}\s|>|<|\[[^\]\n]*\]:|(?:[-*_=]\s*){2,}$|$)/
 
 /**
- * For programs that show each line of a paragraph as a line (Ghost, Hexo, Obsidian): gives it a Markdown line break,
- * which is two blanks, as a backslash would become a part of an address before it.
+ * Adds the hard line breaks that Ghost, Hexo and Obsidian imply. It uses two spaces, because a backslash would become
+ * part of a preceding URL.
  *
- * Lines of tables, lists, HTML, formulas and code stay.
+ * Tables, lists, HTML, formulas and code are left unchanged.
  */
 function withHardBreaks(text: string): string {
   const code = fencedRanges(text, 'indented')
@@ -209,17 +219,17 @@ function isBroken(line: string, next: string): boolean {
 
 const kramdownTable = /(?:^ {0,3}\|[^\n]*\|[^\n]*(?:\n|$))+/gm
 const tableBorder = /^ *\|?(?=[^\n]*[-=]{2})[-=:+| ]+$/
-/** Formulas first: they have the same signs. */
+/** Formulas are matched first, because they use the same characters. */
 const kramdownMarks =
   /(\$\$[^$]*\$\$|\\begin\{[^]{0,2000}?\\end\{)|\\\\[ \t]*(?=\n[ \t]*\S)|\{::(?:options|nomarkdown)\b[^{}\n]*\}|\{:\/(?:nomarkdown)?\}|^\^[ \t]*$|<<(?=[^\s<])([^<>\n]{1,500})>>/gm
 
 /**
- * What only kramdown has, the Markdown of Jekyll:
+ * Converts the extensions of kramdown, Jekyll's Markdown:
  *
- *     | a | b |                   a table without a head, or with lines between its parts
+ *     | a | b |                   a table without a header, or with extra separator rows
  *     One\\                       a line break
  *     <<Yes>>                     «Yes»
- *     {::options …/}, ^           marks that no reader sees
+ *     {::options …/}, ^           invisible markers
  *
  * Source: kramdown.gettalong.org/syntax.html
  */
@@ -234,7 +244,7 @@ function fromKramdown(text: string): string {
   })
 }
 
-/** GitHub's tables have one head, and one border below it. */
+/** A GFM table needs exactly one header row and one separator row. */
 function withHead(table: string): string {
   const lines = table.trimEnd().split('\n')
   const rows = lines.filter((line) => !tableBorder.test(line))

@@ -1,4 +1,7 @@
-/** Finds code in Markdown, and changes a text in one pass: outside of code, or between two marks such as `<!--` and `-->`. */
+/**
+ * Finds code in Markdown, and makes single-pass replacements outside code or between delimiters such as `<!--` and
+ * `-->`.
+ */
 
 import { groupBy } from '../../kernel/group-by.ts'
 const plainFence = /^ {0,3}(`{3,}(?=[^`\n]*$)|~{3,})(.*)$/gm
@@ -18,8 +21,8 @@ export function isInside(ranges: readonly Range[], at: number): boolean {
   return (ranges[low]?.[0] ?? Number.POSITIVE_INFINITY) <= at
 }
 
-/** A part of a text, and what stands in its place; undefined: it stays. */
-export type Edit = readonly [start: number, end: number, words: string | undefined]
+/** A range and its replacement. An undefined replacement leaves the range unchanged. */
+export type Edit = readonly [start: number, end: number, replacement: string | undefined]
 
 /** @param edits - in order. One that begins within an earlier one is skipped. */
 export function edited(text: string, edits: Iterable<Edit>): string {
@@ -39,7 +42,7 @@ export const editOf = (found: RegExpExecArray, words: string | undefined): Edit 
   words,
 ]
 
-/** Replaces what a global pattern finds outside of `code`. @param made - returns undefined for text that stays. */
+/** Replaces the matches of a global pattern outside `code`. @param replace - returns undefined to keep a match. */
 export function replaceOutside(
   text: string,
   code: readonly Range[],
@@ -51,7 +54,7 @@ export function replaceOutside(
   return edited(text, Array.from(text.matchAll(pattern), edit))
 }
 
-/** What a global pattern finds outside of code. */
+/** Returns the matches of a global pattern that are outside code. */
 export function matchesOutsideCode(text: string, pattern: RegExp): readonly RegExpExecArray[] {
   const matches = [...text.matchAll(pattern)]
   const code = matches.length === 0 ? [] : codeRanges(text)
@@ -105,7 +108,7 @@ export function codeRanges(
 /** A run of backticks opens a span, and the next run of the same length closes it. */
 function codeSpans(paragraph: string, offset: number): readonly Range[] {
   const runs = [...paragraph.matchAll(/`+/g)]
-  /** For each length, its runs that are not passed yet, the last one first. */
+  /** The remaining runs of each length, in reverse order. */
   const later = groupBy(runs.toReversed(), ([run]) => run.length)
   const spans: Range[] = []
   let reached = 0
@@ -121,11 +124,11 @@ function codeSpans(paragraph: string, offset: number): readonly Range[] {
 }
 
 /**
- * Linear in the length of the text: an end that does not follow is searched for once only, and openings without an
- * end stay as they are.
+ * Replaces delimited sections, leaving unclosed ones unchanged. Runs in linear time, because a missing terminator is
+ * searched for only once.
  *
- * @param open - a global pattern that is linear itself.
- * @param close - the closing mark, where `$1` is the first group of `open`; there must be few different ones.
+ * @param open - a global pattern that itself runs in linear time.
+ * @param close - the terminator, in which `$1` is the first group of `open`. There must be few distinct ones.
  * @param replace - returns undefined to keep the text.
  */
 export function replaceEnclosed(

@@ -1,4 +1,4 @@
-/** Reads values of JSON whose shape is not known. */
+/** Coerces JSON values of unknown shape. */
 
 import { isJsonObject, type JsonObject } from '../../kernel/json.ts'
 
@@ -11,19 +11,19 @@ export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : []
 }
 
-/** A text, or a number as one; empty for anything else. */
+/** Accepts strings and numbers. Anything else becomes an empty string. */
 export function stringOf(value: unknown): string {
   if (typeof value === 'string') return value
   return typeof value === 'number' ? String(value) : ''
 }
 
-/** A number, or a text that is one; NaN for anything else. (`Number` throws on some objects.) */
+/** Accepts numbers and numeric strings. Anything else becomes NaN, whereas `Number` throws on some objects. */
 export function numberOf(value: unknown): number {
   const text = stringOf(value)
   return text === '' ? Number.NaN : Number(text)
 }
 
-/** @returns a function that gives a field of an object as `stringOf` does. */
+/** @returns a function that reads a field with `asString`. */
 export function textsOfJson(value: unknown): (name: string) => string {
   return (name) => stringOf(objectOf(value)[name])
 }

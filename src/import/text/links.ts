@@ -50,7 +50,7 @@ export function destinationsOf(text: string): readonly Destination[] {
   })
 }
 
-/** Replaces destinations. @param newTarget - returns undefined for one that stays. */
+/** Replaces destinations. @param newTarget - returns undefined to keep one. */
 export function withDestinations(
   text: string,
   newTarget: (target: string) => string | undefined,
@@ -61,34 +61,34 @@ export function withDestinations(
   )
 }
 
-/** Each destination of a text once. */
+/** Returns the distinct destinations. */
 export const targetsOf = (text: string): ReadonlySet<string> =>
   new Set(destinationsOf(text).map(({ target }) => target))
 
-/** A link as Markdown, whatever its words and target are; a picture with `!` before it. @param title - a picture's caption. */
+/** Builds an escaped Markdown link. Prefix it with `!` for an image. @param title - an image's caption. */
 export function markdownLink(words: string, target: string, title = ''): string {
   const titled = title === '' ? '' : ` "${title.replace(/\s+/g, ' ').replace(/["\\]/g, '\\$&')}"`
   return `[${words.replace(/[[\]\\]/g, '\\$&')}](<${target.replace(/[<>\n]/g, '')}>${titled})`
 }
 
-/** Where services show a film, without its id. */
+/** The URL prefix to which each service appends a video id. */
 export const filmPlaces: Readonly<Record<string, string>> = {
   youtube: 'https://www.youtube.com/watch?v=',
   vimeo: 'https://vimeo.com/',
   dailymotion: 'https://www.dailymotion.com/video/',
 }
 
-/** What plays a film or a sound; undefined for the address of another file. */
+/** Returns a `<video>` or `<audio>` element, or undefined for other file types. */
 export function playerTag(address: string): string | undefined {
   const [, element] = /^(video|audio)\//.exec(contentTypeOf(address) ?? '') ?? []
   return element && `<${element} src="${address.replace(/"/g, '%22')}" controls></${element}>`
 }
 
-/** A script that puts code at GitHub into the page: no script runs here, so readers get a link to it. */
+/** A GitHub Gist embed. Scripts in posts never run, so it becomes a link. */
 const gistScript =
   /<script\b[^<>]{0,200}\bsrc=["']?((?:https?:)?\/\/gist\.github\.com\/[\w/-]{1,200})[^<>]{0,500}>\s{0,99}<\/script>/gi
 
-/** @param code - where the script is only shown. */
+/** @param code - code ranges, which are left unchanged. */
 export function withGists(text: string, code: readonly Range[] = []): string {
   return replaceOutside(text, code, gistScript, ([, address = '']) => {
     const href = address.replace(/^(?:https?:)?/, 'https:')

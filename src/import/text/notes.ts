@@ -4,9 +4,9 @@
 export interface Note {
   /** Notes of one kind are counted together. In the plural: `titles shortened`. */
   readonly kind: string
-  /** About this post. */
+  /** Details about this post. */
   readonly text: string
-  /** It was not imported: the report names each such text, not only the first ones. */
+  /** Set if the item was skipped. The report lists more examples of these. */
   readonly isLeftOut?: true
   /** A finding of the content check: the report names each such post. */
   readonly isIncomplete?: true
@@ -14,21 +14,21 @@ export interface Note {
 
 /** Kinds of notes about template syntax whose output is missing from the post. */
 export const templateNotes = {
-  unknownTags: 'tags that only another program can show',
-  unknownValues: 'values that only another program knows, left out',
+  unknownTags: 'unsupported template tags',
+  unknownValues: 'skipped: unknown template variables',
 } as const
 
 export interface CountedKind {
   readonly kind: string
   readonly count: number
-  /** The first ones; of texts that were left out, the first 200; of incomplete posts, the first 5,000. */
+  /** The first 3 occurrences, or the first 200 skipped items, or the first 5,000 incomplete posts. */
   readonly examples: readonly { readonly origin: string; readonly text: string }[]
 }
 
 const examplesMax = 3
 const leftOutMax = 200
 const incompleteMax = 5_000
-/** Some kinds contain words of the source, so their number is bounded. */
+/** Some kinds include text from the source, so their number must be bounded. */
 const kindsMax = 100
 const otherKinds = 'other notes'
 
@@ -59,8 +59,8 @@ export class CountedNotes {
   }
 }
 
-/** Notes that a post is a draft now. @param what - such posts, in the plural. */
+/** Reports that a post is imported as a draft. @param what - the category of post, in the plural. */
 export function draftNow(what: string, notes: Note[]): 'draft' {
-  notes.push({ kind: `${what}, which are drafts now`, text: 'it is a draft now' })
+  notes.push({ kind: `${what}, imported as drafts`, text: 'imported as a draft' })
   return 'draft'
 }

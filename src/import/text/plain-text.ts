@@ -1,4 +1,4 @@
-/** Brings texts, titles, authors and tags of other programs into the form that the store accepts. */
+/** Normalises imported bodies, titles, authors and tags so that the store accepts them. */
 
 import { limits } from '../../kernel/limits.ts'
 import { counted, isBlank, oneLine, withPlainLineEnds, decodedUri } from '../../kernel/text.ts'
@@ -8,7 +8,7 @@ import { taggedWith, tagKey, firstCharacters, type Tagged } from '../../../bucke
 /** Control characters, which the store refuses; tab and line feed are allowed. */
 const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu
 
-/** Patterns that look for something behind blanks take quadratic time on such runs. */
+/** Patterns that scan past whitespace take quadratic time on runs this long. */
 const endlessBlanks = /\s{1000,}/g
 
 /** LF line ends, NFC, no control characters. @param notes - receives what was removed. */
@@ -21,19 +21,19 @@ export function printable(text: string, notes: Note[]): string {
   })
   if (taken > 0) {
     notes.push({
-      kind: 'texts with control characters, which were left out',
-      text: `${counted(taken, 'control character')} left out`,
+      kind: 'posts with control characters removed',
+      text: `${counted(taken, 'control character')} removed`,
     })
   }
   if (clean.includes('\uFFFD')) {
     const at = clean.indexOf('\uFFFD')
     const around = clean.slice(Math.max(0, at - 20), at + 20).replace(/\s+/g, ' ')
-    notes.push({ kind: 'texts with letters that were damaged before', text: `"${around}"` })
+    notes.push({ kind: 'posts with corrupt characters in the source', text: `"${around}"` })
   }
   return clean.normalize('NFC')
 }
 
-/** A title in one line, shortened if need be; `""` where nothing is visible. @param notes - receives that it was shortened. */
+/** Normalises a title to one line, or `""` if it is blank. @param notes - receives a note if it is truncated. */
 export function titleLine(text: string, notes: Note[]): string {
   const line = oneLine(text)
   if (isBlank(line)) return ''
@@ -47,7 +47,7 @@ export function titleLine(text: string, notes: Note[]): string {
 
 const firstWordsMax = 60
 
-/** The title of a post, or its first words, so that lists can name it. @param words - its text without marks. */
+/** Returns the post's title, falling back to its first words. @param getPlainText - returns the body without markup. */
 export function postTitle(text: string, notes: Note[], words: () => string): string {
   const title = titleLine(printable(text, notes), notes)
   if (title !== '') return title
@@ -55,14 +55,14 @@ export function postTitle(text: string, notes: Note[], words: () => string): str
     .slice(0, 2_000)
     .replace(/https?:\/\/\S+/g, ' ')
   const first = cut(titleLine(printable(beginning, []), []), firstWordsMax) || 'Untitled'
-  notes.push({ kind: 'posts without a title', text: `it is called "${first}"` })
+  notes.push({ kind: 'posts without a title', text: `the title is now "${first}"` })
   return first
 }
 
 const mailAddress =
   /\s*[<(][^\s<>()@]+@[^\s<>()@]+[>)]|(?<=^|[\s,])([^\s,<>()@]+)@[^\s,<>()@]+\.[^\s,<>()@]+/g
 
-/** Authors in one line, as readers may see them: `Ann <ann@a.example>` is Ann, and `bob@a.example` is bob. */
+/** Builds a byline without email addresses: `Ann <ann@a.example>` becomes Ann, and `bob@a.example` becomes bob. */
 export function bylineOf(text: string): string {
   const names = oneLine(text).replace(mailAddress, (_, name: string | undefined) => name ?? '')
   return cut(names.trim(), limits.authorCharsMax)
@@ -77,11 +77,11 @@ export function cut(text: string, charsMax: number): string {
   return `${kept.replace(/\s+\S*$/, '')}…`
 }
 
-/** What WordPress calls the category of posts that have none, also where a blog has moved on since. */
+/** WordPress's "Uncategorized" category in many languages. It often survives a migration to another platform. */
 const noCategory =
   /^(?:uncategori[sz]ed|non class[ée]|sin categor[ií]a|sem categoria|senza categoria|geen categorie|bez kategorii|okategoriserade|без рубрики|без категорії|χωρίς κατηγορία|chưa phân loại|ไม่มีหมวดหมู่|غير مصنف|دسته‌بندی نشده|未分類|未分类|미분류|미지정)$/i
 
-/** @param names - as readers saw them. @param notes - receives what was shortened or left out. */
+/** @param names - display names. @param notes - receives tags that were truncated or dropped. */
 export function importTags(names: readonly string[], notes: Note[]): Tagged {
   const found = new Map<string, string>()
   for (const name of names) {
@@ -89,24 +89,24 @@ export function importTags(names: readonly string[], notes: Note[]): Tagged {
     if (isBlank(line) || noCategory.test(line)) continue
     const fitting = firstCharacters(line, limits.tagCharsMax).trim()
     if (fitting !== line) {
-      notes.push({ kind: 'tags that were too long and are cut', text: `it is "${fitting}" now` })
+      notes.push({ kind: 'tags truncated', text: `the tag is now "${fitting}"` })
     }
     if (!found.has(tagKey(fitting))) found.set(tagKey(fitting), fitting)
   }
   const fitting = [...found.values()]
   if (fitting.length > limits.tagsMax) {
-    const text = `${fitting.length} tags: the first ${limits.tagsMax} were taken`
+    const text = `${fitting.length} tags: the first ${limits.tagsMax} were kept`
     notes.push({ kind: 'posts with too many tags', text })
   }
   return taggedWith(fitting.slice(0, limits.tagsMax))
 }
 
-/** The last part of the old addresses of tags: `/category/novosti/` is that of "Новости", which no rule would tell. */
+/** Collects old tag slugs that cannot be derived from the name, such as `/category/novosti/` for "Новости". */
 export class TagAddresses {
-  /** The last part of the address → the tag. Only those that the blog would not find by itself. */
+  /** Tag keys, keyed by old slug. */
   readonly found: Map<string, string> = new Map()
 
-  /** @param name - as readers saw it. */
+  /** @param name - the tag's display name. */
   add(written: string, name: string): void {
     const slug = (decodedUri(written) ?? written).normalize('NFC').toLowerCase()
     const [tag] = importTags([name], []).tags

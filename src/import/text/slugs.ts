@@ -1,4 +1,4 @@
-/** Slugs of imported posts, their old addresses, and links between them that lead to the new ones. */
+/** Assigns slugs to imported posts, and rewrites links between them to their new URLs. */
 
 import { decodeUri } from '../../kernel/text.ts'
 import { slugify, slugOfName } from '../../../buckets/names.ts'
@@ -9,11 +9,11 @@ import { withDestinations } from './links.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
 /**
- * The slug of a post whose source gives it no address. One that was imported under `slugOfName` of its title keeps
- * that: the two differ in accents, dots and underscores.
+ * Derives a slug from a title. A post that an earlier import slugged with the file-name rule keeps that slug. The two
+ * rules differ in accents, dots and underscores.
  *
- * @param importedSlug - what the last import of a post called it; undefined where there was none.
- * @returns `""` for a title without letters and digits.
+ * @param importedSlug - looks up the slug that the last import assigned, if any.
+ * @returns `""` for a title without letters or digits.
  */
 export async function slugOfTitle(
   title: string,
@@ -82,12 +82,13 @@ export interface MovedAddresses {
   readonly files?: ReadonlyMap<string, string>
 }
 
-/** An address that is its own link: `<https://a.example/b>`, or alone on its line, as an embedded post is. */
+/** An autolink: `<https://a.example/b>`, or a URL alone on its line, as for an embedded post. */
 const ownLink = /<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
 
 /**
- * @param notes - receives each changed link.
- * @param own - the new path of the text itself: an address that leads to it stays, as the rest of a cut text is there.
+ * @param notes - receives each rewritten link.
+ * @param selfPath - the post's own new path. An autolink to it is kept, because it leads to the full text of a
+ *   truncated post.
  */
 export function withNewLinks(
   body: string,
@@ -99,8 +100,8 @@ export function withNewLinks(
     const path = newPath(target, addresses)
     if (path === undefined || /^https?:/.test(path)) return path
     notes.push({
-      kind: 'links between posts, which lead to their new addresses',
-      text: `${target.slice(0, 200)} is ${path} now`,
+      kind: 'links between posts rewritten to their new URLs',
+      text: `${target.slice(0, 200)} is now ${path}`,
     })
     return path
   }

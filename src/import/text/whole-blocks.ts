@@ -1,6 +1,6 @@
 /**
- * For programs in which an HTML element ends with its closing tag (kramdown, Python-Markdown). In this blog a blank line
- * ends it, and lines that stand further in would be code behind one.
+ * Adapts HTML blocks written for kramdown and Python-Markdown, where a block runs to its closing tag. In CommonMark a
+ * blank line ends it, and indented lines after that become code.
  *
  *     <table>                              <table>
  *           <td>A</td>          ──▶        <td>A</td>
@@ -9,20 +9,20 @@
  *
  *     <div markdown="1">*A*     ──▶        <div>, a blank line, *A*
  *
- * Linear in the length of the text. Code stays.
+ * Runs in linear time. Code is left unchanged.
  */
 
 import { fencedRanges, isInside, replaceOutside, edited, type Edit } from './fences.ts'
 
 const opening =
   /^ {0,3}<(table|div|ul|ol|dl|details|figure|section|article|aside|center)\b([^<>\n]*)>/gim
-/** The next line is Markdown. */
+/** A line that ends an HTML block and is directly followed by Markdown. */
 const alone =
   /^ {0,3}(?:<(?:hr|br)\b[^<>\n]*>|<(?:p|h[1-6])\b[^\n]*<\/(?:p|h[1-6])>|<\/(?:table|div|ul|ol|dl|details|figure|section|article|aside|center)>)[ \t]*\n(?=[ \t]*[^\s<])/gim
-/** Its text is Markdown. */
+/** The attribute that marks an element's content as Markdown. */
 const marked = /\smarkdown(?:=["']?(?:1|block|span)["']?)?(?=[\s/]|$)/i
 
-/** @param areWhole - all elements end so; otherwise only Markdown in those that say so is read. */
+/** @param convertsAll - if false, only elements with a `markdown` attribute are converted. */
 export function withWholeBlocks(text: string, areWhole: boolean): string {
   if (!areWhole && text.search(opening) < 0) return text
   const code = fencedRanges(text)
@@ -72,7 +72,7 @@ export function withMarkdownInHtml(text: string): string {
 /** A picture or a film alone on its line. */
 const shown = /^[ \t]*(?:!\[[^\n]*\)|\[!\[[^\n]*\)|<https?:[^\s<>]+>)[ \t]*$/gm
 
-/** Code, pictures and films on the line behind HTML would be a part of it. */
+/** Inserts a blank line before code, images and videos that directly follow HTML, which would otherwise absorb them. */
 export function withOwnBlocks(text: string): string {
   const code = fencedRanges(text)
   const pictures = Array.from(text.matchAll(shown), ({ index }) => index).filter(
@@ -89,7 +89,7 @@ export function withOwnBlocks(text: string): string {
   return edited(text, edits)
 }
 
-/** @returns where the closing tag begins; undefined: there is none. */
+/** @returns the offset of the closing tag, or undefined if there is none. */
 function endOf(text: string, start: number, name: string): number | undefined {
   const tags = new RegExp(`<(/?)${name}\\b`, 'gi')
   tags.lastIndex = start
@@ -109,7 +109,7 @@ function asMarkdown(inner: string): string {
     inner
       .replace(/(?<=\n)[ \t]+/g, (blanks) => blanks.slice(width))
       .trim()
-      // Such a line alone would take the next one for HTML.
+      // Without a blank line, the line after `<summary>` would be parsed as HTML.
       .replace(/^(<summary\b[^\n]*<\/summary>)[ \t]*\n(?!\n)/gim, '$1\n\n')
   )
 }

@@ -1,8 +1,8 @@
 /**
- * An export of Tumblr.
+ * Reads a Tumblr export.
  *
- *     posts/posts.xml │ posts.xml │ posts.zip      all posts, with what only their author sees
- *     media/107047312455_0.jpg                     the pictures of a post in their order; one alone has no number
+ *     posts/posts.xml │ posts.xml │ posts.zip      all posts, including private ones
+ *     media/107047312455_0.jpg                     a post's images in order; a single image has no suffix
  *
  * Source: tumblr.com/docs/en/api/v1; exports that people have published.
  */
@@ -32,7 +32,7 @@ export async function openTumblr(path: string, options: FormatOptions): Promise<
   if (table === undefined) {
     await folder.close?.()
     throw new SourceError(
-      `${path}: its posts.xml is missing, which says what was public: import the .zip that Tumblr gave out`,
+      `${path}: posts.xml is missing, so it is unknown which posts were public. Import the original .zip from Tumblr`,
     )
   }
   const read: ReadRecords = (_blog, listener) =>
@@ -48,7 +48,7 @@ async function openExport(
     (await folder.find('posts/posts.xml')) ?? folder.find('posts.xml')
   const folder = await openFolder(path)
   if (!isZipName(path) && !(await stat(path)).isDirectory()) {
-    // Only the media folder is opened, not all that lies beside the file.
+    // Open only the media folder, not everything next to the file.
     const media = [join(path, '../media'), join(path, '../../media')].find((each) =>
       existsSync(each),
     )
@@ -97,7 +97,7 @@ function postOf(element: XmlElement, html: string): OldRecord {
       utc: (attribs['date-gmt'] ?? '').replace(/ GMT$/, ''),
       local: (attribs['date'] ?? '').replace(/^\w+, /, ''),
     },
-    // Posts that readers sent in, and nobody has published, wait for review.
+    // Any other state is an unpublished reader submission.
     status: states[attribs['state'] ?? 'published'] ?? 'waiting for review',
     terms: elementsIn(element, 'tag').map((tag) => ({ name: DomUtils.textContent(tag).trim() })),
   }
@@ -106,7 +106,7 @@ function postOf(element: XmlElement, html: string): OldRecord {
 
 const titles = ['regular-title', 'link-text', 'conversation-title']
 
-/** The kinds of posts that Tumblr has, as HTML: text, photo, quote, link, chat, audio, video and answer. */
+/** Renders each of Tumblr's post types as HTML: text, photo, quote, link, chat, audio, video and answer. */
 function htmlOfPost(post: XmlElement): string {
   const stated = (name: string): string => textIn(post, name)
   switch ((post.attribs['type'] ?? '').toLowerCase()) {
@@ -155,7 +155,7 @@ function linesOf(post: XmlElement): string {
     .join('\n')
 }
 
-/** The address of a film on another site, or that of Tumblr's own file. */
+/** Renders an external video as its URL, and a Tumblr-hosted one as a player. */
 function filmOf(post: XmlElement): string {
   const source = textIn(post, 'video-source')
   if (/^https?:\S+$/.test(source)) return `<p>${escapeText(source)}</p>`

@@ -1,4 +1,4 @@
-/** A post of WordPress, as its export and its database both have it, and what it means. */
+/** Converts a WordPress post row, from a WXR export or a database dump, to importer records. */
 
 import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
@@ -21,17 +21,17 @@ export interface WordPressPost {
   readonly isSticky: boolean
   /** The address of an attachment's file. */
   readonly fileUrl: string
-  /** Its date with an offset, which only an export has. */
+  /** The date with its UTC offset. Only WXR exports have it. */
   readonly pubDate?: string
   readonly terms: readonly OldTerm[]
   /** Only what `isWantedMeta` accepts. */
   readonly meta: readonly (readonly [key: string, value: string])[]
   readonly comments: readonly WordPressComment[]
-  /** How many more it has than are read. */
+  /** The number of comments dropped because of the size limit. */
   readonly commentsLeftOut?: number
 }
 
-/** Where plugins keep for whom a post is: Jetpack, Members, Groups, Restrict Content (Pro). */
+/** The access control meta keys of Jetpack, Members, Groups and Restrict Content (Pro). */
 const accessMeta = [
   '_jetpack_newsletter_access',
   '_jetpack_memberships_contains_paywalled_content',
@@ -78,7 +78,7 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 const metaOf = ({ meta }: WordPressPost, name: string): readonly string[] =>
   meta.filter(([key]) => key === name).map(([, value]) => value)
 
-/** Files, tables, patterns and guest authors are posts there, too. */
+/** WordPress also stores attachments, tables, patterns and guest authors as posts. */
 export function* recordsOfPost(post: WordPressPost): Generator<OldRecord> {
   const { ID: number, post_type: type, post_title: title, ...row } = trimmed(post.row)
   const first = (name: string): string | undefined => metaOf(post, name)[0]

@@ -1,6 +1,5 @@
 /**
- * The XML of a WordPress export (WXR): items with their categories, meta and comments, and what the channel says
- * of the whole site.
+ * Reads a WordPress export (WXR): the channel's site details, and items with their categories, meta and comments.
  *
  * Source: wordpress-develop src/wp-admin/includes/export.php (WXR 1.2); WXR 1.0 and 1.1 are subsets of it.
  */
@@ -20,14 +19,14 @@ import { rowOf, type Row } from '../text/csv.ts'
 
 export interface WxrItem extends WordPressPost {
   readonly kind: 'item'
-  /** Programs that write such a file for Disqus name a post by it. */
+  /** The thread identifier, in files generated for import into Disqus. */
   readonly disqusId: string
 }
 
 const wxr = { around: ['rss', 'channel'], records: ['item'], apart: 'wp:comment' }
-/** The names of what is within these mean something else than in an item, or in the channel. */
+/** Container elements, whose children must not be mistaken for fields of the item or channel. */
 const group = /^(?:wp:(?:author|comment|postmeta|commentmeta|category|tag|term|termmeta)|image)$/
-/** Other columns have their own name behind `wp:`. */
+/** Every other column maps to `wp:` followed by its name. */
 const elementNames: Readonly<Record<string, string>> = {
   ID: 'wp:post_id',
   guid: 'guid',
@@ -36,7 +35,7 @@ const elementNames: Readonly<Record<string, string>> = {
   post_content: 'content:encoded',
   post_excerpt: 'excerpt:encoded',
 }
-/** What a comment costs in memory without its texts, in characters. */
+/** The memory overhead of a comment, in characters. */
 const commentChars = 640
 
 export async function openWxr(path: string, options: FormatOptions): Promise<ImportSource> {
@@ -50,7 +49,7 @@ export async function openWxr(path: string, options: FormatOptions): Promise<Imp
   return openOldBlog(path, read, options)
 }
 
-/** @param commentsCharsMax - a post may have more comments than text: these have a bound of their own, and never cost the post. */
+/** @param commentsCharsMax - comments have a separate size limit, so that exceeding it never drops the post. */
 export function readWxr(
   files: readonly XmlFile[],
   listener?: SourceListener,
@@ -61,7 +60,7 @@ export function readWxr(
     if (record.name !== 'item') return recordsOfChannel(tree)
     if (open.item !== record) open = { item: record, comments: [], chars: 0, leftOut: 0 }
     if (tree === record) return [itemOf(tree, open.comments, open.leftOut)]
-    // The address and the browser of a visitor are none of these columns.
+    // These columns exclude the commenter's IP address and user agent.
     const comment = rowIn(fieldsOf(tree), commentColumns)
     open.chars += Object.values(comment).reduce((sum, text) => sum + text.length, commentChars)
     if (open.chars > commentsCharsMax) open.leftOut += 1
@@ -116,7 +115,7 @@ function itemOf(
   }
 }
 
-/** Groups, and elements with only a text, at any depth: where a closing tag is missing, all that follows is within. */
+/** Collects containers and leaf elements at any depth, because a missing closing tag nests everything that follows. */
 function partsOf(element: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
   if (!element.children.some(isElement) || group.test(element.name)) parts.push(element)
   else partsIn(element, parts)

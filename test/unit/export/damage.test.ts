@@ -171,7 +171,7 @@ describe('an import', () => {
     const { blog: other } = await newBlog()
     const { report, failed } = await brought(other, place)
     expect(failed).toEqual([expect.stringContaining('not what its hash says')])
-    expect(report.damage).toEqual(['blog.ndjson: it is not as it was written'])
+    expect(report.damage).toEqual(['blog.ndjson: checksum mismatch'])
     expect(report.of.posts.created).toBe(2)
   })
 

@@ -166,7 +166,7 @@ describe('the page of the import', () => {
   })
 
   test('has the counts of all files together, and says what is missing', async () => {
-    const lines = ['pictures that are not there: 3', '    a.md: b.png is not there']
+    const lines = ['missing images: 3', '    a.md: b.png is not there']
     const results = [
       { ...nothing, created: 2, missingFiles: 3 },
       { ...nothing, created: 5 },

@@ -450,7 +450,7 @@ test('of several blogs in one database the largest is brought, and the others ar
       { ...post, ID: 2, guid: 'c', post_title: 'Three', post_name: 'three' },
     ),
   )
-  expect(said).toContain('left out: other blogs in the same database')
+  expect(said).toContain('skipped: other blogs in the same database')
   expect((await postAt(blog, 'three')).title).toBe('Three')
   expect((await blog.posts.bySlug('one')).kind).not.toBe('post')
 })

@@ -203,10 +203,7 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
     const found = await commentsOf('hello')
     expect(found.map(({ status }) => status)).toEqual(['approved', 'spam', 'pending'])
     expect(found[0]?.parent).toMatch(/^[0-7][0-9A-Z]{25}$/)
-    expect(said).toEqual([
-      'left out: comments that were deleted at Disqus',
-      'left out: comments without words',
-    ])
+    expect(said).toEqual(['skipped: comments deleted in Disqus', 'skipped: empty comments'])
   })
 })
 
@@ -371,7 +368,7 @@ describe('files of Disqus', () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: from, max: whole.length - 12 }), async (at) => {
         await bring(whole.slice(0, at))
-        expect(said).toContain('files that end before their end')
+        expect(said).toContain('truncated files')
         expect((await bodies('hello'))[0]).toBe('Comment 1')
       }),
       { numRuns: 20 },

@@ -67,7 +67,7 @@ test('of a backup that is cut off, the last post is left out, and that is said',
   expect(await importInto(blog, join(root, 'backup.txt'), said)).toBe(
     'created 2, updated 0, unchanged 0, failed 0',
   )
-  expect(said).toContain('files that end before their end')
+  expect(said).toContain('truncated files')
 })
 
 test('the names of authors are those that readers saw', async () => {

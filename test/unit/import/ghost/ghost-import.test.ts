@@ -126,7 +126,7 @@ describe('an export of Ghost', () => {
       ) as unknown,
     })
     expect(await post('about-us')).toMatchObject({ kind: 'page', title: 'About us' })
-    expect(kindsOf(report)).toEqual(['internal tags, which are left out'])
+    expect(kindsOf(report)).toEqual(['skipped: internal tags'])
     expect(counts(await bring(path))).toBe('created 0, updated 0, unchanged 2, failed 0')
   })
 
@@ -191,7 +191,7 @@ describe('an export of Ghost', () => {
     const lexical = JSON.stringify({ root: { type: 'root', children: [words, card] } })
     const report = await bring(write('a.ghost.json', site([row(1, { lexical })])))
     expect((await post('post-1')).body).toBe('Open\n')
-    expect(kindsOf(report)).toContain('cards that not everybody could see, left out')
+    expect(kindsOf(report)).toContain('skipped: cards with restricted visibility')
   })
 
   test.each([
@@ -221,10 +221,10 @@ describe('an export of Ghost', () => {
       expect(await blog.posts.bySlug(`post-${n}`)).toEqual({ kind: 'hidden' })
     expect((await post('post-6')).body).not.toContain('script')
     expect([...kindsOf(report)].sort()).toEqual([
-      'canonical addresses, which are left out',
-      'code injected into posts, which is left out',
-      'posts that only members could read, which are drafts now',
-      'posts that were sent as letters only, which are drafts now',
+      'skipped: canonical URLs',
+      'skipped: code injection',
+      'members-only posts, which are drafts now',
+      'email-only posts, which are drafts now',
       'scheduled posts (their date is kept), which are drafts now',
     ])
   })
@@ -249,7 +249,7 @@ describe('an export of Ghost', () => {
     for (const alias of ['post-1', 'blog/2023/post-1', 'was-one'])
       expect(await blog.posts.byAlias(alias)).toMatchObject({ kind: 'moved', slug: 'post-1' })
     expect((await post('post-1')).body).toBe('[two](/posts/post-2#end)\n')
-    expect(kindsOf(report)).toContain('redirects of patterns, which are left out')
+    expect(kindsOf(report)).toContain('skipped: pattern redirects')
   })
 
   test('has its pictures fetched from the old site, whose address somebody must say', async () => {
@@ -300,7 +300,7 @@ describe('an export of Ghost', () => {
     expect((await post('post-1')).body).toMatch(
       /^!\[A\]\(\/media\/a-[0-9a-v]{12}\.png\)\n\n!\[\]\(\/content\/images\/2023\/not-there\.png\)/,
     )
-    expect(kindsOf(report)).toContain('links to files of the old site, which stay')
+    expect(kindsOf(report)).toContain('links that still point to files on the old site')
   })
 
   test('reads no file outside of its folder, by whatever link', async () => {

@@ -289,9 +289,7 @@ describe('a Lexical text', () => {
     }
     const pieces = readLexical(JSON.stringify({ root: of('root', [card]) }), notes) ?? []
     expect(bodyOf(pieces, 'markdown', notes)).toBe('Which one is it?\n')
-    expect(notes.map(({ kind }) => kind)).toEqual([
-      'cards that are not known, of which the words were kept',
-    ])
+    expect(notes.map(({ kind }) => kind)).toEqual(['unknown cards converted to plain text'])
   })
 
   test('loses no word, whatever its nodes are and stand in (generated trees)', () => {

@@ -40,7 +40,7 @@ describe('a link from file to file', () => {
     for (const target of ['none.md', 'else/index.md', '../../../../x.md']) {
       const notes: Note[] = []
       expect(linked(target, notes)).toBe(`[x](${target})`)
-      expect(notes.map((note) => note.kind)).toEqual(['links to files that are no posts here'])
+      expect(notes.map((note) => note.kind)).toEqual(['links to files that were not imported'])
     }
   })
 

@@ -115,14 +115,14 @@ describe('bytes', () => {
     const report = await bring()
     expect(report).toMatchObject({ created: 8, failed: 1 })
     expect(report.noted.map(({ kind }) => kind)).toEqual([
-      'drafts, because their front matter cannot be read',
+      'posts with unreadable front matter, imported as drafts',
     ])
     for (const slug of 'abcdef') {
       expect(await post(slug)).toMatchObject({ title: 'Übung', body: 'Text für alle\n' })
     }
     expect(said).toEqual([
       'old.md: the text is not UTF-8, line 2; it reads "title: Übung" in windows-1252: ' +
-        'say which with --encoding, or save it as UTF-8',
+        'specify the encoding with --encoding, or save it as UTF-8',
     ])
   })
 

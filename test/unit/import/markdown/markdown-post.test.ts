@@ -121,7 +121,7 @@ I am pleased.
       status: 'draft',
       body: '```\nconst title = "Not yet"\nconst draft = true\n```\n\nSecret',
     })
-    expect(post.notes[0]?.kind).toBe('drafts, because their front matter cannot be read')
+    expect(post.notes[0]?.kind).toBe('posts with unreadable front matter, imported as drafts')
     expect(postOf('+++\ntitle = Open\ndraft = yes\n+++\nText').status).toBe('draft')
   })
 

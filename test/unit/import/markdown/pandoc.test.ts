@@ -65,9 +65,7 @@ describe('code that was run', () => {
 
   test('has results that are not in the file, and that is said', () => {
     const kinds = (text: string): readonly string[] => postOf(text).notes.map(({ kind }) => kind)
-    expect(kinds('```{r}\nplot(1)\n```')).toEqual([
-      'results of code, which only another program computes',
-    ])
+    expect(kinds('```{r}\nplot(1)\n```')).toEqual(['posts with missing code output'])
     expect(kinds('```{r, eval=FALSE}\nplot(1)\n```')).toEqual([])
   })
 })

@@ -37,5 +37,5 @@ test.each([
   await importInto(blog, join(root, name), notes)
   const { pinned = false, commentsClosed = false } = await postAt(blog, 'boats')
   expect([pinned, commentsClosed]).toEqual([isPinned, isClosed])
-  expect(notes.includes('posts that take no comments, as in the old blog')).toBe(isClosed)
+  expect(notes.includes('posts with comments closed, as in the old blog')).toBe(isClosed)
 })

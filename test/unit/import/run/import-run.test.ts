@@ -159,7 +159,7 @@ describe('an import', () => {
     const report = await run()
     expect(report.conflicts).toBe(1)
     expect((await post('a.md')).conflicts.length).toBeGreaterThan(0)
-    expect(said).toEqual(['a.md: the blog and the file changed the same place: a conflict'])
+    expect(said).toEqual(['a.md: the same part was changed in both the blog and the source'])
   })
 
   test('a post deleted in the blog stays deleted while its file stays the same', async () => {
@@ -238,7 +238,7 @@ describe('an import', () => {
     execFileSync('mkfifo', [join(root, 'pipe.md')])
     const report = await run()
     expect(said.sort()).toEqual([
-      'binary.md: not a text: it contains zero bytes',
+      'binary.md: not a text file: it contains zero bytes',
       expect.stringMatching(/^broken\.md: broken TOML front matter, line \d/),
       expect.stringMatching(/^dangling\.md: a symbolic link to nothing/),
       'empty.md: the file is empty',

@@ -75,9 +75,9 @@ describe('a site of Jekyll', () => {
       'One **two**\n\n```html\n<p>{{ x }}</p>\n```\n\n[old](/posts/old)',
     )
     expect(said.slice(1)).toEqual([
-      'archive.html: left out: pages that templates make',
-      'plain.html: left out: files of HTML or plain text that have no front matter',
-      '_posts/2015-05-06-notes.textile: left out: texts in other formats',
+      'archive.html: left out: template-generated pages',
+      'plain.html: left out: HTML or plain text files without front matter',
+      '_posts/2015-05-06-notes.textile: skipped: unsupported formats',
     ])
   })
 
@@ -241,7 +241,7 @@ target = "content/notes"
     })
     expect(found.posts['list']?.notes).toEqual([
       {
-        kind: 'texts that their site did not show, which are drafts now',
+        kind: 'posts not published on the old site, which are drafts now',
         text: 'ignoreFiles names it',
       },
     ])
@@ -327,7 +327,7 @@ test('a page without words, which a template fills, is left out, and that is sai
     'content/blog/tea.md': '+++\ntitle = "Tea"\ndate = 2020-01-01\ntemplate = "a.html"\n+++\n',
   })
   expect(Object.keys(posts).sort()).toEqual(['about', 'tea'])
-  expect(said).toContain('content/search.md: left out: pages that templates make')
+  expect(said).toContain('content/search.md: left out: template-generated pages')
 })
 
 test('a site of Zola: a date in a path, and a section that is a draft', async () => {
@@ -544,7 +544,9 @@ test('texts of R Markdown and Quarto have their results, where these are kept', 
   })
   expect(posts['rye']?.body).toMatch(/```r\nplot\(1\)\n```\n\n!\[\]\(\/media\/a-\w+\.png\)/)
   expect(posts['oat']?.body).toBe('```r\nplot(1)\n```\n')
-  expect(said).toContain('posts/bran.Rmd: left out: sources of texts that lie beside them')
+  expect(said).toContain(
+    'posts/bran.Rmd: left out: source files whose rendered output is imported instead',
+  )
 })
 
 test('a site of Hugo: tags show their pictures within HTML, too', async () => {
@@ -631,7 +633,7 @@ ${code('a {<br>b()', 'c()<br>}<br>')}<p>Typed by lines:</p>${code('a {', '  b()'
     lisbon: { status: 'published' },
     'i-agree': {
       status: 'draft',
-      notes: [{ text: 'it seems to be a response to the text of another' }],
+      notes: [{ text: 'it appears to be a response to another post' }],
     },
   })
   expect(said).toHaveLength(2)
@@ -745,7 +747,7 @@ test('a site in a folder of what is imported speaks for its texts, pictures incl
   expect(posts['a']).toMatchObject({ tags: ['garden', 'home'], files: 1 })
   expect([zone, said[1]]).toEqual([
     'Etc/GMT-8',
-    'README.md: left out: files that are no texts of the site',
+    'README.md: left out: files outside the site content',
   ])
 })
 
@@ -788,7 +790,7 @@ describe('a text in an old code page', () => {
     expect(posts).toEqual({})
     expect(said).toEqual([
       'failed: a.md: line 1 has a letter that is no UTF-8: write it again in "# Käse, Öl und Br\uFFFDt"',
-      'failed: b.md: not a text: it contains zero bytes',
+      'failed: b.md: not a text file: it contains zero bytes',
     ])
   })
 })

@@ -95,7 +95,7 @@ weight = 2
     const report = await bring(site)
     expect(report).toMatchObject({ created: 7, failed: 0, files: 1 })
     expect(said[0]).toBe(
-      'site generators recognised: hugo.toml: it looks like a site of Hugo, with addresses as its permalinks say',
+      'site generator detected: hugo.toml: it looks like a site of Hugo, with addresses as its permalinks say',
     )
     expect((await post('first')).publishedAt).toBe('2013-03-11T15:00:00.000Z')
     expect(await post('about')).toMatchObject({ kind: 'page', title: 'About me' })

@@ -47,7 +47,7 @@ describe('files that are fetched from the old site', () => {
   test('that are a page, or a program, are none', async () => {
     const fetchFile = await open(() => Promise.resolve(Buffer.from('<html>Not found</html>')))
     expect(await fetchFile('https://old.example/a.png')).toBe(
-      'https://old.example/a.png: it is no picture, document, film or sound',
+      'https://old.example/a.png: not an image, document, video or audio file',
     )
   })
 

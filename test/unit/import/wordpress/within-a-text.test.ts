@@ -82,7 +82,7 @@ test('a table of a plugin stands where the text shows it, by its own number', as
 
 test('a table that no text shows is named', async () => {
   await textOf('No table.', item(40, 'tablepress_table', rows))
-  expect(said).toContain('left out: tables that no text shows')
+  expect(said).toContain('skipped: tables not used by any post')
 })
 
 test('a table whose cells stand in the text is one', async () => {
@@ -109,5 +109,5 @@ test('an entry of a menu is no post, also where it has a description', async () 
 
 test('a gallery whose pictures are not in the export is named as that', async () => {
   expect(await textOf('A\n\n[gallery ids="8,9"]')).toBe('A')
-  expect(said).toEqual(['galleries whose pictures are not in the export'])
+  expect(said).toEqual(['galleries whose images are not in the export'])
 })

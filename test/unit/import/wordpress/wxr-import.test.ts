@@ -110,7 +110,7 @@ describe('an export of WordPress', () => {
     const { comments } = await blog.comments.ofPost((await post('post-1')).id, { limit: 10 })
     const idOf = (n: number) => comments.find(({ body }) => body === `Comment ${n}`)?.id
     expect(comments.map(({ parent }) => parent)).toEqual([null, idOf(1), idOf(4), null, null])
-    expect(said).toContain('left out: pingbacks and trackbacks')
+    expect(said).toContain('skipped: pingbacks and trackbacks')
   })
 
   test('a moderator’s decision and an author’s edit survive another run', async () => {
@@ -163,7 +163,7 @@ describe('an export of WordPress', () => {
     const connect = vi.spyOn(Socket.prototype, 'connect')
     const report = await bringXml(channel(pictured))
     expect(report.files).toBe(0)
-    expect(said).toContain('links to files of the old site, which stay')
+    expect(said).toContain('links that still point to files on the old site')
     expect(connect).not.toHaveBeenCalled()
     connect.mockRestore()
   })
@@ -213,7 +213,7 @@ describe('an export of WordPress', () => {
         '[x](https://old.example/elsewhere/) [x](https://other.example/?p=2)\n\n' +
         '[https://old.example/?p=2](/posts/post-2)\n\n[https://old.example/?p=2](/posts/post-2)\n',
     )
-    const kind = 'links between posts, which lead to their new addresses'
+    const kind = 'links between posts rewritten to their new URLs'
     expect(report.noted.find((each) => each.kind === kind)?.count).toBe(5)
   })
 
@@ -344,9 +344,9 @@ describe('blocks of WordPress’s editor', () => {
     const report = await bringXml(channel(item(1, '', text)))
     expect((await post('post-1')).body).toBe('Said so\n')
     expect(report.noted.map(({ kind, examples }) => [kind, examples[0]?.text])).toEqual([
-      ['patterns that several posts share and that are not in the export', '1 of them'],
-      ['blocks that WordPress fills by itself, left out', 'latest-posts'],
-      ['blocks of plugins, of which the words were kept', 'acf/quote'],
+      ['synced patterns missing from the export', '1 of them'],
+      ['skipped: dynamic WordPress blocks', 'latest-posts'],
+      ['plugin blocks reduced to their text', 'acf/quote'],
     ])
   })
 
@@ -374,7 +374,7 @@ describe('blocks of WordPress’s editor', () => {
       'Said<sup><a id="f1-link"></a>[1](#f1)</sup>\n\n***\n\n1. <a id="f1"></a>By *Ann* [↩](#f1-link)\n',
     )
     await bringXml(channel(item(2, meta('not JSON'), text)))
-    expect(said).toContain('footnotes that cannot be read')
+    expect(said).toContain('unreadable footnotes')
   })
 })
 
@@ -383,7 +383,7 @@ describe('files that are broken or hostile', () => {
     const whole = channel(item(1) + item(2))
     const report = await bringXml(whole.slice(0, whole.indexOf('Post 2') + 200))
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 1')
-    expect(said).toContain('"Post 2": the file ends within it')
+    expect(said).toContain('"Post 2": the file ends in the middle of it')
   })
 
   test('entities of its own are words: nothing is expanded, nothing is read', async () => {
@@ -392,7 +392,7 @@ describe('files that are broken or hostile', () => {
     const xml = channel(item(1).replace('Post 1', 'Post &b;&c;')).replace('<rss', `${dtd}<rss`)
     expect(counts(await bringXml(xml))).toBe('created 1, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).title).toBe('Post &b;&c;')
-    expect(said).toContain('files with entities of their own')
+    expect(said).toContain('files with custom XML entities')
   })
 
   test('openings without an end, by the hundred thousand, take no longer than other words', async () => {
@@ -420,7 +420,7 @@ describe('files that are broken or hostile', () => {
     expect((await post('post-3')).title).toBe('Post 3')
   })
 
-  test('elements inside one another without end cost one item, and no time', async () => {
+  test('elements are nested too deeply cost one item, and no time', async () => {
     const deep = item(2, '<x>'.repeat(100_000) + '</x>'.repeat(100_000))
     const report = await bringXml(channel(item(1) + deep + item(3) + deep + item(4)))
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 2')
@@ -450,7 +450,7 @@ describe('files that are broken or hostile', () => {
             const isWithin = whole.slice(before.at(-1) ?? 0, at).includes('<item>')
             expect([report.created, report.failed]).toEqual([before.length, isWithin ? 1 : 0])
             expect(report.commentsCreated).toBe(Math.min(before.length, 2))
-            expect(said).toContain('files that end before their end')
+            expect(said).toContain('truncated files')
             const { entries } = await own.listings.page({ kind: 'all' }, { limit: 10 })
             expect(entries).toHaveLength(before.length)
           } finally {
@@ -525,9 +525,7 @@ describe('exports that are packed', () => {
     const zip = craftedZip([{ name: 'blog.xml', bytes: channel(item(1)), isPacked: true, crc: 1 }])
     const report = await bringPacked('blog.zip', zip)
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 0')
-    expect(report.noted.map(({ kind }) => kind)).toContain(
-      'files that are not as their checksum says',
-    )
+    expect(report.noted.map(({ kind }) => kind)).toContain('files with a checksum mismatch')
   })
 
   test('of nothing but blanks without end are given up', async () => {

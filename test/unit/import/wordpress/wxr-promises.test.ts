@@ -144,7 +144,7 @@ test('what has no place here is counted by its kind, with the comments on it', a
   ])
   expect(said.get('left out, as they are no posts: recipe')).toBe(2)
   expect(said.get('terms that are no tags, left out: genre')).toBe(1)
-  expect(said.get('left out: comments on the pages of files')).toBe(1)
+  expect(said.get('skipped: comments on attachment pages')).toBe(1)
 })
 
 describe('code', () => {
