@@ -214,7 +214,7 @@ const folders = {
   'src/import/ghost': ['text', 'html', 'source'],
   // Disqus takes comments in the form of WordPress.
   'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
-  'src/import/own': ['run'],
+  'src/import/restore': ['run'],
 
   'src/simulator/world': [],
   'src/simulator/model': ['world'],

@@ -1,13 +1,13 @@
 /** `ringpost import` of an export that Ringpost made. */
 
 import { ArchiveError } from '../export/archive.ts'
-import { openOwnArchive, type OwnArchive } from '../import/own/own-archive.ts'
+import { openExportArchive, type ExportArchive } from '../import/restore/export-archive.ts'
 import {
   restoreExport,
   RestoreStoppedError,
   type RestoreCounts,
   type RestoreReport,
-} from '../import/own/own-run.ts'
+} from '../import/restore/restore-run.ts'
 import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
@@ -61,9 +61,9 @@ export async function importOwn(
   }
 }
 
-async function openPath(path: string): Promise<OwnArchive> {
+async function openPath(path: string): Promise<ExportArchive> {
   try {
-    const archive = await openOwnArchive(path)
+    const archive = await openExportArchive(path)
     if (archive !== undefined) return archive
     throw new ArchiveError('it has no manifest.json of an export: is it whole?')
   } catch (error) {
@@ -73,7 +73,7 @@ async function openPath(path: string): Promise<OwnArchive> {
   }
 }
 
-async function bring(archive: OwnArchive, request: StoreRequest, run: ImportRun) {
+async function bring(archive: ExportArchive, request: StoreRequest, run: ImportRun) {
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)

@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path'
 import type { SyncOption } from '../embedded/index.ts'
 import { isHeavy, renderPostMarkdown } from '../http/markdown/markdown.ts'
 import { createRenderWorker } from '../http/markdown/render-worker-pool.ts'
-import { isOwnExport } from '../import/own/own-archive.ts'
+import { isRingpostExport } from '../import/restore/export-archive.ts'
 
 import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
 import {
@@ -58,7 +58,7 @@ export async function runImport(
   const { format, dryRun: isDryRun = false } = flags
   const request = { ...command, sync: flags.storageSync === 'on' }
   const run = { name: basename(resolve(path)), isDryRun }
-  if (format === 'json' || (await isOwnExport(path))) return importOwn(request, path, run)
+  if (format === 'json' || (await isRingpostExport(path))) return importOwn(request, path, run)
   const downloads = isDryRun ? 'tell' : request.machine.downloads
   const fetchMedia = flags.fetchMedia === true ? downloads : undefined
   try {

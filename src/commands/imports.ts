@@ -1,6 +1,6 @@
 /** `ringpost imports list` and `ringpost imports undo`; the last line on stdout has the counts. */
 
-import { undoImport, type Fate } from '../import/run/import-run.ts'
+import { undoImport, type UndoOutcome } from '../import/run/import-run.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
 import type { ImportNews } from '../server/imports.ts'
@@ -11,7 +11,7 @@ const examplesMax = 10
 /** Posts that stay, of which `/admin/import` lists so many. */
 const stayingMax = 500
 
-const fateWords: Readonly<Record<Fate, string>> = {
+const fateWords: Readonly<Record<UndoOutcome, string>> = {
   deleted: 'deleted',
   restored: 'as before the import',
   changed: 'stays, changed since',

@@ -7,16 +7,16 @@ import { ArchiveError } from '../export/archive.ts'
 import { openZip } from '../export/zip-reader.ts'
 import type { Downloads } from '../kernel/ports.ts'
 import { importAll, type ImportOptions, type ImportReport } from './run/import-run.ts'
-import { decoderOf, isEncoding } from './source/decode-text.ts'
+import { detectDecoder, isEncoding } from './source/decode-text.ts'
 import { fetchNothing, openFetchedMedia } from './source/fetched-media.ts'
 import { SourceError, type ImportFormat, type ImportSource } from './source/import-source.ts'
 import type { FormatOptions } from './source/resolve-files.ts'
-import { isMarkdownName, isTextName } from './source/text-names.ts'
-import { xmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
+import { isMarkdownName, isTextName } from './source/file-names.ts'
+import { openXmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
-import { unpackedAlone, isZipName, openFolder } from './source/zip-folder.ts'
+import { extractSingleFile, isZipName, openFolder } from './source/zip-folder.ts'
 
 export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
   /** Detected from the path if undefined. */
@@ -41,7 +41,7 @@ const feed =
   /^\uFEFF?(?:\s|<\?[^>]*>|<!--(?:(?!-->)[^])*-->|<!DOCTYPE[^>]*>)*(?:<(?:rss|rdf:RDF|feed)[\s>]|\{[^]*jsonfeed\.org\/version)/i
 
 /** A MySQL or MariaDB dump has an identifying header or backtick-quoted names. */
-const databaseCopy =
+const databaseDump =
   /^\uFEFF?(?:\/\*[^\n]*\n)?-- (?:MySQL|MariaDB) dump\b|^\uFEFF?\s*(?:--|#|\/\*|SET |CREATE |DROP |INSERT |START )[^]*(?:CREATE TABLE|INSERT INTO)[^\n(]*`/i
 
 /** A Movable Type export starts with header fields, a separator and a section name. */
@@ -51,16 +51,16 @@ const movableType = /^\s*(?:[A-Z][A-Z ]*:[^\n]*\n)+-----[ \t]*\n(?:BODY|EXTENDED
 export async function openImport(path: string, options: SourceOptions): Promise<OpenedImport> {
   const opened: (Pick<ImportSource, 'close'> | undefined)[] = []
   const close = async (): Promise<void> => {
-    for (const each of opened.toReversed()) await each?.close?.()
+    for (const item of opened.toReversed()) await item?.close?.()
   }
   try {
-    const alone = isZipName(path) ? await unpackedAlone(path) : undefined
-    opened.push(alone)
-    const file = alone?.path ?? path
-    const format = options.format ?? (await formatOf(file))
+    const extracted = isZipName(path) ? await extractSingleFile(path) : undefined
+    opened.push(extracted)
+    const file = extracted?.path ?? path
+    const format = options.format ?? (await detectFormat(file))
     if (format === 'disqus') {
       const { importDisqus } = await import('./disqus/disqus-run.ts')
-      const files = await xmlFiles(file)
+      const files = await openXmlFiles(file)
       return {
         readsIn: 'bytes',
         brings: 'comments',
@@ -73,7 +73,11 @@ export async function openImport(path: string, options: SourceOptions): Promise<
       fetchMedia === 'tell' ? fetchNothing : fetchMedia && (await openFetchedMedia(fetchMedia))
     opened.push(fetched)
     const open = await formats[format]()
-    const source = await open(file, { ...options, fetched, oldSite: siteAddress(options.oldSite) })
+    const source = await open(file, {
+      ...options,
+      fetched,
+      oldSite: normalizeSiteUrl(options.oldSite),
+    })
     opened.push(source)
     return { readsIn: source.readsIn, brings: 'posts', run: (run) => importAll(source, run), close }
   } catch (error) {
@@ -107,66 +111,66 @@ const formats: Readonly<Record<Exclude<ImportFormat, 'disqus'>, () => Promise<Op
   database: async () => (await import('./database/database-source.ts')).openDatabase,
 }
 
-function siteAddress(text: string | undefined): string | undefined {
+function normalizeSiteUrl(text: string | undefined): string | undefined {
   if (text === undefined) return undefined
-  const address = parseUrl(/^https?:\/\//i.test(text) ? text : `https://${text}`)
-  if (address !== undefined) return address.href
+  const url = parseUrl(/^https?:\/\//i.test(text) ? text : `https://${text}`)
+  if (url !== undefined) return url.href
   throw new SourceError(`"${text.slice(0, 200)}" is not a valid site URL, such as blog.example`)
 }
 
 async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<ImportSource> {
-  const facts = await stat(path)
+  const stats = await stat(path)
   if (encoding !== undefined && !isEncoding(encoding)) {
     throw new SourceError(
       `unknown --encoding ${encoding}: supported encodings include windows-1252, windows-1251, gb18030 and shift_jis`,
     )
   }
-  if (facts.isFile() && !isTextName(path) && !isZipName(path)) {
+  if (stats.isFile() && !isTextName(path) && !isZipName(path)) {
     throw new SourceError(`${path} is not a Markdown file (.md, .mdx), a folder or a .zip`)
   }
   const { markdownSource } = await import('./markdown/markdown-source.ts')
   return markdownSource(await openFolder(path, encoding))
 }
 
-async function formatOf(path: string): Promise<ImportFormat> {
-  const facts = await stat(path)
-  if (facts.isDirectory()) {
+async function detectFormat(path: string): Promise<ImportFormat> {
+  const stats = await stat(path)
+  if (stats.isDirectory()) {
     const names = (await readdir(path)).filter((name) => !name.startsWith('.'))
     if (names.some((name) => ghostName.test(name))) return 'ghost'
     if (await isTumblrFolder(path)) return 'tumblr'
     if (names.some((name) => wordPressFile.test(name))) {
-      const { copyNamesIn } = await import('./database/database-source.ts')
-      return databaseIn(path, (await copyNamesIn(path)).length > 0)
+      const { listDumpNames } = await import('./database/database-source.ts')
+      return requireDump(path, (await listDumpNames(path)).length > 0)
     }
     // mydumper writes two files for each table.
     if (names.length > 0 && names.every((name) => /\.sql(?:\.gz)?$|^metadata$/i.test(name)))
       return 'database'
-    const isOfXml = names.length > 0 && names.every((name) => /\.xml$/i.test(name))
-    return isOfXml ? formatOfText(path, await unpackedBeginning(path), true) : 'markdown'
+    const isXmlFolder = names.length > 0 && names.every((name) => /\.xml$/i.test(name))
+    return isXmlFolder ? detectTextFormat(path, await peekArchive(path), true) : 'markdown'
   }
-  if (!facts.isFile() || isMarkdownName(path)) return 'markdown'
-  const packed = isZipName(path) ? await formatOfZip(path) : undefined
-  if (packed !== undefined) return packed
+  if (!stats.isFile() || isMarkdownName(path)) return 'markdown'
+  const zipFormat = isZipName(path) ? await detectZipFormat(path) : undefined
+  if (zipFormat !== undefined) return zipFormat
   const bytes = await firstBytes(path)
   if (bytes.length === 0) throw new SourceError(`${path} is empty: there is nothing to import`)
   // Ringpost's own zip exports never reach this point. A gzip file holds a single file.
-  const isPacked = /^(?:504b0304|1f8b)/.test(bytes.toString('hex', 0, 4))
-  return formatOfText(path, isPacked ? await unpackedBeginning(path) : bytes, isPacked)
+  const isCompressed = /^(?:504b0304|1f8b)/.test(bytes.toString('hex', 0, 4))
+  return detectTextFormat(path, isCompressed ? await peekArchive(path) : bytes, isCompressed)
 }
 
 /** Identifies a full site backup, which would otherwise be detected as Markdown because of its plugins' READMEs. */
 const wordPressFile = /(?:^|\/)wp-(?:config\.php$|includes(?:\/|$)|content\/(?:plugins|themes)\/)/
 
-function databaseIn(path: string, isThere: boolean): 'database' {
-  if (isThere) return 'database'
+function requireDump(path: string, hasDump: boolean): 'database' {
+  if (hasDump) return 'database'
   throw new SourceError(
     `${path} contains a WordPress site without its database: add a database dump (.sql), or import the file from Tools → Export`,
   )
 }
 
 /** @param isPart - the bytes are from a zip, or from a folder of XML files. */
-function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportFormat {
-  const beginning = decoderOf(bytes).decode(bytes)
+function detectTextFormat(path: string, bytes: Uint8Array, isPart: boolean): ImportFormat {
+  const beginning = detectDecoder(bytes).decode(bytes)
   if (/<disqus[\s>]/i.test(beginning)) return 'disqus'
   // Disqus's import format, which contains only comments.
   if (/<dsq:thread_identifier>/.test(beginning) && !beginning.includes('<wp:post_type>'))
@@ -176,9 +180,9 @@ function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportF
     return 'blogger'
   if (/<tumblr\s/.test(beginning)) return 'tumblr'
   if (/<livejournal>/.test(beginning)) return 'livejournal'
-  if (databaseCopy.test(beginning)) return 'database'
-  const way = adviceFor(beginning)
-  if (way !== undefined) throw new SourceError(`${path} cannot be imported: ${way}`)
+  if (databaseDump.test(beginning)) return 'database'
+  const advice = adviceFor(beginning)
+  if (advice !== undefined) throw new SourceError(`${path} cannot be imported: ${advice}`)
   if (isPart || /xmlns:wp=|<wp:wxr_version>|wordpress\.org\/export\//.test(beginning)) return 'wxr'
   if (/^\uFEFF?\s*\{\s*"(?:db|meta|data)"\s*:/.test(beginning)) return 'ghost'
   if (/^\uFEFF?\s*\{\s*"username"\s*:/.test(beginning)) return 'writefreely'
@@ -193,13 +197,13 @@ function formatOfText(path: string, bytes: Uint8Array, isPart: boolean): ImportF
   if (/\.(?:csv|tsv)$/i.test(path)) return 'csv'
   // For example HTML files that Jekyll made from a WordPress blog.
   if (isTextName(path)) return 'markdown'
-  const kind = otherKind(path, bytes)
-  throw kind === undefined ? unknown(path) : new SourceError(`${path} is ${kind}`)
+  const kind = describeBinaryFile(path, bytes)
+  throw kind === undefined ? unknownFormatError(path) : new SourceError(`${path} is ${kind}`)
 }
 
-function unknown(path: string): SourceError {
+function unknownFormatError(path: string): SourceError {
   return new SourceError(
-    `${path} has an unknown format. Expected Markdown (a file, folder or .zip), an export from another blog platform,\x20` +
+    `${path} has an unknown format. Expected Markdown (a file, folder or .zip), an export from another blog platform, ` +
       'a database dump (.sql), a .csv file, a saved feed or a Ringpost export. See docs/import.md',
   )
 }
@@ -218,13 +222,13 @@ async function isTumblrFolder(path: string): Promise<boolean> {
 }
 
 /** @returns undefined if the zip has XML files, whose content determines the format. @throws SourceError */
-async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
+async function detectZipFormat(path: string): Promise<ImportFormat | undefined> {
   const zip = await openZip(path).catch(() => undefined)
   await zip?.close()
   const names = zip?.files.map(({ name }) => name) ?? []
-  const has = (ending: RegExp): boolean => names.some((name) => ending.test(name))
+  const has = (extension: RegExp): boolean => names.some((name) => extension.test(name))
   if (has(ghostName)) return 'ghost'
-  if (has(wordPressFile)) return databaseIn(path, has(/\.sql(?:\.gz)?$/i))
+  if (has(wordPressFile)) return requireDump(path, has(/\.sql(?:\.gz)?$/i))
   if (has(/(?:^|\/)feed\.atom$/i)) return 'blogger'
   // Check Markdown first, because static sites also contain XML feeds.
   if (names.some(isMarkdownName)) return 'markdown'
@@ -233,16 +237,16 @@ async function formatOfZip(path: string): Promise<ImportFormat | undefined> {
   if (has(/\.xml$/i)) return undefined
   if (has(/\.json$/i)) return 'ghost'
   if (names.some(isTextName) || has(/\.zip$/i)) return 'markdown'
-  throw unknown(path)
+  throw unknownFormatError(path)
 }
 
 /**
  * Reads the start of the first XML file in an archive. Returns no bytes if it is corrupt, which the importer reports
  * later.
  */
-async function unpackedBeginning(path: string): Promise<Uint8Array> {
+async function peekArchive(path: string): Promise<Uint8Array> {
   try {
-    const [file] = await xmlFiles(path)
+    const [file] = await openXmlFiles(path)
     for await (const chunk of file?.chunks() ?? []) return chunk.subarray(0, beginningBytes)
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
@@ -252,7 +256,7 @@ async function unpackedBeginning(path: string): Promise<Uint8Array> {
 
 /* Recognised but unsupported formats, with advice for each. */
 
-const unread: readonly (readonly [beginning: RegExp, text: string])[] = [
+const unsupportedFormats: readonly (readonly [beginning: RegExp, text: string])[] = [
   [
     /^(?:--|\/\*|SET |BEGIN|PRAGMA |DROP |CREATE |INSERT )[^]*(?:CREATE TABLE|INSERT INTO)|^SQLite format/i,
     'only MySQL and MariaDB dumps are supported. Use the export function of your CMS (in WordPress: Tools → Export), or save its feed and import that',
@@ -291,7 +295,7 @@ const unread: readonly (readonly [beginning: RegExp, text: string])[] = [
 
 /** @param beginning - the start of the file. */
 function adviceFor(beginning: string): string | undefined {
-  return unread.find(([pattern]) => pattern.test(beginning.replace(/^\uFEFF/, '')))?.[1]
+  return unsupportedFormats.find(([pattern]) => pattern.test(beginning.replace(/^\uFEFF/, '')))?.[1]
 }
 
 const media: readonly (readonly [type: string, name: string])[] = [
@@ -301,13 +305,15 @@ const media: readonly (readonly [type: string, name: string])[] = [
   ['application/pdf', 'a PDF'],
 ]
 /** Magic numbers of Linux, Windows and macOS executables. */
-const program = /^(?:\x7fELF|MZ[^]{6}|\xcf\xfa\xed\xfe|\xca\xfe\xba\xbe)/
+const executableMagic = /^(?:\x7fELF|MZ[^]{6}|\xcf\xfa\xed\xfe|\xca\xfe\xba\xbe)/
 
 /** Describes a media file or executable. Returns undefined for anything else. */
-function otherKind(path: string, beginning: Uint8Array): string | undefined {
+function describeBinaryFile(path: string, beginning: Uint8Array): string | undefined {
   const type = realTypeOf(beginning) ?? contentTypeOf(path) ?? ''
   const found = media.find(([start]) => type.startsWith(start))
   if (found !== undefined) return `${found[1]}, not a blog export: upload it at /admin/media`
-  const isProgram = program.test(Buffer.from(beginning.subarray(0, 8)).toString('latin1'))
-  return isProgram ? 'an executable, not a blog export' : undefined
+  const isExecutable = executableMagic.test(
+    Buffer.from(beginning.subarray(0, 8)).toString('latin1'),
+  )
+  return isExecutable ? 'an executable, not a blog export' : undefined
 }

@@ -6,8 +6,8 @@ import { expect } from 'vitest'
 import { isAlive } from '../../src/terminal/processes.ts'
 import { exportTo, type ExportRequest } from '../../src/export/export-to.ts'
 import type { Manifest } from '../../src/export/format.ts'
-import { openOwnArchive } from '../../src/import/own/own-archive.ts'
-import { restoreExport, type RestoreReport } from '../../src/import/own/own-run.ts'
+import { openExportArchive } from '../../src/import/restore/export-archive.ts'
+import { restoreExport, type RestoreReport } from '../../src/import/restore/restore-run.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
@@ -59,7 +59,7 @@ export interface SourceItem {
 }
 
 export async function brought(blog: Blog, place: string): Promise<SourceItem> {
-  const archive = await openOwnArchive(place)
+  const archive = await openExportArchive(place)
   expect(archive, `${place} is an export`).toBeDefined()
   const failed: string[] = []
   try {

@@ -9,7 +9,7 @@ import { LRUCache } from 'lru-cache'
 import { Marked, Tokenizer, type MarkedExtension } from 'marked'
 import { DomHandler, Parser } from 'htmlparser2'
 
-import { withTypedFormulas } from '../../import/html/formulas.ts'
+import { escapeFormulas } from '../../import/html/formulas.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
 import { abbreviations, termLists, createFootnotes } from './markdown-extra.ts'
 import {
@@ -63,7 +63,7 @@ export function renderPostMarkdown(source: string): string {
       },
     },
   )
-  const tokens = marked.lexer(withTypedFormulas(source))
+  const tokens = marked.lexer(escapeFormulas(source))
   settleAttributes(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
@@ -105,7 +105,7 @@ function renderComment(source: string): string {
   if (isHeavy(source)) return plainComment(source)
   try {
     const marked = new Marked(...commentRules(), ...eastAsian(source))
-    return sanitize(marked.parse(withTypedFormulas(source), { async: false }), 'comment')
+    return sanitize(marked.parse(escapeFormulas(source), { async: false }), 'comment')
   } catch {
     return plainComment(source)
   }

@@ -11,8 +11,8 @@
 
 import type { ImportSource } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { xmlFiles, treesOf, type XmlFile } from '../source/xml-files.ts'
-import { elementsIn, textIn, type XmlElement } from '../source/xml-records.ts'
+import { openXmlFiles, streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
+import { childElements, childText, type XmlElement } from '../source/xml-records.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { asWordPressHtml, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
@@ -28,23 +28,28 @@ interface BloggerComment {
 }
 
 export async function openBlogger(path: string, options: FormatOptions): Promise<ImportSource> {
-  return openOldBlog(path, postsOf(await xmlFiles(path, /\.(?:atom|xml)$/i)), options)
+  return openOldBlog(
+    path,
+    createRecordReader(await openXmlFiles(path, /\.(?:atom|xml)$/i)),
+    options,
+  )
 }
 
-function postsOf(files: readonly XmlFile[]): ReadRecords {
+function createRecordReader(files: readonly XmlFile[]): ReadRecords {
   const readComments = async (): Promise<ReadonlyMap<string, BloggerComment[]>> => {
-    const found: BloggerComment[] = []
-    for await (const part of treesOf(files, atom, undefined, recordOf))
-      if (part.kind === 'comment') found.push(part)
-    return groupBy(found, ({ post }) => post)
+    const comments: BloggerComment[] = []
+    for await (const part of streamXmlRecords(files, atom, undefined, convertEntry))
+      if (part.kind === 'comment') comments.push(part)
+    return groupBy(comments, ({ post }) => post)
   }
   let reading: ReturnType<typeof readComments> | undefined
   return async function* (_blog, listener) {
     const comments = await (reading ??= readComments())
-    for await (const part of treesOf(files, atom, listener, recordOf)) {
+    for await (const part of streamXmlRecords(files, atom, listener, convertEntry)) {
       if (part.kind === 'post') {
-        const own = comments.get(part.post.number ?? '')?.map(({ comment }) => comment) ?? []
-        yield { kind: 'post', post: { ...part.post, comments: own } }
+        const postComments =
+          comments.get(part.post.number ?? '')?.map(({ comment }) => comment) ?? []
+        yield { kind: 'post', post: { ...part.post, comments: postComments } }
       } else if (part.kind !== 'comment') yield part
     }
   }
@@ -58,79 +63,79 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 }
 
 /** The legacy export contains only live comments and omits their status. */
-const moderated: Readonly<Record<string, OldComment['status']>> = {
+const commentStatuses: Readonly<Record<string, OldComment['status']>> = {
   '': 'approved',
   LIVE: 'approved',
   SPAM_COMMENT: 'spam',
 }
 
 /** `tag:blogger.com,1999:blog-1.post-23` → `23`. */
-const numberOf = (id: string): string => /(\d+)\s*$/.exec(id)?.[1] ?? ''
+const parseNumericId = (id: string): string => /(\d+)\s*$/.exec(id)?.[1] ?? ''
 
-const isTrashed = (entry: XmlElement): boolean => textIn(entry, 'blogger:trashed') !== ''
+const isTrashed = (entry: XmlElement): boolean => childText(entry, 'blogger:trashed') !== ''
 
-function dateOf(entry: XmlElement, name: string = 'published'): string {
-  const written = Date.parse(textIn(entry, name))
-  return Number.isNaN(written) ? '' : new Date(written).toISOString().slice(0, 19)
+function readUtcDate(entry: XmlElement, name: string = 'published'): string {
+  const ms = Date.parse(childText(entry, name))
+  return Number.isNaN(ms) ? '' : new Date(ms).toISOString().slice(0, 19)
 }
 
 /** @returns no records for templates and settings. */
-function recordOf(entry: XmlElement): readonly (OldRecord | BloggerComment)[] {
+function convertEntry(entry: XmlElement): readonly (OldRecord | BloggerComment)[] {
   const { rel, href = '' } = entry.attribs
   if (entry.name !== 'entry') return rel === 'alternate' ? [{ kind: 'site', address: href }] : []
-  const terms = elementsIn(entry, 'category').map(({ attribs }) => attribs)
+  const terms = childElements(entry, 'category').map(({ attribs }) => attribs)
   const kind = terms.find(({ scheme = '' }) => scheme.endsWith('#kind'))
-  const named = (kind?.['term'] ?? '').replace(/^.*#/, '').toUpperCase()
-  const type = textIn(entry, 'blogger:type') || named
-  if (type === 'COMMENT') return [commentOf(entry)]
+  const legacyType = (kind?.['term'] ?? '').replace(/^.*#/, '').toUpperCase()
+  const type = childText(entry, 'blogger:type') || legacyType
+  if (type === 'COMMENT') return [toOldComment(entry)]
   if (type !== 'POST' && type !== 'PAGE') return []
-  const tags = terms.flatMap((each) => (each === kind ? [] : (each['term'] ?? [])))
-  return [{ kind: 'post', post: postOf(entry, type === 'PAGE' ? 'page' : 'post', tags) }]
+  const tags = terms.flatMap((item) => (item === kind ? [] : (item['term'] ?? [])))
+  return [{ kind: 'post', post: toOldPost(entry, type === 'PAGE' ? 'page' : 'post', tags) }]
 }
 
-function commentOf(entry: XmlElement): BloggerComment {
-  const stated = (...names: readonly string[]): string => textIn(entry, ...names)
+function toOldComment(entry: XmlElement): BloggerComment {
+  const field = (...names: readonly string[]): string => childText(entry, ...names)
   const comment: OldComment = {
-    id: numberOf(stated('id')),
-    parent: numberOf(stated('blogger:inReplyTo')),
-    author: stated('author', 'name'),
-    website: stated('author', 'uri'),
-    date: { utc: dateOf(entry) },
-    text: withWordPressBreaks(stated('content')),
-    status: moderated[stated('blogger:status')] ?? 'pending',
+    id: parseNumericId(field('id')),
+    parent: parseNumericId(field('blogger:inReplyTo')),
+    author: field('author', 'name'),
+    website: field('author', 'uri'),
+    date: { utc: readUtcDate(entry) },
+    text: withWordPressBreaks(field('content')),
+    status: commentStatuses[field('blogger:status')] ?? 'pending',
     isInTrash: isTrashed(entry),
   }
-  const [above] = elementsIn(entry, 'thr:in-reply-to')
-  const post = numberOf(stated('blogger:parent') || (above?.attribs['ref'] ?? ''))
+  const [replyTo] = childElements(entry, 'thr:in-reply-to')
+  const post = parseNumericId(field('blogger:parent') || (replyTo?.attribs['ref'] ?? ''))
   return { kind: 'comment', post, comment }
 }
 
-function postOf(entry: XmlElement, type: 'post' | 'page', tags: readonly string[]): OldPost {
-  const stated = (...names: readonly string[]): string => textIn(entry, ...names)
-  const published = stated('published')
-  const isDraft = stated('app:control', 'app:draft') === 'yes'
-  const status = isDraft ? 'draft' : (statuses[stated('blogger:status')] ?? 'published')
-  const path = stated('blogger:filename')
+function toOldPost(entry: XmlElement, type: 'post' | 'page', tags: readonly string[]): OldPost {
+  const field = (...names: readonly string[]): string => childText(entry, ...names)
+  const published = field('published')
+  const isDraft = field('app:control', 'app:draft') === 'yes'
+  const status = isDraft ? 'draft' : (statuses[field('blogger:status')] ?? 'published')
+  const path = field('blogger:filename')
   // Takeout does not include the blog's host name.
-  const link = elementsIn(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')
-  const address = link?.attribs['href'] ?? (path && `https://www.blogger.com${path}`)
+  const link = childElements(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')
+  const url = link?.attribs['href'] ?? (path && `https://www.blogger.com${path}`)
   return {
-    guid: stated('id'),
-    number: numberOf(stated('id')),
-    address,
-    slug: /([^/]+)\.html$/.exec(address)?.[1] ?? '',
+    guid: field('id'),
+    number: parseNumericId(field('id')),
+    address: url,
+    slug: /([^/]+)\.html$/.exec(url)?.[1] ?? '',
     type,
     status: isTrashed(entry) ? 'in the trash' : status,
-    title: stated('title'),
-    text: asWordPressHtml(stated('content')),
-    excerpt: stated('blogger:metaDescription'),
-    author: stated('author', 'name'),
+    title: field('title'),
+    text: asWordPressHtml(field('content')),
+    excerpt: field('blogger:metaDescription'),
+    author: field('author', 'name'),
     published: {
-      utc: dateOf(entry),
+      utc: readUtcDate(entry),
       // A UTC offset helps to infer the blog's time zone.
       local: /[+-]\d\d:\d\d$/.test(published) ? published.slice(0, 19) : '',
     },
-    changed: { utc: dateOf(entry, 'updated') },
+    changed: { utc: readUtcDate(entry, 'updated') },
     terms: tags.map((name) => ({ name })),
   }
 }

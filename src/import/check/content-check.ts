@@ -85,8 +85,8 @@ export function checkContent(
 function describe(label: string, findings: readonly string[]): readonly string[] {
   const distinct = unique(findings)
   if (distinct.length === 0) return []
-  const examples = distinct.slice(0, examplesMax).map((each) => {
-    const line = oneLine(each.replaceAll(placeholder, ''))
+  const examples = distinct.slice(0, examplesMax).map((item) => {
+    const line = oneLine(item.replaceAll(placeholder, ''))
     return line.length > exampleCharsMax ? `${firstCharacters(line, exampleCharsMax)}…` : line
   })
   const more = distinct.length - examples.length
@@ -133,7 +133,7 @@ function findLeftovers(
   const urls = [...links, ...media]
     .filter((url) => /[{[%]/.test(url))
     .map((url) => decodeUri(url.slice(0, limits.urlCharsMax)))
-  const found = [withoutMath, ...urls].flatMap((each) => each.match(leftoverSyntax) ?? [])
+  const found = [withoutMath, ...urls].flatMap((item) => item.match(leftoverSyntax) ?? [])
   if (found.length === 0) return []
   // A post about templates escapes the tags that it means to show.
   const key = (tag: string): string => splitWords(tag).join('')

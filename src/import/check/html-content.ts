@@ -4,8 +4,8 @@ import {
   blockNames,
   isElement,
   isText,
-  notText,
-  readHtml,
+  invisibleElements,
+  parseHtml,
   type HtmlElement,
   type HtmlNode,
 } from '../html/html-tree.ts'
@@ -47,14 +47,14 @@ export function readContent(html: string): Content {
       content.widgets.push(name)
     readAttributes(node, content)
     // The children of a player or frame are a fallback.
-    if (notText.has(name) || /^(?:svg|math|audio|video|iframe|object)$/.test(name)) return
+    if (invisibleElements.has(name) || /^(?:svg|math|audio|video|iframe|object)$/.test(name)) return
     const gap =
       blockNames.has(name) || name === 'br' ? '\n' : /^(?:su[pb]|img|code)$/.test(name) ? ' ' : ''
     append(gap, isCode)
     for (const child of children) visit(child, isCode || name === 'pre' || name === 'code')
     append(gap, isCode)
   }
-  const nodes = readHtml(html)
+  const nodes = parseHtml(html)
   if (nodes === undefined) content.text = html.replace(/<[^<>]*>/g, ' ')
   for (const node of nodes ?? []) visit(node, false)
   return content

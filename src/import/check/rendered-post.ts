@@ -3,7 +3,7 @@
 import { markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
 import { contentTypeOf, originalOf } from '../../../buckets/media/file-types.ts'
 import { decodeUri, parseUrl, unescapeHtml } from '../../kernel/text.ts'
-import { pathOf, plainHost } from '../text/slugs.ts'
+import { extractPath, normalizeHost } from '../text/slugs.ts'
 import { splitWords, wordPairs } from '../text/words.ts'
 import { readContent, type Content } from './html-content.ts'
 import { placeholder } from './source-content.ts'
@@ -69,14 +69,14 @@ export class RenderedPost {
   missingText(line: string): string {
     if (this.#advance(lettersOnly(line))) return ''
     const known = (this.#wordsAndPairs ??= indexWords(this.#fullText()))
-    const words = splitWords(line)
-    if (words.length >= phraseWordsMin && !wordPairs(words).some((pair) => known.has(pair)))
+    const label = splitWords(line)
+    if (label.length >= phraseWordsMin && !wordPairs(label).some((pair) => known.has(pair)))
       return line
     // Markup inside a word splits it on one side only.
-    const missing = words.map((word) => !known.has(word) && this.#search(this.#letters, word) < 0)
+    const missing = label.map((word) => !known.has(word) && this.#search(this.#letters, word) < 0)
     if (!missing.includes(true)) return ''
-    const part = words.slice(missing.indexOf(true), missing.lastIndexOf(true) + 1)
-    return words.length - part.length < contextWordsMax ? line : part.join(' ')
+    const part = label.slice(missing.indexOf(true), missing.lastIndexOf(true) + 1)
+    return label.length - part.length < contextWordsMax ? line : part.join(' ')
   }
 
   #advance(letters: string): boolean {
@@ -89,10 +89,10 @@ export class RenderedPost {
   }
 
   /** Call it once for each URL: a rewritten link accounts for only one of them. */
-  matchUrl(written: string): boolean {
-    if (this.#urls.has(written)) return true
+  matchUrl(rawUrl: string): boolean {
+    if (this.#urls.has(rawUrl)) return true
     this.#normalUrls ??= new Set([...this.#urls].map(normalizeUrl))
-    const url = written.slice(written.lastIndexOf(placeholder) + 1).trim()
+    const url = rawUrl.slice(rawUrl.lastIndexOf(placeholder) + 1).trim()
     const normal = normalizeUrl(url)
     if (/^(?:#|data:|javascript:|$)/.test(normal) || this.#normalUrls.has(normal)) return true
     if (
@@ -101,9 +101,9 @@ export class RenderedPost {
       this.mentions(normal.replace(/^(?:\.{0,2}\/|\{\w+\})+/, ''))
     )
       return true
-    if (contentTypeOf(pathOf(url)) !== undefined) return this.mentions(originalOf(normal))
+    if (contentTypeOf(extractPath(url)) !== undefined) return this.mentions(originalOf(normal))
     const parsed = parseUrl(url.replace(/^\/\//, 'https://'))
-    if (parsed === undefined || this.#oldHosts.has(plainHost(parsed.host)))
+    if (parsed === undefined || this.#oldHosts.has(normalizeHost(parsed.host)))
       return this.#rewrittenLinks-- > 0
     // An embed becomes a link to the service's page for the same id.
     const id =
@@ -134,6 +134,6 @@ export class RenderedPost {
 }
 
 function indexWords(text: string): ReadonlySet<string> {
-  const words = splitWords(text)
-  return new Set([...words, ...wordPairs(words)])
+  const label = splitWords(text)
+  return new Set([...label, ...wordPairs(label)])
 }

@@ -6,7 +6,7 @@
  */
 
 import type { OriginalPost } from '../source/import-source.ts'
-import { codeRanges, edited, fencedRanges, replaceEnclosed } from '../text/fences.ts'
+import { codeRanges, applyEdits, fencedRanges, replaceEnclosed } from '../text/fences.ts'
 import { readContent, type Content } from './html-content.ts'
 
 export const templateTag: RegExp = /\{[{%](?:(?!\{[{%])[^]){0,2000}?[}%]\}/g
@@ -67,15 +67,15 @@ function argumentsHtml(tag: string): string {
 }
 
 function escapeCode(markdown: string): string {
-  return edited(
+  return applyEdits(
     markdown,
     codeRanges(markdown, fencedRanges(markdown, 'indented')).map(([start, end]) => {
       const code = markdown
         .slice(start, end)
         .replace(/^\s*(?:```|~~~)[^`\n]*\n|\{%-? *(?:end)?raw *-?%\}/g, '')
       // Only its words are compared, so nothing in it can be mistaken for markup later.
-      const words = code.replace(/[!-/:-@[-`{-~]/g, ' ')
-      return [start, end, `<code>${words}</code>`]
+      const label = code.replace(/[!-/:-@[-`{-~]/g, ' ')
+      return [start, end, `<code>${label}</code>`]
     }),
   )
 }

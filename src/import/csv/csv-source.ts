@@ -10,21 +10,21 @@
 
 import { stat } from 'node:fs/promises'
 import { markdownSource } from '../markdown/markdown-source.ts'
-import { decodeText, notUtf8, wholeFile } from '../source/decode-text.ts'
+import { decodeText, describeEncodingError, readExportBytes } from '../source/decode-text.ts'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
-import { folderOfTexts } from '../source/source-folder.ts'
-import { csvRows, separatorOf } from '../text/csv.ts'
+import { createMemoryFolder } from '../source/source-folder.ts'
+import { parseCsv, detectSeparator } from '../text/csv.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { escapeAttribute, escapeText, imageHtml, linkHtml } from '../html/escape-html.ts'
-import { listOf, numberOf, objectOf, stringOf } from '../text/json-values.ts'
+import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 
 type CsvRow = ReadonlyMap<string, string>
 
 /** Stripped from column names, so that `Post Body` and `Body HTML` both become `body`. */
-const around = /^(?:(?:blog|post|article|page) )+| html$/g
+const columnAffix = /^(?:(?:blog|post|article|page) )+| html$/g
 /** Alternative column names for each front matter field. */
-const others: Readonly<Record<string, readonly string[]>> = {
+const columnAliases: Readonly<Record<string, readonly string[]>> = {
   title: ['web title', 'name', 'headline', 'subject'],
   body: ['content', 'text', 'plain content', 'article', 'post', 'entry', 'html'],
   date: ['time', 'timestamp'],
@@ -34,38 +34,42 @@ const others: Readonly<Record<string, readonly string[]>> = {
   access: ['audience'],
   cover_image: ['cover image', 'main image', 'featured image', 'image src', 'image'],
 }
-const ids = ['item id', 'id', 'slug', 'url', 'title']
-const firstDays = ['published on', 'published date', 'publish date', 'published at']
+const idColumns = ['item id', 'id', 'slug', 'url', 'title']
+const publishDateColumns = ['published on', 'published date', 'publish date', 'published at']
 
 export async function openCsv(
   path: string,
   { encoding }: Partial<FormatOptions>,
 ): Promise<ImportSource> {
-  const bytes = await wholeFile(path, 'a CSV file')
+  const bytes = await readExportBytes(path, 'a CSV file')
   const text = decodeText(bytes, encoding)?.replace(/^\uFEFF/, '')
   if (text === undefined) {
-    const fault = notUtf8(bytes)
+    const fault = describeEncodingError(bytes)
     throw new SourceError(`${path}: ${fault.reason}`, fault)
   }
-  return markdownSource(folderOfTexts(postsOf(path, text), (await stat(path)).mtimeMs))
+  return markdownSource(createMemoryFolder(parsePosts(path, text), (await stat(path)).mtimeMs))
 }
 
 /** @throws SourceError if there are no title and body columns. */
-function postsOf(path: string, csv: string): ReadonlyMap<string, string> {
-  const rows = csvRows(csv, separatorOf(csv))
+function parsePosts(path: string, csv: string): ReadonlyMap<string, string> {
+  const rows = parseCsv(csv, detectSeparator(csv))
   // Spreadsheets may have a caption above the header row.
-  const heads = rows.slice(0, 5).map(columnsOf)
-  const at = heads.findIndex((names) => names.includes('title') && names.includes('body'))
+  const headerCandidates = rows.slice(0, 5).map(normalizeColumns)
+  const at = headerCandidates.findIndex(
+    (names) => names.includes('title') && names.includes('body'),
+  )
   if (at < 0) {
-    const shown = rows[0]?.join(', ').slice(0, 300) ?? ''
+    const listed = rows[0]?.join(', ').slice(0, 300) ?? ''
     throw new SourceError(
-      `${path} has the columns ${shown}. Name the title column "title" and the content column "body"; "date", "tags", "slug" and "status" are optional`,
+      `${path} has the columns ${listed}. Name the title column "title" and the content column "body"; "date", "tags", "slug" and "status" are optional`,
     )
   }
   const posts = new Map<string, string>()
   for (const row of rows.slice(at + 1)) {
-    const cells = new Map(heads[at]?.map((name, column) => [name, row[column]?.trim() ?? '']))
-    fromWix(cells)
+    const cells = new Map(
+      headerCandidates[at]?.map((name, column) => [name, row[column]?.trim() ?? '']),
+    )
+    normalizeWixRow(cells)
     if (!['title', 'body'].some((name) => cells.get(name) !== '')) continue
     const name = rowName(cells)
     const number = posts.has(`${name}.txt`) ? `-${posts.size + 1}` : ''
@@ -75,38 +79,38 @@ function postsOf(path: string, csv: string): ReadonlyMap<string, string> {
 }
 
 /** Wix exports rich text in a separate column, and tag ids instead of tag names. */
-function fromWix(cells: Map<string, string>): void {
-  const rich = htmlOfRicos(cells.get('rich content') ?? '')
+function normalizeWixRow(cells: Map<string, string>): void {
+  const rich = ricosToHtml(cells.get('rich content') ?? '')
   if (rich !== undefined) cells.set('body', rich)
   if (cells.delete('rich content') && cells.get('tags')?.startsWith('[') === true)
     cells.delete('tags')
   // `wix:image://v1/a1b2~mv2.jpg/see.jpg#originWidth=6016`
   const [, id] = /^wix:image:\/\/v1\/([^/]+)\//.exec(cells.get('cover_image') ?? '') ?? []
-  if (id !== undefined) cells.set('cover_image', wixFile(id))
+  if (id !== undefined) cells.set('cover_image', wixFileUrl(id))
 }
 
 /** Maps a header row to front matter field names. */
-function columnsOf(row: readonly string[]): readonly string[] {
+function normalizeColumns(row: readonly string[]): readonly string[] {
   const names = row.map((name) =>
-    name.trim().toLowerCase().replace(/[_-]/g, ' ').replace(around, ''),
+    name.trim().toLowerCase().replace(/[_-]/g, ' ').replace(columnAffix, ''),
   )
-  for (const [name, meant] of Object.entries(others)) {
-    const at = names.includes(name) ? -1 : names.findIndex((each) => meant.includes(each))
+  for (const [name, aliases] of Object.entries(columnAliases)) {
+    const at = names.includes(name) ? -1 : names.findIndex((item) => aliases.includes(item))
     if (at >= 0) names[at] = name
   }
   return names
 }
 
 function rowName(row: CsvRow): string {
-  const id = ids.map((name) => row.get(name) ?? '').find((value) => value !== '') ?? 'row'
+  const id = idColumns.map((name) => row.get(name) ?? '').find((value) => value !== '') ?? 'row'
   return id.replace(/[/\\]+/g, '-').slice(0, 200)
 }
 
 function frontMatterText(row: CsvRow): string {
-  const isNew = firstDays.some((name) => row.get(name) === '')
-  const isOld = /^true$/i.test(row.get('archived') ?? '')
+  const isUnpublished = publishDateColumns.some((name) => row.get(name) === '')
+  const isArchived = /^true$/i.test(row.get('archived') ?? '')
   const head = [...row].filter(([name, value]) => value !== '' && name !== 'body')
-  if (isNew || isOld) head.push(['status', isOld ? 'archived' : 'unpublished'])
+  if (isUnpublished || isArchived) head.push(['status', isArchived ? 'archived' : 'unpublished'])
   // Write one field per line, as in ordinary front matter.
   const lines = JSON.stringify(Object.fromEntries(head), null, ' ').replace(/^ /gm, '')
   return `---json\n${lines}\n---\n${row.get('body') ?? ''}`
@@ -139,7 +143,7 @@ const elements: Readonly<Record<string, string>> = {
   COLLAPSIBLE_ITEM: 'details',
   COLLAPSIBLE_ITEM_TITLE: 'summary',
 }
-const marks: Readonly<Record<string, string>> = {
+const decorationTags: Readonly<Record<string, string>> = {
   BOLD: 'strong',
   ITALIC: 'em',
   UNDERLINE: 'u',
@@ -149,55 +153,55 @@ const marks: Readonly<Record<string, string>> = {
 }
 
 /** @returns undefined if the JSON is not Ricos, such as Wix's older format. */
-function htmlOfRicos(json: string): string | undefined {
-  const { nodes } = objectOf(parsedJson(json))
-  return Array.isArray(nodes) && nodes.length > 0 ? inside(nodes, 0) : undefined
+function ricosToHtml(json: string): string | undefined {
+  const { nodes } = asObject(parsedJson(json))
+  return Array.isArray(nodes) && nodes.length > 0 ? renderChildren(nodes, 0) : undefined
 }
 
-function inside(nodes: unknown, depth: number): string {
+function renderChildren(nodes: unknown, depth: number): string {
   const parts =
-    depth > depthMax ? [] : listOf(nodes).map((node) => htmlOf(objectOf(node), depth + 1))
+    depth > depthMax ? [] : asArray(nodes).map((node) => renderNode(asObject(node), depth + 1))
   return parts.join('')
 }
 
-function htmlOf(node: JsonObject, depth: number): string {
-  const type = stringOf(node['type'])
-  const inner = inside(node['nodes'], depth)
-  const data = (name: string): JsonObject => objectOf(node[`${name}Data`])
+function renderNode(node: JsonObject, depth: number): string {
+  const type = asString(node['type'])
+  const inner = renderChildren(node['nodes'], depth)
+  const data = (name: string): JsonObject => asObject(node[`${name}Data`])
   switch (type) {
     case 'TEXT':
-      return words(data('text'))
+      return renderText(data('text'))
     case 'HEADING': {
-      const level = Math.min(6, Math.max(1, numberOf(data('heading')['level']) || 2))
+      const level = Math.min(6, Math.max(1, asNumber(data('heading')['level']) || 2))
       return `<h${level}>${inner}</h${level}>`
     }
     case 'DIVIDER':
       return '<hr>'
     case 'IMAGE':
-      return `<figure>${picture(data('image'))}${inner}</figure>`
+      return `<figure>${renderImage(data('image'))}${inner}</figure>`
     case 'GALLERY': {
-      const items = listOf(data('gallery')['items']).map(objectOf)
-      const shown = items.map((item) =>
-        picture({ ...item, image: objectOf(item['image'])['media'] }),
+      const items = asArray(data('gallery')['items']).map(asObject)
+      const listed = items.map((item) =>
+        renderImage({ ...item, image: asObject(item['image'])['media'] }),
       )
-      return `<p>${shown.join(' ')}</p>${inner}`
+      return `<p>${listed.join(' ')}</p>${inner}`
     }
     case 'VIDEO':
     case 'AUDIO': {
       const name = type.toLowerCase()
-      return place(addressOf(data(name)[name])) + inner
+      return embedHtml(resolveFileUrl(data(name)[name])) + inner
     }
     case 'EMBED':
-      return place(stringOf(data('embed')['src'])) + inner
+      return embedHtml(asString(data('embed')['src'])) + inner
     case 'FILE':
-      return `<p>${linkHtml(addressOf(data('file')), stringOf(data('file')['name']))}</p>`
+      return `<p>${linkHtml(resolveFileUrl(data('file')), asString(data('file')['name']))}</p>`
     case 'LINK_PREVIEW':
     case 'BUTTON': {
       const { link: to, title, text } = data(type === 'BUTTON' ? 'button' : 'linkPreview')
-      return `<p>${linkHtml(stringOf(objectOf(to)['url']), stringOf(title) || stringOf(text))}</p>`
+      return `<p>${linkHtml(asString(asObject(to)['url']), asString(title) || asString(text))}</p>`
     }
     case 'HTML':
-      return stringOf(data('html')['html']) || place(stringOf(data('html')['url']))
+      return asString(data('html')['html']) || embedHtml(asString(data('html')['url']))
     default: {
       const name = elements[type]
       return name === undefined ? inner : `<${name}>${inner}</${name}>`
@@ -206,31 +210,31 @@ function htmlOf(node: JsonObject, depth: number): string {
 }
 
 /** Each decoration wraps the previous ones. */
-function words({ text, decorations }: JsonObject): string {
-  const plain = escapeText(stringOf(text)).replace(/\n/g, '<br>')
-  return listOf(decorations)
-    .map(objectOf)
+function renderText({ text, decorations }: JsonObject): string {
+  const plain = escapeText(asString(text)).replace(/\n/g, '<br>')
+  return asArray(decorations)
+    .map(asObject)
     .reduce((html, { type, linkData, fontWeightValue }) => {
-      const address = stringOf(objectOf(objectOf(linkData)['link'])['url'])
-      if (address !== '') return `<a href="${escapeAttribute(address)}">${html}</a>`
-      const name = marks[stringOf(type)]
+      const url = asString(asObject(asObject(linkData)['link'])['url'])
+      if (url !== '') return `<a href="${escapeAttribute(url)}">${html}</a>`
+      const name = decorationTags[asString(type)]
       const isMarked =
-        name !== undefined && (type !== 'BOLD' || numberOf(fontWeightValue ?? 700) > 400)
+        name !== undefined && (type !== 'BOLD' || asNumber(fontWeightValue ?? 700) > 400)
       return isMarked ? `<${name}>${html}</${name}>` : html
     }, plain)
 }
 
 /** A URL alone in a paragraph is rendered as an embed. */
-const place = (address: string): string => (address === '' ? '' : `<p>${linkHtml(address)}</p>`)
+const embedHtml = (url: string): string => (url === '' ? '' : `<p>${linkHtml(url)}</p>`)
 
-const picture = ({ image, altText, title }: JsonObject): string =>
-  imageHtml(addressOf(image), stringOf(altText) || stringOf(title))
+const renderImage = ({ image, altText, title }: JsonObject): string =>
+  imageHtml(resolveFileUrl(image), asString(altText) || asString(title))
 
 /** Files hosted by Wix have an id; external files have a URL. */
-function addressOf(file: unknown): string {
-  const { url, id } = objectOf(objectOf(file)['src'])
-  return stringOf(url) || wixFile(stringOf(id))
+function resolveFileUrl(file: unknown): string {
+  const { url, id } = asObject(asObject(file)['src'])
+  return asString(url) || wixFileUrl(asString(id))
 }
 
-const wixFile = (id: string): string =>
+const wixFileUrl = (id: string): string =>
   id && `https://static.wixstatic.com/${id.includes('video') ? 'video' : 'media'}/${id}`

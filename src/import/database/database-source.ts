@@ -8,26 +8,26 @@ import { isUtf8 } from 'node:buffer'
 import { limits } from '../../kernel/limits.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { xmlFiles, progressOf, type XmlFile } from '../source/xml-files.ts'
+import { openXmlFiles, trackProgress, type XmlFile } from '../source/xml-files.ts'
 import { openOldBlog, openUploads } from '../old-blog/old-blog-source.ts'
 import type { Uploads, ReadRecords } from '../old-blog/old-blog-source.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
-import { utcOf } from '../old-blog/source-post.ts'
+import { toUtc } from '../old-blog/source-post.ts'
 import { b2evolution } from './b2evolution.ts'
 import { drupal } from './drupal.ts'
 import { joomla } from './joomla.ts'
-import type { Program } from './program.ts'
+import type { CmsAdapter } from './cms-adapter.ts'
 import { serendipity } from './serendipity.ts'
-import { SqlRows, type SqlRow, type RowOfTable } from './sql-rows.ts'
+import { SqlRowParser, type SqlRow, type TableRow } from './sql-rows.ts'
 import { textpattern } from './textpattern.ts'
 import { typecho } from './typecho.ts'
 import { wordpress } from './wordpress.ts'
-import { decoderOf } from '../source/decode-text.ts'
+import { detectDecoder } from '../source/decode-text.ts'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isZipName, openFolder } from '../source/zip-folder.ts'
 
-const programs: readonly Program[] = [
+const adapters: readonly CmsAdapter[] = [
   wordpress,
   joomla,
   ...drupal,
@@ -38,18 +38,18 @@ const programs: readonly Program[] = [
 ]
 
 /** The columns that any adapter reads, keyed by table name without its prefix. */
-const wanted = new Map<string, Set<string>>()
-for (const { schema, texts } of programs) {
+const requiredColumns = new Map<string, Set<string>>()
+for (const { schema, texts } of adapters) {
   for (const [table, names] of [...Object.entries(schema), texts]) {
-    const known = wanted.get(table) ?? new Set()
-    wanted.set(table, known)
+    const known = requiredColumns.get(table) ?? new Set()
+    requiredColumns.set(table, known)
     for (const name of names.split(' ')) known.add(name)
   }
 }
 /** Matches the shortest possible prefix: `wp_` in `wp_term_taxonomy`. */
-const named = new RegExp(`^((?:.*?_)??)(${[...wanted.keys()].join('|')})$`)
+const tableNamePattern = new RegExp(`^((?:.*?_)??)(${[...requiredColumns.keys()].join('|')})$`)
 
-interface Copy {
+interface Dump {
   /** Keyed by full table name, including the prefix. */
   readonly tables: ReadonlyMap<string, readonly SqlRow[]>
   readonly isWhole: boolean
@@ -58,51 +58,51 @@ interface Copy {
 }
 
 export async function openDatabase(path: string, options: FormatOptions): Promise<ImportSource> {
-  const files = await copiesAt(path)
-  let copy: Promise<Copy> | undefined
+  const files = await findDumps(path)
+  let dump: Promise<Dump> | undefined
   const read: ReadRecords = async function* ({ nowMs }, listener) {
-    copy ??= copyOf(path, files, listener)
-    const { tables, isWhole, isNameless } = await copy
-    const [found, ...others] = blogsIn(tables)
+    dump ??= readDump(path, files, listener)
+    const { tables, isWhole, isNameless } = await dump
+    const [found, ...others] = detectBlogs(tables)
     if (found === undefined && isNameless) {
       throw new SourceError(
         `${path} contains rows without column names: dump the database again, including the table structure`,
       )
     }
     if (found === undefined) {
-      const known =
+      const supported =
         'WordPress, Joomla, Drupal 7 and later, Textpattern, Serendipity, Typecho and b2evolution'
       throw new SourceError(
-        `${path} contains no tables of a supported CMS (${known}). Use the export function of your CMS, or save its feed and import that`,
+        `${path} contains no tables of a supported CMS (${supported}). Use the export function of your CMS, or save its feed and import that`,
       )
     }
     const { program, prefix } = found
     const text = `detected a ${program.name} database with the table prefix "${prefix}"`
     listener?.noted(path, { kind: 'CMS detected', text })
     for (const other of others) {
-      const left = `${other.program.name} blog with the table prefix "${other.prefix}": dump and import these tables separately`
-      listener?.noted(path, { kind: 'skipped: other blogs in the same database', text: left })
+      const message = `${other.program.name} blog with the table prefix "${other.prefix}": dump and import these tables separately`
+      listener?.noted(path, { kind: 'skipped: other blogs in the same database', text: message })
     }
     const rows = (table: string): readonly SqlRow[] => tables.get(prefix + table) ?? []
     for (const record of program.records(rows, nowMs)) yield withSchedule(record, nowMs)
     if (!isWhole) yield { kind: 'fault', fault: 'truncated' }
   }
-  return openOldBlog(path, read, options, await uploadsIn(path))
+  return openOldBlog(path, read, options, await openBackupUploads(path))
 }
 
-async function copyOf(
+async function readDump(
   path: string,
   files: readonly XmlFile[],
   listener: SourceListener | undefined,
-): Promise<Copy> {
+): Promise<Dump> {
   const tables = new Map<string, SqlRow[]>()
-  const progress = progressOf(files, listener)
+  const progress = trackProgress(files, listener)
   let chars = 0
   let isWhole = true
   let isNameless = false
-  const keep = (table: string, row: SqlRow): void => {
-    const [, , name = ''] = named.exec(table) ?? []
-    if (programs.some(({ isNeeded }) => isNeeded?.(name, row) === false)) return
+  const storeRow = (table: string, row: SqlRow): void => {
+    const [, , name = ''] = tableNamePattern.exec(table) ?? []
+    if (adapters.some(({ isNeeded }) => isNeeded?.(name, row) === false)) return
     for (const value of row.values()) chars += value.length
     if (chars > limits.jsonExportBytesMax)
       throw new SourceError(
@@ -115,23 +115,26 @@ async function copyOf(
   // Some tools write a table's schema and its rows to separate files.
   const columns = new Map<string, readonly string[]>()
   for (const file of files) {
-    const rows = new SqlRows((table) => wanted.get(named.exec(table)?.[2] ?? ''), columns)
-    let letters: { readonly decoder: TextDecoder | undefined } | undefined
-    const take = ({ table, row }: RowOfTable): void => {
-      const isLatin1 = letters?.decoder === undefined
-      keep(
+    const rows = new SqlRowParser(
+      (table) => requiredColumns.get(tableNamePattern.exec(table)?.[2] ?? ''),
+      columns,
+    )
+    let charset: { readonly decoder: TextDecoder | undefined } | undefined
+    const decodeAndStore = ({ table, row }: TableRow): void => {
+      const isLatin1 = charset?.decoder === undefined
+      storeRow(
         table,
-        isLatin1 ? new Map(Array.from(row, ([name, value]) => [name, fromLatin1(value)])) : row,
+        isLatin1 ? new Map(Array.from(row, ([name, value]) => [name, decodeLatin1(value)])) : row,
       )
     }
     for await (const chunk of file.chunks(() => (isWhole = false))) {
-      letters ??= { decoder: decoderOfCopy(chunk) }
+      charset ??= { decoder: detectDumpDecoder(chunk) }
       const text =
-        letters.decoder?.decode(chunk, { stream: true }) ?? Buffer.from(chunk).toString('latin1')
-      for (const each of rows.write(text)) if (each.row.size > 0) take(each)
+        charset.decoder?.decode(chunk, { stream: true }) ?? Buffer.from(chunk).toString('latin1')
+      for (const item of rows.write(text)) if (item.row.size > 0) decodeAndStore(item)
       progress(chunk)
     }
-    for (const each of rows.end()) take(each)
+    for (const item of rows.end()) decodeAndStore(item)
     isWhole &&= rows.isWhole
     isNameless ||= rows.isNameless
   }
@@ -141,16 +144,16 @@ async function copyOf(
 /** Marks published posts with a future date as scheduled, because not every CMS has such a status. */
 function withSchedule(record: OldRecord, nowMs: number): OldRecord {
   if (record.kind !== 'post' || record.post.status !== 'published') return record
-  const date = utcOf(record.post.published)
+  const date = toUtc(record.post.published)
   if (date === undefined || Date.parse(date) <= nowMs) return record
   return { kind: 'post', post: { ...record.post, status: 'scheduled' } }
 }
 
 /** The blog with the most posts comes first. */
-function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: string }[] {
-  const found = [...tables].flatMap(([whole, rows]) => {
-    const [, prefix = '', table] = named.exec(whole) ?? []
-    const program = programs.find(
+function detectBlogs(tables: Dump['tables']): readonly { program: CmsAdapter; prefix: string }[] {
+  const found = [...tables].flatMap(([tableName, rows]) => {
+    const [, prefix = '', table] = tableNamePattern.exec(tableName) ?? []
+    const program = adapters.find(
       ({ texts: [name, column] }) => name === table && rows.some((row) => row.has(column)),
     )
     return program === undefined ? [] : [{ program, prefix, count: rows.length }]
@@ -163,11 +166,11 @@ function blogsIn(tables: Copy['tables']): readonly { program: Program; prefix: s
  *
  * @returns undefined for `latin1`, whose values are decoded individually by `decodeLatin1`.
  */
-function decoderOfCopy(beginning: Uint8Array): TextDecoder | undefined {
+function detectDumpDecoder(beginning: Uint8Array): TextDecoder | undefined {
   const head = Buffer.from(beginning.subarray(0, 4_096)).toString('latin1')
   const name = /\bSET NAMES '?(\w+)/i.exec(head)?.[1]?.toLowerCase() ?? 'latin1'
   const encoding = encodings[name]
-  const decoder = encoding === undefined ? decoderOf(beginning) : new TextDecoder(encoding)
+  const decoder = encoding === undefined ? detectDecoder(beginning) : new TextDecoder(encoding)
   return name === 'latin1' && decoder.encoding === 'utf-8' ? undefined : decoder
 }
 
@@ -199,7 +202,7 @@ const encodings: Readonly<Record<string, string>> = {
 const windows1252 = new TextDecoder('windows-1252')
 
 /** Many old blogs store UTF-8 in tables declared as latin1, sometimes mixed with real Latin-1 values. */
-function fromLatin1(value: string): string {
+function decodeLatin1(value: string): string {
   const bytes = Buffer.from(value, 'latin1')
   return isUtf8(bytes) ? bytes.toString() : windows1252.decode(bytes)
 }
@@ -211,27 +214,27 @@ function fromLatin1(value: string): string {
  *     dup-installer/dup-database__1.sql     wp-config.php     wp-content/uploads/2020/05/cat.jpg
  */
 
-const copy = /\.sql(?:\.gz)?$/i
+const dumpExtension = /\.sql(?:\.gz)?$/i
 const uploads = 'wp-content/uploads/'
 
-export async function copyNamesIn(folder: string): Promise<readonly string[]> {
+export async function listDumpNames(folder: string): Promise<readonly string[]> {
   const names = await readdir(folder, { recursive: true })
-  return names.filter((name) => copy.test(name)).sort()
+  return names.filter((name) => dumpExtension.test(name)).sort()
 }
 
 /** Lists the dumps at a path: the file itself, or every dump in a folder or zip. */
-async function copiesAt(path: string): Promise<readonly XmlFile[]> {
-  if (!(await stat(path)).isDirectory()) return xmlFiles(path, copy)
-  const names = await copyNamesIn(path)
-  return (await Promise.all(names.map((name) => xmlFiles(join(path, name))))).flat()
+async function findDumps(path: string): Promise<readonly XmlFile[]> {
+  if (!(await stat(path)).isDirectory()) return openXmlFiles(path, dumpExtension)
+  const names = await listDumpNames(path)
+  return (await Promise.all(names.map((name) => openXmlFiles(join(path, name))))).flat()
 }
 
 /** Opens the site's uploads, if the backup includes them. */
-async function uploadsIn(path: string): Promise<Uploads | undefined> {
+async function openBackupUploads(path: string): Promise<Uploads | undefined> {
   if ((await stat(path)).isDirectory()) return openUploads(join(path, 'wp-config.php'), undefined)
   if (!isZipName(path)) return undefined
   const zip = await openFolder(path)
-  const picture = [...zip.pictures.values()].find((name) => name.includes(uploads)) ?? uploads
-  const root = picture.slice(0, picture.indexOf(uploads) + uploads.length)
+  const image = [...zip.pictures.values()].find((name) => name.includes(uploads)) ?? uploads
+  const root = image.slice(0, image.indexOf(uploads) + uploads.length)
   return { ...zip, find: (name) => zip.find(root + name) }
 }

@@ -14,12 +14,12 @@
 import { createHash } from 'node:crypto'
 import type { ImportSource } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { wholeText } from '../source/decode-text.ts'
+import { readExportText } from '../source/decode-text.ts'
 import type { XmlPart } from '../source/xml-records.ts'
-import { asWordPressHtml, clockDate, withWordPressBreaks } from '../old-blog/old-post.ts'
+import { asWordPressHtml, fromLocalTime, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog } from '../old-blog/old-blog-source.ts'
-import { Tables } from './program.ts'
+import { Tables } from './cms-adapter.ts'
 import type { SqlRow } from './sql-rows.ts'
 import type { Row } from '../text/csv.ts'
 
@@ -34,11 +34,11 @@ const schema = {
 } as const
 
 export function openDotclear(path: string, options: FormatOptions): Promise<ImportSource> {
-  return openOldBlog(path, () => records(path), options)
+  return openOldBlog(path, () => readRecords(path), options)
 }
 
-async function* records(path: string): AsyncGenerator<XmlPart<OldRecord>> {
-  const backup = tablesIn(await wholeText(path))
+async function* readRecords(path: string): AsyncGenerator<XmlPart<OldRecord>> {
+  const backup = parseTables(await readExportText(path))
   const tables = new Tables(schema, (table) => backup.tables.get(table) ?? [])
   const categories = tables.by('category', 'cat_id')
   const users = tables.by('user', 'user_id')
@@ -56,7 +56,7 @@ async function* records(path: string): AsyncGenerator<XmlPart<OldRecord>> {
     const html = [row.post_excerpt_xhtml, row.post_content_xhtml].map(asWordPressHtml)
     const post: OldPost = {
       guid: `dotclear-${row.post_id}`,
-      feedId: blog === undefined ? '' : feedIdOf(blog.blog_uid + row.post_id),
+      feedId: blog === undefined ? '' : buildFeedId(blog.blog_uid + row.post_id),
       address: `/${type === 'page' ? 'pages' : type}/${row.post_url}`,
       slug: row.post_url.split('/').at(-1) ?? '',
       type,
@@ -66,19 +66,20 @@ async function* records(path: string): AsyncGenerator<XmlPart<OldRecord>> {
       text: html.filter((part) => part.trim() !== '').join('<!--more-->\n\n'),
       author:
         user.user_displayname || `${user.user_firstname} ${user.user_name}`.trim() || row.user_id,
-      published: clockDate(row.post_dt, row.post_tz || 'UTC'),
+      published: fromLocalTime(row.post_dt, row.post_tz || 'UTC'),
       changed: { utc: row.post_upddt },
       terms: terms.filter((term) => term.name !== ''),
-      comments: comments(row.post_id).map(commentOf),
+      comments: comments(row.post_id).map(toOldComment),
     }
     yield { kind: 'post', post }
   }
   if (!backup.isWhole) yield { kind: 'fault', fault: 'truncated' }
 }
 
-const feedIdOf = (text: string): string => `urn:md5:${createHash('md5').update(text).digest('hex')}`
+const buildFeedId = (text: string): string =>
+  `urn:md5:${createHash('md5').update(text).digest('hex')}`
 
-function tablesIn(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWhole: boolean } {
+function parseTables(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWhole: boolean } {
   const tables = new Map<string, SqlRow[]>()
   let columns: readonly string[] = []
   let rows: SqlRow[] = []
@@ -91,7 +92,7 @@ function tablesIn(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWh
       tables.set(name, rows)
     } else if (line.startsWith('"')) {
       const values = Array.from(line.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g), ([, value = '']) =>
-        unescaped(value),
+        unescapeValue(value),
       )
       if (values.length < columns.length) isWhole = false
       else rows.push(new Map(columns.map((column, at) => [column, values[at] ?? ''])))
@@ -100,8 +101,8 @@ function tablesIn(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWh
   return { tables, isWhole }
 }
 
-const unescaped = (text: string): string =>
-  text.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign === 'r' ? '' : sign))
+const unescapeValue = (text: string): string =>
+  text.replace(/\\(.)/g, (_, char: string) => (char === 'n' ? '\n' : char === 'r' ? '' : char))
 
 const statuses: Readonly<Record<string, OldStatus>> = {
   '1': 'published',
@@ -109,14 +110,17 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   '-1': 'scheduled',
 }
 
-const moderated: Readonly<Record<string, OldComment['status']>> = { '1': 'approved', '-2': 'spam' }
+const commentStatuses: Readonly<Record<string, OldComment['status']>> = {
+  '1': 'approved',
+  '-2': 'spam',
+}
 
-const commentOf = (row: Row<typeof schema.comment>): OldComment => ({
+const toOldComment = (row: Row<typeof schema.comment>): OldComment => ({
   id: row.comment_id,
   author: row.comment_author,
   website: row.comment_site,
-  date: clockDate(row.comment_dt, row.comment_tz || 'UTC'),
+  date: fromLocalTime(row.comment_dt, row.comment_tz || 'UTC'),
   text: withWordPressBreaks(row.comment_content),
-  status: moderated[row.comment_status] ?? 'pending',
+  status: commentStatuses[row.comment_status] ?? 'pending',
   type: row.comment_trackback === '1' ? 'trackback' : '',
 })

@@ -8,10 +8,10 @@
  */
 
 import { isZone } from '../../kernel/time-zone.ts'
-import { escapeText, leadHtml } from '../html/escape-html.ts'
-import { unixDate, withPlainBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
+import { escapeText, leadImageHtml } from '../html/escape-html.ts'
+import { fromUnixTime, escapeBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord } from '../old-blog/old-post.ts'
-import { Tables, termsOf, type Program } from './program.ts'
+import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 
 /** The Drupal 7 schema. */
@@ -35,7 +35,7 @@ const schema = {
 } as const
 
 /** The equivalent table names in Drupal 8 and later. */
-const laterNames: Readonly<Record<string, string>> = {
+const drupal8Names: Readonly<Record<string, string>> = {
   node: 'node_field_data',
   field_data_body: 'node__body',
   field_data_field_image: 'node__field_image',
@@ -46,55 +46,56 @@ const laterNames: Readonly<Record<string, string>> = {
   variable: 'config',
 }
 
-export const drupal: readonly Program[] = [false, true].map((isLater) => {
-  const named = (table: string): string => (isLater ? (laterNames[table] ?? table) : table)
+export const drupal: readonly CmsAdapter[] = [false, true].map((isDrupal8) => {
+  const tableName = (table: string): string => (isDrupal8 ? (drupal8Names[table] ?? table) : table)
   return {
     name: 'Drupal',
-    texts: [named('node'), 'title'],
+    texts: [tableName('node'), 'title'],
     schema: Object.fromEntries(
-      Object.entries(schema).map(([table, columns]) => [named(table), columns]),
+      Object.entries(schema).map(([table, columns]) => [tableName(table), columns]),
     ),
     isNeeded: (table, row) =>
-      table !== named('variable') ||
+      table !== tableName('variable') ||
       (table === 'config' && !row.has('data')) ||
       /^(?:date_default_timezone|system\.date|user\.role\.anonymous)$/.test(row.get('name') ?? ''),
-    records: (rows) => records(new Tables(schema, (table) => rows(named(table))), isLater),
+    records: (rows) =>
+      readRecords(new Tables(schema, (table) => rows(tableName(table))), isDrupal8),
   }
 })
 
-function* records(tables: Tables<typeof schema>, isLater: boolean): Iterable<OldRecord> {
+function* readRecords(tables: Tables<typeof schema>, isDrupal8: boolean): Iterable<OldRecord> {
   const isNode = (row: Row<'entity_type'>): boolean => /^(?:node)?$/.test(row.entity_type)
   const bodies = tables.all('field_data_body', 'entity_id', isNode)
-  const pictures = tables.by('field_data_field_image', 'entity_id', isNode)
+  const images = tables.by('field_data_field_image', 'entity_id', isNode)
   const files = tables.by('file_managed', 'fid')
   const terms = tables.by('taxonomy_term_data', 'tid')
   const users = tables.by('users', 'uid')
   const tags = tables.all('taxonomy_index', 'nid')
-  const comments = tables.all('comment', isLater ? 'entity_id' : 'nid')
-  const words = tables.by('field_data_comment_body', 'entity_id')
+  const comments = tables.all('comment', isDrupal8 ? 'entity_id' : 'nid')
+  const commentBodies = tables.by('field_data_comment_body', 'entity_id')
   const aliases = new Map([
     ...tables.rows('url_alias').map((row) => [row.source.replace(/^\//, ''), row.alias] as const),
     ...tables.rows('path_alias').map((row) => [row.path.replace(/^\//, ''), row.alias] as const),
   ])
-  const zone = zoneIn(tables.rows('variable'))
+  const zone = findTimeZone(tables.rows('variable'))
   const breaks = tables.all(
     'filter',
     'format',
     (row) => row.name === 'filter_autop' && row.status === '1',
   )
-  const isOpen = openTo(tables)
+  const isPublic = createAccessCheck(tables)
   for (const node of tables.rows('node')) {
     const { nid: id, langcode: language, created } = node
     const body = bodies(id).find((row) => row.langcode === language) ?? bodies(id)[0]
-    const picture = pictures(id)
-    if (body === undefined && picture.entity_id === '') continue
+    const image = images(id)
+    if (body === undefined && image.entity_id === '') continue
     const {
       body_value: text = '',
       body_format: format = '',
       body_summary: excerpt = '',
     } = body ?? {}
     const isTranslation = node.default_langcode === '0'
-    const file = files(isLater ? picture.field_image_target_id : picture.field_image_fid).uri
+    const file = files(isDrupal8 ? image.field_image_target_id : image.field_image_fid).uri
     const post: OldPost = {
       guid: `drupal-${id}-${created}${isTranslation ? `-${language}` : ''}`,
       feedId: isTranslation ? '' : `${id} at {site}`,
@@ -102,23 +103,24 @@ function* records(tables: Tables<typeof schema>, isLater: boolean): Iterable<Old
       otherAddress: isTranslation ? '' : `/node/${id}`,
       slug: (aliases.get(`node/${id}`) ?? '').split('/').at(-1) ?? '',
       type: node.type === 'page' ? 'page' : 'post',
-      status: node.status !== '1' ? 'draft' : isOpen(id) ? 'published' : 'private',
+      status: node.status !== '1' ? 'draft' : isPublic(id) ? 'published' : 'private',
       title: escapeText(node.title),
       text:
-        pictureAt(file, picture.field_image_alt) + htmlOf(text, format, breaks(format).length > 0),
+        renderLeadImage(file, image.field_image_alt) +
+        renderBody(text, format, breaks(format).length > 0),
       excerpt,
       author: users(node.uid).name,
-      published: unixDate(created, zone),
-      changed: unixDate(node.changed, zone),
-      terms: termsOf(tags(id).map((row) => terms(row.tid).name)),
+      published: fromUnixTime(created, zone),
+      changed: fromUnixTime(node.changed, zone),
+      terms: toTerms(tags(id).map((row) => terms(row.tid).name)),
       comments: (isTranslation ? [] : comments(id)).map((row) => ({
         id: row.cid,
         parent: row.pid,
         author: escapeText(row.name || users(row.uid).name),
         email: row.mail,
         website: row.homepage,
-        date: unixDate(row.created, zone),
-        text: words(row.cid).comment_body_value,
+        date: fromUnixTime(row.created, zone),
+        text: commentBodies(row.cid).comment_body_value,
         status: row.status === '1' ? 'approved' : 'pending',
       })),
     }
@@ -129,7 +131,7 @@ function* records(tables: Tables<typeof schema>, isLater: boolean): Iterable<Old
 /**
  * Returns a predicate for whether anonymous visitors could read a node. Access can be restricted site-wide or per node.
  */
-function openTo(tables: Tables<typeof schema>): (node: string) => boolean {
+function createAccessCheck(tables: Tables<typeof schema>): (node: string) => boolean {
   const [role] = tables.all('variable', 'name')('user.role.anonymous')
   // Role 1 is the anonymous role.
   const permissions = tables
@@ -139,8 +141,8 @@ function openTo(tables: Tables<typeof schema>): (node: string) => boolean {
     )('1')
     .map((row) => row.permission)
   const isKnown = role !== undefined || tables.rows('role_permission').length > 0
-  const mayRead = [role?.data ?? '', ...permissions].some((each) =>
-    /(?:^|")access content(?:$|")/.test(each),
+  const mayRead = [role?.data ?? '', ...permissions].some((item) =>
+    /(?:^|")access content(?:$|")/.test(item),
   )
   if (isKnown && !mayRead) return () => false
   if (tables.rows('node_access').length === 0) return () => true
@@ -153,7 +155,7 @@ function openTo(tables: Tables<typeof schema>): (node: string) => boolean {
 }
 
 /** Finds the time zone in PHP-serialised settings: `s:13:"Europe/Berlin";`. */
-function zoneIn(settings: readonly Row<'value data'>[]): string {
+function findTimeZone(settings: readonly Row<'value data'>[]): string {
   const text = settings.map((row) => row.value + row.data).join()
   const [, zone] = /"([A-Z][a-z]+\/[\w+/-]+)"/.exec(text) ?? []
   return isZone(zone) ? zone : 'UTC'
@@ -163,15 +165,15 @@ function zoneIn(settings: readonly Row<'value data'>[]): string {
  * @param hasBreaks - whether the text format has the filter that converts newlines to line breaks. Drupal 8 stores that
  *   elsewhere, so the format's name is checked too.
  */
-function htmlOf(text: string, format: string, hasBreaks: boolean): string {
+function renderBody(text: string, format: string, hasBreaks: boolean): string {
   const html =
     format === 'plain_text' ? escapeText(text) : text.replace('<!--break-->', '<!--more-->')
-  const isLined = hasBreaks || /^(?:plain_text|restricted_html)$/.test(format)
-  return withPlainBrackets(isLined ? html : withWordPressBreaks(html))
+  const keepsNewlines = hasBreaks || /^(?:plain_text|restricted_html)$/.test(format)
+  return escapeBrackets(keepsNewlines ? html : withWordPressBreaks(html))
 }
 
 /** @param uri - such as `public://2020-01/see.jpg`. Private files have no URL. */
-function pictureAt(uri: string, alt: string): string {
+function renderLeadImage(uri: string, alt: string): string {
   const [, path] = /^public:\/\/(.+)$/.exec(uri) ?? []
-  return path === undefined ? '' : leadHtml(`/sites/default/files/${path}`, alt)
+  return path === undefined ? '' : leadImageHtml(`/sites/default/files/${path}`, alt)
 }

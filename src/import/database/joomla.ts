@@ -6,11 +6,11 @@
  */
 
 import { parsedJson } from '../../kernel/json.ts'
-import { escapeText, leadHtml } from '../html/escape-html.ts'
-import { objectOf, stringOf } from '../text/json-values.ts'
+import { escapeText, leadImageHtml } from '../html/escape-html.ts'
+import { asObject, asString } from '../text/json-values.ts'
 import { asWordPressHtml } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
-import { Tables, termsOf, type Program } from './program.ts'
+import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 
 const schema = {
@@ -23,11 +23,11 @@ const schema = {
 } as const
 type Article = Row<typeof schema.content>
 
-export const joomla: Program = {
+export const joomla: CmsAdapter = {
   name: 'Joomla',
   texts: ['content', 'introtext'],
   schema,
-  records: (rows, nowMs) => records(new Tables(schema, rows), nowMs),
+  records: (rows, nowMs) => readRecords(new Tables(schema, rows), nowMs),
 }
 
 const states: Readonly<Record<string, OldStatus>> = {
@@ -36,7 +36,7 @@ const states: Readonly<Record<string, OldStatus>> = {
   '2': 'other',
 }
 
-function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
+function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
   const categories = tables.by('categories', 'id')
   const users = tables.by('users', 'id')
   const tags = tables.by('tags', 'id')
@@ -49,47 +49,47 @@ function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRec
     const category = categories(article.catid)
     const name = category.title
     const names = tagged(article.id).map((row) => tags(row.tag_id).title)
-    const date = [article.publish_up, article.created].find((each) => each > '0001')
+    const date = [article.publish_up, article.created].find((item) => item > '0001')
     const post: OldPost = {
       guid: `joomla-${article.id}`,
       address: `/${category.path}/${article.alias}`,
       slug: article.alias,
-      status: statusOf(article, category, nowMs),
+      status: resolveStatus(article, category, nowMs),
       title: escapeText(article.title),
-      text: contentOf(article),
+      text: buildBody(article),
       excerpt: article.metadesc,
       author: article.created_by_alias || users(article.created_by).name,
       published: { utc: date ?? '' },
       changed: { utc: article.modified },
-      terms: termsOf([/^uncategori[sz]ed$/i.test(name) ? '' : name, ...names]),
+      terms: toTerms([/^uncategori[sz]ed$/i.test(name) ? '' : name, ...names]),
     }
     yield { kind: 'post', post }
   }
 }
 
 /** Only the access levels "Public" and "Guest" are public. A hidden category hides its articles. */
-function statusOf(
+function resolveStatus(
   article: Article,
   category: Row<typeof schema.categories>,
   nowMs: number,
 ): OldStatus {
-  const isOver = Date.parse(`${article.publish_down.replace(' ', 'T')}Z`) <= nowMs
-  const isOpen = [article, category].every((row) => /^[15]?$/.test(row.access))
-  const isShown = /^1?$/.test(category.published)
-  const shown = isOver && article.publish_down > '0001' ? 'expired' : 'published'
-  return states[article.state] ?? (isOpen && isShown ? shown : 'private')
+  const isExpired = Date.parse(`${article.publish_down.replace(' ', 'T')}Z`) <= nowMs
+  const isPublic = [article, category].every((row) => /^[15]?$/.test(row.access))
+  const isCategoryPublished = /^1?$/.test(category.published)
+  const publicStatus = isExpired && article.publish_down > '0001' ? 'expired' : 'published'
+  return states[article.state] ?? (isPublic && isCategoryPublished ? publicStatus : 'private')
 }
 
 /** Joins the lead image, the intro text and the full text. */
-function contentOf(article: Article): string {
-  const images = objectOf(parsedJson(article.images))
-  const source = stringOf(images['image_fulltext']) || stringOf(images['image_intro'])
-  const alt = stringOf(images['image_fulltext_alt']) || stringOf(images['image_intro_alt'])
+function buildBody(article: Article): string {
+  const images = asObject(parsedJson(article.images))
+  const source = asString(images['image_fulltext']) || asString(images['image_intro'])
+  const alt = asString(images['image_fulltext_alt']) || asString(images['image_intro_alt'])
   // Joomla 4 and later append the image's size and folder after a `#`.
-  const picture = leadHtml(source.replace(/#.*$/, '').replace(/^\/?(?=.)/, '/'), alt)
+  const image = leadImageHtml(source.replace(/#.*$/, '').replace(/^\/?(?=.)/, '/'), alt)
   // The editor writes root-relative URLs without the leading slash.
   const parts = [article.introtext, article.fulltext].map((part) =>
     asWordPressHtml(part).replace(/(\s(?:src|href)=")(?=images\/)/g, '$1/'),
   )
-  return picture + parts.filter((part) => part.trim() !== '').join('\n<!--more-->\n')
+  return image + parts.filter((part) => part.trim() !== '').join('\n<!--more-->\n')
 }

@@ -5,9 +5,9 @@
  */
 
 import { escapeText } from '../html/escape-html.ts'
-import { unixDate, withPlainBrackets } from '../old-blog/old-post.ts'
+import { fromUnixTime, escapeBrackets } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord } from '../old-blog/old-post.ts'
-import { Tables, termsOf, type Program } from './program.ts'
+import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 
 const schema = {
@@ -22,59 +22,59 @@ const schema = {
   plugins: 'name',
 } as const
 
-export const serendipity: Program = {
+export const serendipity: CmsAdapter = {
   name: 'Serendipity',
   texts: ['entries', 'isdraft'],
   schema,
   isNeeded: (table, row) => table !== 'permalinks' || row.get('type') === 'entry',
-  records: (rows) => records(new Tables(schema, rows)),
+  records: (rows) => readRecords(new Tables(schema, rows)),
 }
 
-function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
-  const has = (plugin: string): boolean =>
+function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
+  const hasPlugin = (plugin: string): boolean =>
     tables.rows('plugins').some((row) => row.name.startsWith(`serendipity_event_${plugin}:`))
-  const marked = has('s9ymarkup') ? withMarkup : (text: string): string => text
-  const isMarkdown = has('markdown')
+  const applyMarkup = hasPlugin('s9ymarkup') ? withMarkup : (text: string): string => text
+  const isMarkdown = hasPlugin('markdown')
   const authors = tables.by('authors', 'authorid')
   const names = tables.by('category', 'categoryid')
   const categories = tables.all('entrycat', 'entryid')
   const tags = tables.all('entrytags', 'entryid')
   const properties = tables.all('entryproperties', 'entryid')
   const comments = tables.all('comments', 'entry_id')
-  const places = tables.by('permalinks', 'entry_id')
+  const permalinks = tables.by('permalinks', 'entry_id')
   for (const entry of tables.rows('entries')) {
     const id = entry.id
     const property = (name: string): string =>
       properties(id).find((row) => row.property === name)?.value ?? ''
     const parts = [entry.body, entry.extended].filter((part) => part.trim() !== '')
     const text = parts.join('\n\n<!--more-->\n\n')
-    const isOpen = /^(?:public)?$/.test(property('ep_access'))
+    const isPublic = /^(?:public)?$/.test(property('ep_access'))
     const isDraft = entry.isdraft === 'true'
     const post: OldPost = {
       guid: `serendipity-${id}-${entry.timestamp}`,
-      feedId: guidOf(id, places(id).permalink),
-      address: `/${places(id).permalink}`,
-      status: isDraft ? 'draft' : isOpen ? 'published' : 'private',
+      feedId: buildFeedId(id, permalinks(id).permalink),
+      address: `/${permalinks(id).permalink}`,
+      status: isDraft ? 'draft' : isPublic ? 'published' : 'private',
       hasPassword: property('ep_entrypassword') !== '',
       title: escapeText(entry.title),
-      text: isMarkdown ? text : withPlainBrackets(marked(text)),
+      text: isMarkdown ? text : escapeBrackets(applyMarkup(text)),
       isMarkdown,
       author: authors(entry.authorid).realname || entry.author,
-      published: unixDate(entry.timestamp, 'UTC'),
-      changed: unixDate(entry.last_modified, 'UTC'),
-      terms: termsOf([
+      published: fromUnixTime(entry.timestamp, 'UTC'),
+      changed: fromUnixTime(entry.last_modified, 'UTC'),
+      terms: toTerms([
         ...categories(id).map((row) => names(row.categoryid).category_name),
         ...tags(id).map((row) => row.tag),
       ]),
-      comments: comments(id).map(commentOf),
+      comments: comments(id).map(toOldComment),
     }
     yield { kind: 'post', post }
   }
 }
 
 /** If the permalink contains the entry id, feeds use it with `guid` in place of the title. */
-const guidOf = (id: string, address: string): string =>
-  address.startsWith(`archives/${id}-`) ? `{site}/archives/${id}-guid.html` : ''
+const buildFeedId = (id: string, url: string): string =>
+  url.startsWith(`archives/${id}-`) ? `{site}/archives/${id}-guid.html` : ''
 
 const withMarkup = (text: string): string =>
   text
@@ -82,13 +82,13 @@ const withMarkup = (text: string): string =>
     .replace(/\^([\p{L}\p{N}]+)\^/gu, '<sup>$1</sup>')
     .replace(/@([\p{L}\p{N}]+)@/gu, '<sub>$1</sub>')
 
-const commentOf = (row: Row<typeof schema.comments>): OldComment => ({
+const toOldComment = (row: Row<typeof schema.comments>): OldComment => ({
   id: row.id,
   parent: row.parent_id,
   author: escapeText(row.author),
   email: row.email,
   website: row.url,
-  date: unixDate(row.timestamp, 'UTC'),
+  date: fromUnixTime(row.timestamp, 'UTC'),
   text: escapeText(row.body),
   status: row.status === 'approved' ? 'approved' : 'pending',
   type: row.type.toLowerCase().replace('normal', ''),

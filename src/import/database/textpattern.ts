@@ -5,9 +5,9 @@
  */
 
 import { isZone } from '../../kernel/time-zone.ts'
-import { asWordPressHtml, clockDate, withWordPressBreaks } from '../old-blog/old-post.ts'
+import { asWordPressHtml, fromLocalTime, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
-import { Tables, termsOf, type Program, type Lookup } from './program.ts'
+import { Tables, toTerms, type CmsAdapter, type Lookup } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 
@@ -22,11 +22,11 @@ const schema = {
 } as const
 type Article = Row<typeof schema.textpattern>
 
-export const textpattern: Program = {
+export const textpattern: CmsAdapter = {
   name: 'Textpattern',
   texts: ['textpattern', 'Body_html'],
   schema,
-  records: (rows, nowMs) => records(new Tables(schema, rows), nowMs),
+  records: (rows, nowMs) => readRecords(new Tables(schema, rows), nowMs),
 }
 
 const statuses: Readonly<Record<string, OldStatus>> = {
@@ -37,13 +37,13 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   '5': 'published',
 }
 
-function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
+function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
   const preferences = tables.all('txp_prefs', 'name')
   const preference = (name: string): string => preferences(name)[0]?.val ?? ''
   yield { kind: 'site', address: `http://${preference('siteurl')}` }
-  const places = preference('permlink_mode')
-  const named = preference('timezone_key')
-  const zone = isZone(named) ? named : 'UTC'
+  const permalinkMode = preference('permlink_mode')
+  const zoneName = preference('timezone_key')
+  const zone = isZone(zoneName) ? zoneName : 'UTC'
   const authors = tables.by('txp_users', 'name')
   const images = tables.by('txp_image', 'id')
   const categories = tables.by('txp_category', 'name', (row) => row.type === 'article')
@@ -51,32 +51,32 @@ function* records(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRec
   for (const article of tables.rows('textpattern')) {
     const id = article.ID
     const expires = article.Expires
-    const isOver = expires !== '' && Date.parse(`${expires.replace(' ', 'T')}Z`) <= nowMs
+    const isExpired = expires !== '' && Date.parse(`${expires.replace(' ', 'T')}Z`) <= nowMs
     const names = [article.Category1, article.Category2]
     const author = article.AuthorID
     const post: OldPost = {
       guid: `textpattern-${article.uid || id}`,
-      feedId: feedIdOf(article, preference('siteurl'), preference('blog_uid')),
-      address: `/${articlePath(article, places)}`,
+      feedId: buildFeedId(article, preference('siteurl'), preference('blog_uid')),
+      address: `/${articlePath(article, permalinkMode)}`,
       slug: article.url_title,
-      status: isOver ? 'expired' : (statuses[article.Status] ?? 'waiting for review'),
+      status: isExpired ? 'expired' : (statuses[article.Status] ?? 'waiting for review'),
       title: article.Title,
-      text: pictureOf(article, images) + plainHtml(article.Body_html),
+      text: renderLeadImage(article, images) + plainHtml(article.Body_html),
       excerpt: plainHtml(article.Excerpt_html),
       author: authors(author).RealName || author,
-      published: clockDate(article.Posted, zone),
-      changed: clockDate(article.LastMod, zone),
-      terms: termsOf([
+      published: fromLocalTime(article.Posted, zone),
+      changed: fromLocalTime(article.LastMod, zone),
+      terms: toTerms([
         ...names.map((name) => [categories(name).title || name, name] as const),
         ...trimmedParts(article.Keywords, ','),
       ]),
-      comments: comments(id).map((row) => commentOf(row, zone)),
+      comments: comments(id).map((row) => toOldComment(row, zone)),
     }
     yield { kind: 'post', post }
   }
 }
 
-function feedIdOf(article: Article, site: string, blog: string): string {
+function buildFeedId(article: Article, site: string, blog: string): string {
   const uid = article.uid
   return uid === '' || blog === '' ? '' : `tag:${site},${article.feed_time}:${blog}/${uid}`
 }
@@ -85,37 +85,38 @@ function feedIdOf(article: Article, site: string, blog: string): string {
 const plainHtml = (html: string): string => asWordPressHtml(html.replace(/<\/?txp:[^<>]*>/g, ''))
 
 /** The `Image` column holds an image id or a URL. */
-function pictureOf(article: Article, images: Lookup<typeof schema.txp_image>): string {
+function renderLeadImage(article: Article, images: Lookup<typeof schema.txp_image>): string {
   const [first = ''] = article.Image.split(',')
   const image = images(first.trim())
-  const address = image.id === '' ? first : `/images/${image.id}${image.ext}`
+  const url = image.id === '' ? first : `/images/${image.id}${image.ext}`
   const alt = image.alt.replace(/"/g, '&quot;')
-  return /^(?:https?:|\/)[^\s"<>]+$/.test(address)
-    ? `<p><img src="${address}" alt="${alt}"></p>\n\n`
-    : ''
+  return /^(?:https?:|\/)[^\s"<>]+$/.test(url) ? `<p><img src="${url}" alt="${alt}"></p>\n\n` : ''
 }
 
 function articlePath(article: Article, mode: string): string {
   const { ID: id, Section: section, url_title: title } = article
   const day = article.Posted.slice(0, 10).replace(/-/g, '/')
-  const places: Readonly<Record<string, string>> = {
+  const pathsByMode: Readonly<Record<string, string>> = {
     id_title: `${id}/${title}`,
     section_id_title: `${section}/${id}/${title}`,
     section_title: `${section}/${title}`,
     title_only: title,
     year_month_day_title: `${day}/${title}`,
   }
-  return places[mode] ?? `${section}/${title}`
+  return pathsByMode[mode] ?? `${section}/${title}`
 }
 
-const moderated: Readonly<Record<string, OldComment['status']>> = { '1': 'approved', '-1': 'spam' }
+const commentStatuses: Readonly<Record<string, OldComment['status']>> = {
+  '1': 'approved',
+  '-1': 'spam',
+}
 
-const commentOf = (row: Row<typeof schema.txp_discuss>, zone: string): OldComment => ({
+const toOldComment = (row: Row<typeof schema.txp_discuss>, zone: string): OldComment => ({
   id: row.discussid,
   author: row.name,
   email: row.email,
   website: row.web,
-  date: clockDate(row.posted, zone),
+  date: fromLocalTime(row.posted, zone),
   text: withWordPressBreaks(row.message),
-  status: moderated[row.visible] ?? 'pending',
+  status: commentStatuses[row.visible] ?? 'pending',
 })

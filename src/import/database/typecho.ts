@@ -6,10 +6,10 @@
 
 import { parsedJson } from '../../kernel/json.ts'
 import { escapeText } from '../html/escape-html.ts'
-import { objectOf, stringOf } from '../text/json-values.ts'
-import { unixDate } from '../old-blog/old-post.ts'
+import { asObject, asString } from '../text/json-values.ts'
+import { fromUnixTime } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
-import { Tables, termsOf, type Program } from './program.ts'
+import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 
 const schema = {
@@ -21,70 +21,70 @@ const schema = {
   options: 'name value',
 } as const
 
-export const typecho: Program = {
+export const typecho: CmsAdapter = {
   name: 'Typecho',
   texts: ['contents', 'cid'],
   schema,
   isNeeded: (table, row) =>
     table !== 'contents' || !/revision|attachment/.test(row.get('type') ?? ''),
-  records: (rows) => records(new Tables(schema, rows)),
+  records: (rows) => readRecords(new Tables(schema, rows)),
 }
 
-const markdownMark = '<!--markdown-->'
+const markdownMarker = '<!--markdown-->'
 
 const statuses: Readonly<Record<string, OldStatus>> = {
   publish: 'published',
   private: 'private',
 }
 
-function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
+function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const options = tables.all('options', 'name')
   const option = (name: string): string => options(name)[0]?.value ?? ''
   yield { kind: 'site', address: option('siteUrl') }
   const hours = Number(option('timezone')) / 3_600
   const zone = Number.isInteger(hours) ? `Etc/GMT${hours > 0 ? '-' : '+'}${Math.abs(hours)}` : 'UTC'
-  const routes = objectOf(parsedJson(option('routingTable')))
+  const routes = asObject(parsedJson(option('routingTable')))
   const users = tables.by('users', 'uid')
   const metas = tables.by('metas', 'mid')
   const relationships = tables.all('relationships', 'cid')
   const comments = tables.all('comments', 'cid')
-  for (const text of tables.rows('contents')) {
+  for (const content of tables.rows('contents')) {
     // This row holds unpublished edits to a published post.
-    if (text.type.endsWith('_draft') && Number(text.parent) > 0) continue
-    const id = text.cid
-    const type = text.type.replace(/_draft$/, '')
-    const body = text.text
-    const isMarkdown = body.startsWith(markdownMark)
+    if (content.type.endsWith('_draft') && Number(content.parent) > 0) continue
+    const id = content.cid
+    const type = content.type.replace(/_draft$/, '')
+    const body = content.text
+    const isMarkdown = body.startsWith(markdownMarker)
     const terms = relationships(id).map((row) => metas(row.mid))
-    const published = unixDate(text.created, zone)
-    const author = users(text.authorId)
+    const published = fromUnixTime(content.created, zone)
+    const author = users(content.authorId)
     const category = terms.find((term) => term.type === 'category')?.slug ?? ''
-    const route = stringOf(objectOf(routes[type])['url'])
-    const address = addressOf(route, text, published.local ?? '', category)
-    const isDraft = text.type.endsWith('_draft')
+    const route = asString(asObject(routes[type])['url'])
+    const url = buildOldUrl(route, content, published.local ?? '', category)
+    const isDraft = content.type.endsWith('_draft')
     const post: OldPost = {
       guid: `typecho-${id}`,
-      feedId: `{site}${option('rewrite') === '1' ? '' : '/index.php'}${address}`,
-      address,
-      slug: text.slug,
+      feedId: `{site}${option('rewrite') === '1' ? '' : '/index.php'}${url}`,
+      address: url,
+      slug: content.slug,
       type,
-      status: isDraft ? 'draft' : (statuses[text.status] ?? 'other'),
-      hasPassword: text.password !== '',
-      title: escapeText(text.title),
-      text: isMarkdown ? body.slice(markdownMark.length) : body,
+      status: isDraft ? 'draft' : (statuses[content.status] ?? 'other'),
+      hasPassword: content.password !== '',
+      title: escapeText(content.title),
+      text: isMarkdown ? body.slice(markdownMarker.length) : body,
       isMarkdown,
       author: author.screenName || author.name,
       published,
-      changed: unixDate(text.modified, zone),
-      terms: termsOf(terms.map(({ name, slug }) => [slug === 'default' ? '' : name, slug])),
-      comments: comments(id).map((row) => commentOf(row, zone)),
+      changed: fromUnixTime(content.modified, zone),
+      terms: toTerms(terms.map(({ name, slug }) => [slug === 'default' ? '' : name, slug])),
+      comments: comments(id).map((row) => toOldComment(row, zone)),
     }
     yield { kind: 'post', post }
   }
 }
 
 /** @param route - the pattern from the site's settings, such as `/archives/[cid:digital]/`. */
-function addressOf(
+function buildOldUrl(
   route: string,
   { cid, slug }: Row<'cid slug'>,
   date: string,
@@ -94,16 +94,16 @@ function addressOf(
   const values = new Map(
     Object.entries({ year, month, day, category, directory: category, cid, slug }),
   )
-  return route.replace(/\[(\w+)[^\]]*\]/g, (_whole, name: string) => values.get(name) ?? '')
+  return route.replace(/\[(\w+)[^\]]*\]/g, (_match, name: string) => values.get(name) ?? '')
 }
 
-const commentOf = (row: Row<typeof schema.comments>, zone: string): OldComment => ({
+const toOldComment = (row: Row<typeof schema.comments>, zone: string): OldComment => ({
   id: row.coid,
   parent: row.parent,
   author: row.author,
   email: row.mail,
   website: row.url,
-  date: unixDate(row.created, zone),
+  date: fromUnixTime(row.created, zone),
   text: row.text,
   status: row.status === 'approved' || row.status === 'spam' ? row.status : 'pending',
   type: row.type,

@@ -5,13 +5,13 @@
  */
 
 import { parsedJson } from '../../kernel/json.ts'
-import { objectOf, stringOf } from '../text/json-values.ts'
-import { Tables, type Program } from './program.ts'
+import { asObject, asString } from '../text/json-values.ts'
+import { Tables, type CmsAdapter } from './cms-adapter.ts'
 import {
   isWantedMeta,
   postColumns,
   commentColumns,
-  recordsOfPost,
+  convertWordPressPost,
 } from '../wordpress/wordpress-post.ts'
 import type { WordPressPost } from '../wordpress/wordpress-post.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
@@ -28,7 +28,7 @@ const schema = {
 } as const
 const settings = /^(?:home|siteurl|permalink_structure|tablepress_tables|sticky_posts)$/
 
-export const wordpress: Program = {
+export const wordpress: CmsAdapter = {
   name: 'WordPress',
   texts: ['posts', 'post_type'],
   schema,
@@ -38,10 +38,10 @@ export const wordpress: Program = {
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
     (table !== 'postmeta' || isWantedMeta(row.get('meta_key') ?? '')) &&
     settings.test(row.get('option_name') ?? 'home'),
-  records: (rows) => records(new Tables(schema, rows)),
+  records: (rows) => readRecords(new Tables(schema, rows)),
 }
 
-function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
+function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const options = tables.all('options', 'option_name')
   const option = (name: string): string => options(name)[0]?.option_value ?? ''
   const home = option('home') || option('siteurl')
@@ -56,9 +56,9 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const relationships = tables.all('term_relationships', 'object_id')
   const taxonomies = tables.by('term_taxonomy', 'term_taxonomy_id')
   const names = tables.by('terms', 'term_id')
-  const { table_post: tablePosts } = objectOf(parsedJson(option('tablepress_tables')))
+  const { table_post: tablePosts } = asObject(parsedJson(option('tablepress_tables')))
   const tableIds = new Map(
-    Object.entries(objectOf(tablePosts)).map(([id, post]) => [stringOf(post), id]),
+    Object.entries(asObject(tablePosts)).map(([id, post]) => [asString(post), id]),
   )
   // A PHP-serialised array: `a:1:{i:0;i:42;}`.
   const sticky = Array.from(
@@ -68,17 +68,17 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
   for (const [id, row] of posts) {
     const author = users(row.post_author).user_login
     const terms = relationships(id)
-      .map((each) => taxonomies(each.term_taxonomy_id))
+      .map((item) => taxonomies(item.term_taxonomy_id))
       .map(({ term_id, taxonomy }) => ({ ...names(term_id), taxonomy }))
       .filter(({ term_id }) => term_id !== '')
-    const meta = metas(id).map((each): [string, string] => [each.meta_key, each.meta_value.trim()])
+    const meta = metas(id).map((item): [string, string] => [item.meta_key, item.meta_value.trim()])
     const tableId = tableIds.get(id)
     // WXR exports store the table id under this key.
     if (tableId !== undefined) meta.push(['_tablepress_export_table_id', tableId])
     const file = meta.find(([key]) => key === '_wp_attached_file')?.[1]
     const category = terms.find(({ taxonomy }) => taxonomy === 'category')?.slug ?? ''
-    const path = permalinkOf(row, posts, option('permalink_structure'), { author, category })
-    yield* recordsOfPost({
+    const path = buildPermalink(row, posts, option('permalink_structure'), { author, category })
+    yield* convertWordPressPost({
       row,
       address: `${home}/${path}`.trim(),
       author: author.trim(),
@@ -92,7 +92,7 @@ function* records(tables: Tables<typeof schema>): Iterable<OldRecord> {
 }
 
 /** Builds a post's path from the site's permalink structure. */
-function permalinkOf(
+function buildPermalink(
   post: WordPressPost['row'],
   posts: ReadonlyMap<string, WordPressPost['row']>,
   structure: string,
@@ -102,9 +102,9 @@ function permalinkOf(
   if (structure === '' || name === '') return `?p=${id}`
   if (type === 'page') {
     const parts = [name]
-    let above = posts.get(post.post_parent)
-    for (; above !== undefined && parts.length < 20; above = posts.get(above.post_parent))
-      parts.unshift(above.post_name)
+    let parent = posts.get(post.post_parent)
+    for (; parent !== undefined && parts.length < 20; parent = posts.get(parent.post_parent))
+      parts.unshift(parent.post_name)
     return `${parts.join('/')}/`
   }
   if (type !== 'post') return `${type}/${name}/`
@@ -113,5 +113,5 @@ function permalinkOf(
   const values = new Map(Object.entries({ ...time, ...names, post_id: id, postname: name }))
   return structure
     .replace(/^\//, '')
-    .replace(/%(\w+)%/g, (_whole, part: string) => values.get(part) ?? '')
+    .replace(/%(\w+)%/g, (_match, part: string) => values.get(part) ?? '')
 }

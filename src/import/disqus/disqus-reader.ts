@@ -12,20 +12,20 @@
  */
 
 import { SourceError, type SourceListener, type SourceComment } from '../source/import-source.ts'
-import { treesOf, type XmlFile } from '../source/xml-files.ts'
-import { elementsIn, fileFaults, type XmlPart, type XmlElement } from '../source/xml-records.ts'
+import { streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
+import { childElements, fileFaults, type XmlPart, type XmlElement } from '../source/xml-records.ts'
 import { decodeUri } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
-import { printable, cut } from '../text/plain-text.ts'
+import { sanitizeText, truncate } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
 import { readWxr, type WxrItem } from '../wordpress/wxr-source.ts'
 import type { OldComment } from '../old-blog/old-post.ts'
-import { oldCommentOf } from '../wordpress/wordpress-post.ts'
+import { toOldComment } from '../wordpress/wordpress-post.ts'
 import { DomUtils } from 'htmlparser2'
-import { isText, plainLine } from '../html/html-tree.ts'
+import { isText, htmlToLine } from '../html/html-tree.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ThreadPage } from './thread-posts.ts'
 
@@ -55,36 +55,36 @@ type DisqusRecord = DisqusThread | DisqusComment
 const disqus = { around: ['disqus'], records: ['post', 'thread'], charsMax: disqusRecordCharsMax }
 
 /** Yields every record of an export in either format. */
-export async function* recordsOf(
+export async function* readDisqusRecords(
   files: readonly XmlFile[],
   listener?: SourceListener,
 ): AsyncGenerator<XmlPart<DisqusRecord>> {
   let isEmpty = true
-  for await (const part of treesOf(files, disqus, listener, recordOfTree)) {
+  for await (const part of streamXmlRecords(files, disqus, listener, convertElement)) {
     isEmpty = false
     yield part
   }
   if (!isEmpty) return
   for await (const part of readWxr(files)) {
-    if (part.kind === 'item') yield* recordsOfItem(part)
+    if (part.kind === 'item') yield* convertWxrItem(part)
     else if (part.kind === 'broken' || part.kind === 'fault') yield part
   }
 }
 
-function recordOfTree(tree: XmlElement): readonly DisqusRecord[] {
+function convertElement(tree: XmlElement): readonly DisqusRecord[] {
   // Ignore child elements: after a missing closing tag they would include private data such as the author's email.
   const text = (...path: readonly string[]): string => {
     const found = path.reduce(
-      (above, name) => above.flatMap((each) => elementsIn(each, name)),
+      (parents, name) => parents.flatMap((item) => childElements(item, name)),
       [tree],
     )
     return DomUtils.textContent(found.flatMap(({ children }) => children.filter(isText))).trim()
   }
   const isYes = (name: string): boolean => /^(?:true|1)$/i.test(text(name))
-  const numberIn = (element: XmlElement | undefined, own: string): string =>
-    element?.attribs['dsq:id']?.trim() || (own && `own:${own}`)
-  const reference = (name: string): string => numberIn(elementsIn(tree, name)[0], text(name))
-  const number = numberIn(tree, text('id'))
+  const readId = (element: XmlElement | undefined, siteId: string): string =>
+    element?.attribs['dsq:id']?.trim() || (siteId && `own:${siteId}`)
+  const reference = (name: string): string => readId(childElements(tree, name)[0], text(name))
+  const number = readId(tree, text('id'))
   if (tree.name === 'thread') {
     const page = { identifier: text('id'), link: text('link'), title: text('title') }
     return [
@@ -108,16 +108,16 @@ function recordOfTree(tree: XmlElement): readonly DisqusRecord[] {
     website: text('author', 'url'),
     date: { zoned: text('createdAt') },
     text: text('message'),
-    status: isYes('isSpam') ? 'spam' : statusOf(text('isApproved')),
+    status: isYes('isSpam') ? 'spam' : resolveStatus(text('isApproved')),
     isInTrash: isYes('isDeleted'),
   }
   return tree.name === 'post' ? [comment] : []
 }
 
-const statusOf = (approved: string): OldComment['status'] =>
+const resolveStatus = (approved: string): OldComment['status'] =>
   /^(?:false|0)$/i.test(approved) ? 'pending' : 'approved'
 
-function* recordsOfItem({
+function* convertWxrItem({
   row,
   address: link,
   disqusId: identifier,
@@ -134,8 +134,8 @@ function* recordsOfItem({
     createdAt,
     isDeleted: false,
   }
-  for (const each of comments) {
-    const { parent = '', date, status, ...comment } = oldCommentOf(each)
+  for (const item of comments) {
+    const { parent = '', date, status, ...comment } = toOldComment(item)
     yield {
       ...comment,
       kind: 'comment',
@@ -143,7 +143,7 @@ function* recordsOfItem({
       username: '',
       parent: parent.replace(/^0$/, ''),
       date: { zoned: `${date?.utc ?? ''}Z` },
-      status: status === 'spam' ? status : statusOf(each.comment_approved.trim()),
+      status: status === 'spam' ? status : resolveStatus(item.comment_approved.trim()),
       isInTrash: false,
     }
   }
@@ -159,12 +159,12 @@ function* recordsOfItem({
 export function readComment(
   { id = '', parent = '', email = '', website = '', ...record }: DisqusComment,
   { postId, threadDate }: Record<'postId' | 'threadDate', string>,
-  names: Survey['names'],
+  names: ExportScan['names'],
   note: (note: Note) => void,
 ): SourceComment | undefined {
   const notes: Note[] = []
-  const html = printable(record.text, notes)
-  const body = commentBody(autop(withNames(withoutDetours(html), names)), note)
+  const html = sanitizeText(record.text, notes)
+  const body = commentBody(autop(resolveMentions(unwrapRedirects(html), names)), note)
   notes.forEach(note)
   if (body.trim() === '') return undefined
   const name = record.author || record.username
@@ -189,26 +189,26 @@ const link = /<a\b[^<>]{0,4000}?\bhref="([^"<>]{1,4000})"[^<>]{0,4000}>([^<]{0,4
  *
  *     <a href="http://disq.us/url?url=http%3A%2F%2Fa.example%2Fb%3AhashOf27Signs&amp;cuid=1">http://a.ex...</a>
  */
-function withoutDetours(html: string): string {
+function unwrapRedirects(html: string): string {
   if (!html.includes('disq.us/')) return html
-  return html.replace(link, (whole, href: string, words: string) => {
-    const [, packed] =
+  return html.replace(link, (fullMatch, href: string, label: string) => {
+    const [, encodedUrl] =
       /^https?:\/\/disq\.us\/url\?(?:[^"]*?&(?:amp;)?)?url=([^&"]+)/i.exec(href) ?? []
-    const address = packed && decodeUri(packed).replace(/:[\w-]{20,40}$/, '')
-    if (address === undefined || !/^https?:\/\//i.test(address)) return whole
-    const target = address.replace(/[&"<>]/g, inHtml)
-    const isCut = words.endsWith('...') && target.startsWith(words.slice(0, -3))
-    return `<a href="${target}">${isCut ? target : words}</a>`
+    const url = encodedUrl && decodeUri(encodedUrl).replace(/:[\w-]{20,40}$/, '')
+    if (url === undefined || !/^https?:\/\//i.test(url)) return fullMatch
+    const target = url.replace(/[&"<>]/g, toEntity)
+    const isTruncated = label.endsWith('...') && target.startsWith(label.slice(0, -3))
+    return `<a href="${target}">${isTruncated ? target : label}</a>`
   })
 }
 
-const inHtml = (sign: string): string => `&#${sign.charCodeAt(0)};`
+const toEntity = (char: string): string => `&#${char.charCodeAt(0)};`
 
 /** `@ann_b:disqus` → `@Ann Bee`. */
-function withNames(html: string, names: ReadonlyMap<string, string>): string {
+function resolveMentions(html: string, names: ReadonlyMap<string, string>): string {
   return html.replace(
     /@([\w.-]{1,100}):(?:disqus|twitter|facebook|google)\b/g,
-    (_, name: string) => `@${(names.get(name) ?? name).replace(/[&<>]/g, inHtml)}`,
+    (_, name: string) => `@${(names.get(name) ?? name).replace(/[&<>]/g, toEntity)}`,
   )
 }
 
@@ -217,7 +217,7 @@ function withNames(html: string, names: ReadonlyMap<string, string>): string {
 /** The maximum number of user names remembered for resolving mentions. */
 const disqusNamesMax = 100_000
 
-export interface SurveyedThread extends ThreadPage {
+export interface ScannedThread extends ThreadPage {
   readonly title: string
   /** ISO 8601 UTC. */
   readonly date: string
@@ -227,25 +227,25 @@ export interface SurveyedThread extends ThreadPage {
   comments: number
 }
 
-export interface Survey {
+export interface ExportScan {
   /** Keyed by each id under which comments refer to them. */
-  readonly threads: ReadonlyMap<string, SurveyedThread>
+  readonly threads: ReadonlyMap<string, ScannedThread>
   /** Display names, keyed by user name. */
   readonly names: ReadonlyMap<string, string>
   readonly comments: number
 }
 
 /** @throws SourceError if the file contains no Disqus records. */
-export async function survey(
+export async function scanExport(
   path: string,
   files: readonly XmlFile[],
   listener: SourceListener,
-): Promise<Survey> {
-  const threads = new Map<string, SurveyedThread>()
+): Promise<ExportScan> {
+  const threads = new Map<string, ScannedThread>()
   const names = new Map<string, string>()
   let records = 0
   let comments = 0
-  for await (const part of recordsOf(files, listener)) {
+  for await (const part of readDisqusRecords(files, listener)) {
     if (part.kind === 'fault') {
       listener.noted(path, fileFaults[part.fault])
       continue
@@ -254,7 +254,7 @@ export async function survey(
     if (part.kind === 'broken') {
       listener.failed(part.name === '' ? 'a comment' : `comment ${part.name}`, part.reason)
     } else if (part.kind === 'thread') {
-      const thread = threadOf(part)
+      const thread = summarizeThread(part)
       // Third-party files refer to a thread by the site's own id.
       const ids = part.identifier === '' ? [part.number] : [part.number, `own:${part.identifier}`]
       for (const name of ids) if (!threads.has(name)) threads.set(name, thread)
@@ -269,7 +269,7 @@ export async function survey(
         thread.comments += 1
         comments += 1
         if (part.username === '' || names.size >= disqusNamesMax) continue
-        names.set(kept(part.username), kept(plainLine(part.author) || part.username))
+        names.set(copyString(part.username), copyString(htmlToLine(part.author) || part.username))
       }
     }
   }
@@ -287,11 +287,11 @@ const inDeletedThread = {
 
 export const commentName = ({ id = '' }: DisqusComment): string => `comment ${id}`
 
-function threadOf(record: DisqusThread): SurveyedThread {
+function summarizeThread(record: DisqusThread): ScannedThread {
   return {
-    title: cut(plainLine(record.title), 100),
-    link: kept(record.link),
-    identifier: kept(record.identifier),
+    title: truncate(htmlToLine(record.title), 100),
+    link: copyString(record.link),
+    identifier: copyString(record.identifier),
     date: readDate(record.createdAt)?.iso ?? new Date(0).toISOString(),
     isGone: record.isDeleted,
     comments: 0,
@@ -299,6 +299,6 @@ function threadOf(record: DisqusThread): SurveyedThread {
 }
 
 /** Copies the text: in V8 a substring keeps the whole text in memory. */
-function kept(text: string): string {
+function copyString(text: string): string {
   return Buffer.from(text.slice(0, limits.urlCharsMax)).toString()
 }

@@ -16,17 +16,17 @@ import type { Blog, CommentView, Posts } from '../../store/blog/blog.ts'
 import { eachBounded, retryWhileBusy, batchesOf } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
-import { Tally, type ImportOptions, type ImportReport } from '../run/import-run.ts'
-import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
+import { ReportBuilder, type ImportOptions, type ImportReport } from '../run/import-run.ts'
+import { isItemError, createLogEntry, type LogEntry } from '../run/import-target.ts'
 import type { XmlFile } from '../source/xml-files.ts'
-import { readComment, recordsOf, commentName, survey } from './disqus-reader.ts'
-import type { Survey, SurveyedThread } from './disqus-reader.ts'
-import { oldPath, postOfThread, type FoundPost } from './thread-posts.ts'
+import { readComment, readDisqusRecords, commentName, scanExport } from './disqus-reader.ts'
+import type { ExportScan, ScannedThread } from './disqus-reader.ts'
+import { oldPath, findThreadPost, type FoundPost } from './thread-posts.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** Comments are buffered and grouped by post, so that each thread is written less often. */
-const disqusHeldCommentsMax = 5_000
-const disqusHeldCharsMax = 16_777_216
+const bufferedCommentsMax = 5_000
+const bufferedCharsMax = 16_777_216
 
 /**
  * The report counts comments, not posts. @throws ImportStoppedError, or SourceError if the file is not a Disqus export.
@@ -36,35 +36,35 @@ export function importDisqus(
   files: readonly XmlFile[],
   options: ImportOptions,
 ): Promise<ImportReport> {
-  return new DisqusRun(files, options).toEnd(path)
+  return new DisqusRun(files, options).run(path)
 }
 
 /** A post's comment thread is written once per batch. */
-const commentsAtOnce = 500
+const commentBatchSize = 500
 
-type HeldComment = { readonly postId: string; readonly comment: SourceComment }
+type BufferedComment = { readonly postId: string; readonly comment: SourceComment }
 
 class DisqusRun {
   readonly #files: readonly XmlFile[]
   readonly #options: ImportOptions
   readonly #entry: LogEntry
-  readonly #tally: Tally
+  readonly #tally: ReportBuilder
   /** Derived ids of comments → ids of their duplicates in the blog. */
-  readonly #twins = new Map<string, string>()
+  readonly #duplicateIds = new Map<string, string>()
 
   constructor(files: readonly XmlFile[], options: ImportOptions) {
-    this.#tally = new Tally(options.listener)
+    this.#tally = new ReportBuilder(options.listener)
     this.#files = files
     this.#options = options
-    this.#entry = logEntry(options.blog, options.clock, options.name)
+    this.#entry = createLogEntry(options.blog, options.clock, options.name)
   }
 
-  async toEnd(path: string): Promise<ImportReport> {
-    const surveyed = await survey(path, this.#files, this.#tally)
-    const total = surveyed.comments + this.#tally.counts.failed
+  async run(path: string): Promise<ImportReport> {
+    const scan = await scanExport(path, this.#files, this.#tally)
+    const total = scan.comments + this.#tally.counts.failed
     this.#options.listener.found(total)
     try {
-      await this.#importComments(surveyed, await this.#findPosts(surveyed))
+      await this.#importComments(scan, await this.#findPosts(scan))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       throw this.#tally.stopped(total, error)
@@ -73,39 +73,41 @@ class DisqusRun {
     return this.#tally.report()
   }
 
-  #ask<T>(ask: () => Promise<T>): Promise<T> {
-    return retryWhileBusy(this.#options.clock, ask)
+  #withRetry<T>(operation: () => Promise<T>): Promise<T> {
+    return retryWhileBusy(this.#options.clock, operation)
   }
 
   /** @returns post ids by thread. Threads without a post are reported as failed. */
-  async #findPosts({ threads }: Survey): Promise<ReadonlyMap<SurveyedThread, string>> {
+  async #findPosts({ threads }: ExportScan): Promise<ReadonlyMap<ScannedThread, string>> {
     const { posts } = this.#options.blog
-    const asked: Pick<Posts, 'holder' | 'read'> = {
-      holder: (address) => this.#ask(() => posts.holder(address)),
-      read: (id) => this.#ask(() => posts.read(id)),
+    const retryingPosts: Pick<Posts, 'holder' | 'read'> = {
+      holder: (url) => this.#withRetry(() => posts.holder(url)),
+      read: (id) => this.#withRetry(() => posts.read(id)),
     }
     const wanted = [...new Set(threads.values())].filter(({ comments }) => comments > 0)
-    const found = new Map<SurveyedThread, string>()
+    const found = new Map<ScannedThread, string>()
     const results = await eachBounded(
       wanted,
       limits.storeConcurrency,
-      async (thread) => [thread, await postOfThread(asked, thread)] as const,
+      async (thread) => [thread, await findThreadPost(retryingPosts, thread)] as const,
     )
     for (const [thread, post] of results) {
       if (post.kind === 'post') found.set(thread, post.id)
       else
-        this.#tally.failed(threadName(thread), reasonOf(post, thread), { count: thread.comments })
+        this.#tally.failed(threadName(thread), describeSkip(post, thread), {
+          count: thread.comments,
+        })
     }
     return found
   }
 
   async #importComments(
-    { threads, names }: Survey,
-    posts: ReadonlyMap<SurveyedThread, string>,
+    { threads, names }: ExportScan,
+    posts: ReadonlyMap<ScannedThread, string>,
   ): Promise<void> {
-    const held: HeldComment[] = []
+    const buffer: BufferedComment[] = []
     let chars = 0
-    for await (const part of recordsOf(this.#files)) {
+    for await (const part of readDisqusRecords(this.#files)) {
       if (part.kind !== 'comment' || part.isInTrash === true) continue
       const thread = threads.get(part.thread)
       const postId = thread && posts.get(thread)
@@ -121,23 +123,23 @@ class DisqusRun {
         })
         continue
       }
-      held.push({ postId, comment })
+      buffer.push({ postId, comment })
       chars += comment.body.length
-      if (held.length < disqusHeldCommentsMax && chars < disqusHeldCharsMax) continue
-      await this.#flush(held.splice(0))
+      if (buffer.length < bufferedCommentsMax && chars < bufferedCharsMax) continue
+      await this.#flush(buffer.splice(0))
       chars = 0
     }
-    await this.#flush(held)
+    await this.#flush(buffer)
   }
 
-  async #flush(held: readonly HeldComment[]): Promise<void> {
-    const byPost = [...groupBy(held, ({ postId }) => postId)]
-    await eachBounded(byPost, limits.storeConcurrency, async ([postId, own]) => {
-      const comments = own.map(({ comment }) => comment)
+  async #flush(buffer: readonly BufferedComment[]): Promise<void> {
+    const byPost = [...groupBy(buffer, ({ postId }) => postId)]
+    await eachBounded(byPost, limits.storeConcurrency, async ([postId, entries]) => {
+      const comments = entries.map(({ comment }) => comment)
       try {
         await this.#importToPost(postId, comments)
       } catch (error) {
-        if (!isAboutOnePost(error)) throw error
+        if (!isItemError(error)) throw error
         this.#tally.failed(`comments of post ${postId}`, error.message, { count: comments.length })
       }
     })
@@ -146,19 +148,21 @@ class DisqusRun {
   async #importToPost(postId: string, comments: SourceComment[]): Promise<void> {
     const { blog, listener, isDryRun = false } = this.#options
     comments.sort((a, b) => compareText(a.createdAt, b.createdAt))
-    const twinOf = await this.#ask(() => twinFinder(blog.comments, postId, comments))
+    const findDuplicate = await this.#withRetry(() =>
+      createDuplicateFinder(blog.comments, postId, comments),
+    )
     const fresh: SourceComment[] = []
     for (const comment of comments) {
-      const twin = twinOf(comment)
-      if (twin === undefined) fresh.push(comment)
-      else if (twin !== comment.id) this.#twins.set(comment.id, twin)
+      const duplicateId = findDuplicate(comment)
+      if (duplicateId === undefined) fresh.push(comment)
+      else if (duplicateId !== comment.id) this.#duplicateIds.set(comment.id, duplicateId)
     }
     this.#tally.counts.unchanged += comments.length - fresh.length
-    for (const part of batchesOf(fresh, commentsAtOnce)) {
+    for (const part of batchesOf(fresh, commentBatchSize)) {
       // The parent comment may already be stored under a different id.
-      const batch = part.map((each) => ({
-        ...each,
-        parent: this.#twins.get(each.parent ?? '') ?? each.parent,
+      const batch = part.map((item) => ({
+        ...item,
+        parent: this.#duplicateIds.get(item.parent ?? '') ?? item.parent,
       }))
       if (isDryRun) this.#tally.counts.created += batch.length
       else await this.#store(postId, batch)
@@ -168,7 +172,7 @@ class DisqusRun {
 
   async #store(postId: string, comments: readonly SourceComment[]): Promise<void> {
     const { blog } = this.#options
-    const { created, unchanged, refused } = await this.#ask(() =>
+    const { created, unchanged, refused } = await this.#withRetry(() =>
       blog.comments.bring(postId, comments, this.#entry.note),
     )
     this.#tally.counts.created += created
@@ -178,13 +182,13 @@ class DisqusRun {
   }
 }
 
-function threadName({ title, link, identifier }: SurveyedThread): string {
-  const address = link || identifier
-  return title === '' ? address : `"${title}" (${address})`
+function threadName({ title, link, identifier }: ScannedThread): string {
+  const url = link || identifier
+  return title === '' ? url : `"${title}" (${url})`
 }
 
 /** Explains why a thread's comments were skipped, and how to fix it. */
-function reasonOf(found: FoundPost, thread: SurveyedThread): string {
+function describeSkip(found: FoundPost, thread: ScannedThread): string {
   const count = `${thread.comments} ${thread.comments === 1 ? 'comment' : 'comments'} skipped`
   const path = oldPath(thread)
   if (found.kind === 'deleted') return `${count}: the post has been deleted`
@@ -195,12 +199,12 @@ function reasonOf(found: FoundPost, thread: SurveyedThread): string {
   return `${count}: no post matches this URL; import the post or add "/${path}" to its aliases, and run the import again`
 }
 
-const atOnce = 1_000
+const pageSize = 1_000
 const lowestId = '0'.repeat(26)
 /**
  * Shorter comments must also have the same author to count as duplicates, because some old systems stored only the day.
  */
-const ownWordsCharsMin = 20
+const distinctiveCharsMin = 20
 
 /**
  * Detects comments that are stored under other ids. A Disqus site that was synchronised with WordPress exports the same
@@ -210,7 +214,7 @@ const ownWordsCharsMin = 20
  * @returns a function that finds a comment's stored id: its own, or that of a comment with the same timestamp (to the
  *   second) and text. Each duplicate is matched only once.
  */
-async function twinFinder(
+async function createDuplicateFinder(
   { ofPost, cursorAt }: Pick<Blog['comments'], 'ofPost' | 'cursorAt'>,
   postId: string,
   comments: readonly SourceComment[],
@@ -222,7 +226,7 @@ async function twinFinder(
   let cursor: string | null = cursorAt({ id: lowestId, createdAt: from })
   while (cursor !== null) {
     const page: Awaited<ReturnType<typeof ofPost>> = await ofPost(postId, {
-      limit: atOnce,
+      limit: pageSize,
       all: true,
       cursor,
     })
@@ -231,21 +235,21 @@ async function twinFinder(
     cursor = reached.slice(0, 19) > (last?.createdAt.slice(0, 19) ?? '') ? null : page.next
   }
   const ids = new Set(stored.map(({ id }) => id))
-  const bySaying = groupBy(stored, sayingOf)
+  const byFingerprint = groupBy(stored, fingerprint)
   return (comment) => {
     if (ids.has(comment.id)) return comment.id
-    const same = bySaying.get(sayingOf(comment)) ?? []
-    const isLong = lettersOf(comment.body).length >= ownWordsCharsMin
+    const same = byFingerprint.get(fingerprint(comment)) ?? []
+    const isLong = stripPunctuation(comment.body).length >= distinctiveCharsMin
     const at = same.findIndex(({ author }) => isLong || author === comment.author)
     return at < 0 ? undefined : same.splice(at, 1)[0]?.id
   }
 }
 
-function sayingOf({ createdAt, body }: Pick<CommentView, 'createdAt' | 'body'>): string {
-  return `${createdAt.slice(0, 19)} ${lettersOf(body)}`
+function fingerprint({ createdAt, body }: Pick<CommentView, 'createdAt' | 'body'>): string {
+  return `${createdAt.slice(0, 19)} ${stripPunctuation(body)}`
 }
 
 /** Removes punctuation and markup, which differ between both exports. */
-function lettersOf(body: string): string {
+function stripPunctuation(body: string): string {
   return body.replace(/[^\p{L}\p{N}]+/gu, '')
 }

@@ -6,7 +6,7 @@
  */
 
 import type { Posts, PostView, PostLocator } from '../../store/blog/blog.ts'
-import { queryOf, pathOf } from '../text/slugs.ts'
+import { extractIdQuery, extractPath } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/names.ts'
 import { unique } from '../../kernel/text.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
@@ -17,41 +17,41 @@ export type FoundPost =
   | { readonly kind: 'none' | 'deleted' | 'several' }
 
 /** The highest numeric slug suffix to try. */
-const namesakesMax = 9
+const slugSuffixMax = 9
 
-export async function postOfThread(
+export async function findThreadPost(
   posts: Pick<Posts, 'holder' | 'read'>,
   page: ThreadPage,
 ): Promise<FoundPost> {
   let isDeleted = false
-  for (const address of addressesOf(page)) {
-    const id = await posts.holder(address)
+  for (const key of listLookupKeys(page)) {
+    const id = await posts.holder(key)
     const post = id === undefined ? undefined : await posts.read(id)
     if (post === undefined) continue
     if (post.status === 'deleted') {
       isDeleted = true
       continue
     }
-    if ('alias' in address) return { kind: 'post', id: post.id }
-    return byDate(posts, address.slug, post, oldPath(page))
+    if ('alias' in key) return { kind: 'post', id: post.id }
+    return disambiguateByDate(posts, key.slug, post, oldPath(page))
   }
   return { kind: isDeleted ? 'deleted' : 'none' }
 }
 
-async function byDate(
+async function disambiguateByDate(
   posts: Pick<Posts, 'holder' | 'read'>,
   slug: string,
   first: PostView,
   path: string,
 ): Promise<FoundPost> {
   const found = [first]
-  for (let n = 2; n <= namesakesMax; n++) {
+  for (let n = 2; n <= slugSuffixMax; n++) {
     const id = await posts.holder({ slug: `${slug}-${n}` })
     const post = id === undefined ? undefined : await posts.read(id)
     if (post === undefined) break
     if (post.id !== first.id && post.status !== 'deleted') found.push(post)
   }
-  const days = daysOfPath(path)
+  const days = parsePathDate(path)
   // A URL without a date ends in the exact slug.
   if (found.length === 1 || days === undefined) return { kind: 'post', id: first.id }
   const [post, ...others] = found.filter(({ publishedAt }) => isWithin(publishedAt, days))
@@ -61,7 +61,7 @@ async function byDate(
 }
 
 /** The date in an address: `2012`, `2012-01` or `2012-01-31`. */
-function daysOfPath(path: string): string | undefined {
+function parsePathDate(path: string): string | undefined {
   const [, year, month, day] =
     /(?:^|\/)((?:19|20)\d{2})(?:\/(\d{1,2})(?:\/(\d{1,2}))?)?\//.exec(path) ?? []
   if (year === undefined) return undefined
@@ -92,18 +92,18 @@ export interface ThreadPage {
 
 /** Matches listing pages such as tag and author archives. */
 const listPath = /^(?:.+\/)?(?:tags?|category|categories|topics?|authors?|archives?|page)\/[^/]+$/i
-const pageEnding = /\.(?:html?|php|aspx?|md)$/i
+const pageExtension = /\.(?:html?|php|aspx?|md)$/i
 
 /** Returns the most reliable keys first. */
-function addressesOf({ link, identifier }: ThreadPage): readonly PostLocator[] {
-  const [, number, wordPressAddress] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
-  const named = wordPressAddress ?? identifier
-  const isPlace = /^https?:\/\//i.test(named) || named.includes('/')
-  const places = [link, ...(isPlace ? [named] : [])]
-  const aliases = places.flatMap(aliasesOf)
-  const slugs = [...places.map(slugOfPath), ...(isPlace ? [] : [slugOfName(named)])]
-  const numbers = [number, /^\d{1,12}$/.exec(named)?.[0]].flatMap((each) =>
-    each === undefined ? [] : [`?p=${each}`],
+function listLookupKeys({ link, identifier }: ThreadPage): readonly PostLocator[] {
+  const [, number, wordPressUrl] = /^(\d{1,12})\s+(https?:\/\/\S+)$/i.exec(identifier) ?? []
+  const reference = wordPressUrl ?? identifier
+  const isUrl = /^https?:\/\//i.test(reference) || reference.includes('/')
+  const urls = [link, ...(isUrl ? [reference] : [])]
+  const aliases = urls.flatMap(listAliases)
+  const slugs = [...urls.map(slugFromPath), ...(isUrl ? [] : [slugOfName(reference)])]
+  const numbers = [number, /^\d{1,12}$/.exec(reference)?.[0]].flatMap((item) =>
+    item === undefined ? [] : [`?p=${item}`],
   )
   return [
     ...unique([...aliases, ...numbers]).map((alias) => ({ alias })),
@@ -113,22 +113,22 @@ function addressesOf({ link, identifier }: ThreadPage): readonly PostLocator[] {
 
 /** The old path for messages. */
 export function oldPath({ link, identifier }: ThreadPage): string {
-  return pathOf(link) || (identifier.includes('/') ? pathOf(identifier) : '')
+  return extractPath(link) || (identifier.includes('/') ? extractPath(identifier) : '')
 }
 
-function aliasesOf(address: string): readonly string[] {
-  const query = queryOf(address)
+function listAliases(url: string): readonly string[] {
+  const query = extractIdQuery(url)
   if (query !== undefined) return [query]
-  const path = pathOf(address)
-  const bare = path.replace(/(?:^|\/)index\.\w+$/i, '').replace(pageEnding, '')
+  const path = extractPath(url)
+  const bare = path.replace(/(?:^|\/)index\.\w+$/i, '').replace(pageExtension, '')
   // Many servers accept a URL with or without its extension.
   return bare === '' ? [] : [path, bare, `${bare}.html`]
 }
 
-function slugOfPath(address: string): string {
-  const path = pathOf(address).replace(/(?:^|\/)index\.\w+$/i, '')
+function slugFromPath(url: string): string {
+  const path = extractPath(url).replace(/(?:^|\/)index\.\w+$/i, '')
   if (listPath.test(path)) return ''
-  const name = path.slice(path.lastIndexOf('/') + 1).replace(pageEnding, '')
+  const name = path.slice(path.lastIndexOf('/') + 1).replace(pageExtension, '')
   // A bare number is a day or year in a date archive.
   return /^\d{1,4}$/.test(name) ? '' : slugOfName(name)
 }

@@ -6,38 +6,38 @@
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
-import { decoderOf, wholeText } from '../source/decode-text.ts'
+import { detectDecoder, readExportText } from '../source/decode-text.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { firstBytes, xmlFiles, treesOf, type XmlFile } from '../source/xml-files.ts'
-import { elementsIn, textIn, type XmlPart, type XmlElement } from '../source/xml-records.ts'
+import { firstBytes, openXmlFiles, streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
+import { childElements, childText, type XmlPart, type XmlElement } from '../source/xml-records.ts'
 import { readDate } from '../text/dates.ts'
-import { pathOf } from '../text/slugs.ts'
+import { extractPath } from '../text/slugs.ts'
 import { asWordPressHtml, type OldPost, type OldRecord } from '../old-blog/old-post.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { DomUtils } from 'htmlparser2'
 import { parsedJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
-import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
+import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
 import { counted, parseUrl } from '../../kernel/text.ts'
 import { mediaType, type Enclosure } from '../text/attachments.ts'
-import { isPicture } from '../text/links.ts'
+import { isImagePath } from '../text/links.ts'
 
 export async function openFeed(path: string, options: FormatOptions): Promise<ImportSource> {
-  const files = await xmlFiles(path)
+  const files = await openXmlFiles(path)
   const bytes = await firstBytes(path)
-  const beginning = decoderOf(bytes).decode(bytes)
+  const beginning = detectDecoder(bytes).decode(bytes)
   const isJson = /^\uFEFF?\s*\{/.test(beginning)
   const read: ReadRecords = async function* (_blog, listener) {
     let count = 0
     let site: URL | undefined
     for await (const part of isJson
-      ? entriesOfJson(await wholeText(path), path)
-      : entriesOfXml(files, beginning, listener)) {
+      ? readJsonEntries(await readExportText(path), path)
+      : readXmlEntries(files, beginning, listener)) {
       if (part.kind === 'site') site ??= parseUrl(part.address)
       if (part.kind === 'entry') {
         count += 1
-        yield postOf(part, site)
+        yield toOldPost(part, site)
       } else if (part.kind !== 'older') yield part
       else {
         const text = `save ${part.address.slice(0, 200)} too, and import it after this file`
@@ -53,7 +53,7 @@ export async function openFeed(path: string, options: FormatOptions): Promise<Im
 /**
  * Whether a summary is truncated: it has `[…]`, or ends with an ellipsis in plain text or before a "read more" link.
  */
-function isBeginning(summary: string): boolean {
+function isTruncatedSummary(summary: string): boolean {
   const dots = '(?:…|\\.{3}|&hellip;|&#8230;)'
   return (
     new RegExp(`\\[${dots}\\]|${dots}\\s*<a\\b[^<>]*>[^]{0,200}</a>[^]{0,20}$`).test(summary) ||
@@ -65,7 +65,7 @@ function isBeginning(summary: string): boolean {
 const relativeTarget = /(\s(?:src|href)=["'])(?![a-z][a-z\d+.-]*:|[/#\s])([^"'<>]+)/gi
 
 /** Hugo and others leave URLs relative to the entry's original page, so they must be resolved against it. */
-const withWholeAddresses = (html: string, page: URL | undefined): string =>
+const resolveRelativeUrls = (html: string, page: URL | undefined): string =>
   html.replace(/<[a-z][^<>]*>/gi, (tag) =>
     tag.replace(
       relativeTarget,
@@ -76,33 +76,33 @@ const withWholeAddresses = (html: string, page: URL | undefined): string =>
 /** The maximum number of attachments added to one post. */
 const filesMax = 50
 
-function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
-  const { address, summary, text } = entry
+function toOldPost(entry: FeedEntry, site: URL | undefined): OldRecord {
+  const { address: url, summary, text } = entry
   const enclosure = entry.files.find((file) => file.url !== '' && mediaType(file) !== undefined)
   const otherFiles = entry.files.filter((file) => file !== enclosure).map(({ url }) => url)
   // An episode is complete without show notes.
-  const isCut = text === '' && enclosure === undefined && isBeginning(summary)
-  const page = parseUrl(entry.base ?? '', parseUrl(address, site))
+  const isTruncated = text === '' && enclosure === undefined && isTruncatedSummary(summary)
+  const page = parseUrl(entry.base ?? '', parseUrl(url, site))
   const html =
     otherFiles
       .slice(0, filesMax)
-      .reduce(withFile, withWholeAddresses(withoutAdditions(text || summary, address), page)) +
-    (isCut && address !== '' ? `<p>${linkHtml(address)}</p>` : '')
+      .reduce(withFile, resolveRelativeUrls(stripBoilerplate(text || summary, url), page)) +
+    (isTruncated && url !== '' ? `<p>${linkHtml(url)}</p>` : '')
   const date = readDate(entry.date)
   // A date in UTC does not reveal the blog's time zone.
   const isZoned = date !== undefined && !date.isLocal && !date.iso.startsWith(date.written)
   const post: OldPost = {
     guid: entry.id,
     feedId: entry.id,
-    address,
+    address: url,
     title: entry.title,
     text: asWordPressHtml(html),
-    excerpt: text === '' || isCut ? '' : excerptOf(summary, address),
+    excerpt: text === '' || isTruncated ? '' : cleanExcerpt(summary, url),
     author: entry.author,
-    slug: nameIn(address),
+    slug: slugFromUrl(url),
     published: { utc: date?.iso.slice(0, 19) ?? '', local: isZoned ? date.written : '' },
     changed: { utc: readDate(entry.changed)?.iso.slice(0, 19) ?? '' },
-    status: isCut ? 'cut off' : 'published',
+    status: isTruncated ? 'cut off' : 'published',
     enclosure,
     terms: entry.tags.map((name) => ({ name })),
   }
@@ -110,53 +110,56 @@ function postOf(entry: FeedEntry, site: URL | undefined): OldRecord {
 }
 
 /** Removes the "read more" link and the brackets of `[…]`. */
-function excerptOf(summary: string, address: string): string {
-  const own = withoutAdditions(summary, address)
+function cleanExcerpt(summary: string, url: string): string {
+  const cleaned = stripBoilerplate(summary, url)
   const last =
-    /<a\b[^<>]*\shref="([^"]*)"[^<>]*>(?:(?!<a\b)[^]){0,400}<\/a>\s*(?:<\/p>\s*)?$/i.exec(own)
-  const isToAll = last !== null && last[1]?.replace(/#.*$/, '') === address
-  return (isToAll ? own.slice(0, last.index) : own).replace(/\[(…|\.{3}|&hellip;|&#8230;)\]/g, '$1')
+    /<a\b[^<>]*\shref="([^"]*)"[^<>]*>(?:(?!<a\b)[^]){0,400}<\/a>\s*(?:<\/p>\s*)?$/i.exec(cleaned)
+  const isReadMore = last !== null && last[1]?.replace(/#.*$/, '') === url
+  return (isReadMore ? cleaned.slice(0, last.index) : cleaned).replace(
+    /\[(…|\.{3}|&hellip;|&#8230;)\]/g,
+    '$1',
+  )
 }
 
-const counting = /<img\b(?=[^<>]*\swidth="?[01]\b)(?=[^<>]*\sheight="?[01]\b)[^<>]*>/gi
+const trackingPixel = /<img\b(?=[^<>]*\swidth="?[01]\b)(?=[^<>]*\sheight="?[01]\b)[^<>]*>/gi
 const lastParagraph = /<p\b[^<>]*>(?:(?!<\/?p\b)[^])*<\/p>\s*$/i
 
 /** Removes tracking pixels and WordPress's footer, "The post … appeared first on …". */
-function withoutAdditions(html: string, address: string): string {
-  const own = html
-    .replace(counting, '')
+function stripBoilerplate(html: string, url: string): string {
+  const cleaned = html
+    .replace(trackingPixel, '')
     .replace(
       /<a\b[^<>]*\shref="https?:\/\/feeds\.wordpress\.com\/[^<>]*>(?:(?!<a\b)[^])*?<\/a>/gi,
       '',
     )
-  const last = lastParagraph.exec(own)
+  const last = lastParagraph.exec(cleaned)
   const [post, site, other] = last?.[0].match(/(?<=\shref=")[^"]*(?=")/g) ?? []
   const isAdded =
-    post?.replace(/[?#].*$/, '') === address.replace(/[?#].*$/, '') &&
+    post?.replace(/[?#].*$/, '') === url.replace(/[?#].*$/, '') &&
     site !== undefined &&
-    address.startsWith(site) &&
+    url.startsWith(site) &&
     !other
-  return isAdded ? own.slice(0, last?.index) : own
+  return isAdded ? cleaned.slice(0, last?.index) : cleaned
 }
 
 /** Adds an image above a body that has none, or a link to another file that the body does not mention. */
 function withFile(html: string, file: string): string {
-  const isImage = isPicture(pathOf(file))
+  const isImage = isImagePath(extractPath(file))
   if (file === '' || html.includes(file) || (isImage && /<img\b/i.test(html))) return html
-  const address = escapeAttribute(file)
-  return `<p>${isImage ? `<img src="${address}" />` : address}</p>\n${html}`
+  const url = escapeAttribute(file)
+  return `<p>${isImage ? `<img src="${url}" />` : url}</p>\n${html}`
 }
 
 /**
  * `https://blog.example/2020/to-porto.html` → `to-porto`. Returns an empty string if the last segment is not a slug.
  */
-function nameIn(address: string): string {
-  const path = pathOf(address)
+function slugFromUrl(url: string): string {
+  const path = extractPath(url)
     .replace(/(?:^|\/)index\.\w+$/, '')
     .replace(/\.(?:html?|php|aspx?)$/, '')
   const name = path.split('/').at(-1) ?? ''
   // Podcast entries may link directly to an audio file.
-  const isName = /\p{L}/u.test(name) && !/[?#]/.test(address) && contentTypeOf(name) === undefined
+  const isName = /\p{L}/u.test(name) && !/[?#]/.test(url) && contentTypeOf(name) === undefined
   return isName ? name : ''
 }
 
@@ -199,33 +202,33 @@ const formats = {
 } as const
 
 /** @param beginning - the start of the file. */
-function entriesOfXml(
+function readXmlEntries(
   files: readonly XmlFile[],
   beginning: string,
   listener?: SourceListener,
 ): AsyncGenerator<XmlPart<FeedPart>> {
   const name = (/<(rss|rdf:RDF|feed)[\s>]/.exec(beginning)?.[1] ?? 'rss') as keyof typeof formats
   let author = ''
-  return treesOf(files, formats[name], listener, function* (tree): Generator<FeedPart> {
+  return streamXmlRecords(files, formats[name], listener, function* (tree): Generator<FeedPart> {
     if (tree.name === 'item') yield rssEntry(tree)
     else if (tree.name === 'entry') yield atomEntry(tree, author)
-    else if (tree.name === 'author') author = textIn(tree, 'name')
+    else if (tree.name === 'author') author = childText(tree, 'name')
     else if (/^(?:atom:)?link$/.test(tree.name)) {
       const { rel = 'alternate', href } = tree.attribs
-      const address = href ?? DomUtils.textContent(tree)
-      if (rel === 'alternate') yield { kind: 'site', address }
-      if (rel === 'next' || rel === 'prev-archive') yield { kind: 'older', address }
+      const url = href ?? DomUtils.textContent(tree)
+      if (rel === 'alternate') yield { kind: 'site', address: url }
+      if (rel === 'next' || rel === 'prev-archive') yield { kind: 'older', address: url }
     }
   })
 }
 
 function rssEntry(item: XmlElement): FeedEntry {
-  const stated = (name: string): string => textIn(item, name)
-  const guid = stated('guid')
-  const address =
-    stated('feedburner:origLink') || stated('link') || (/^https?:/.test(guid) ? guid : '')
+  const getField = (name: string): string => childText(item, name)
+  const guid = getField('guid')
+  const url =
+    getField('feedburner:origLink') || getField('link') || (/^https?:/.test(guid) ? guid : '')
   const files = (name: string): readonly Enclosure[] =>
-    elementsIn(item, name).map(({ attribs: { url = '', type, length, fileSize } }) => ({
+    childElements(item, name).map(({ attribs: { url = '', type, length, fileSize } }) => ({
       url,
       type,
       bytes: length ?? fileSize,
@@ -233,17 +236,17 @@ function rssEntry(item: XmlElement): FeedEntry {
   const enclosures = files('enclosure')
   return {
     kind: 'entry',
-    id: guid || address,
-    address,
-    title: stated('title'),
-    text: stated('content:encoded'),
-    summary: stated('description') || stated('itunes:summary'),
+    id: guid || url,
+    address: url,
+    title: getField('title'),
+    text: getField('content:encoded'),
+    summary: getField('description') || getField('itunes:summary'),
     // `ann@example.org (Ann)`
-    author: stated('dc:creator') || stated('author').replace(/^\S+@\S+\s*\((.*)\)$/, '$1'),
-    date: stated('pubDate') || stated('dc:date'),
-    changed: stated('atom:updated') || stated('dcterms:modified'),
+    author: getField('dc:creator') || getField('author').replace(/^\S+@\S+\s*\((.*)\)$/, '$1'),
+    date: getField('pubDate') || getField('dc:date'),
+    changed: getField('atom:updated') || getField('dcterms:modified'),
     tags: ['category', 'dc:subject']
-      .flatMap((name) => elementsIn(item, name))
+      .flatMap((name) => childElements(item, name))
       .map(DomUtils.textContent),
     files:
       enclosures.length > 0
@@ -253,24 +256,24 @@ function rssEntry(item: XmlElement): FeedEntry {
 }
 
 function atomEntry(entry: XmlElement, author: string): FeedEntry {
-  const links = elementsIn(entry, 'link').map(({ attribs }) => attribs)
-  const leads = (to: string): string =>
+  const links = childElements(entry, 'link').map(({ attribs }) => attribs)
+  const findLink = (to: string): string =>
     links.find(({ rel = 'alternate' }) => rel === to)?.['href'] ?? ''
-  const stated = (name: string): string => textIn(entry, name)
-  const changed = stated('updated') || stated('modified')
-  const address = stated('feedburner:origLink') || leads('alternate')
+  const getField = (name: string): string => childText(entry, name)
+  const changed = getField('updated') || getField('modified')
+  const url = getField('feedburner:origLink') || findLink('alternate')
   return {
     kind: 'entry',
-    id: textIn(entry, 'id') || address,
-    address,
-    base: elementsIn(entry, 'content')[0]?.attribs['xml:base'] ?? entry.attribs['xml:base'],
-    title: htmlIn(entry, 'title'),
-    text: htmlIn(entry, 'content'),
-    summary: htmlIn(entry, 'summary'),
-    author: textIn(entry, 'author', 'name') || author,
-    date: stated('published') || stated('issued') || changed,
+    id: childText(entry, 'id') || url,
+    address: url,
+    base: childElements(entry, 'content')[0]?.attribs['xml:base'] ?? entry.attribs['xml:base'],
+    title: readAtomText(entry, 'title'),
+    text: readAtomText(entry, 'content'),
+    summary: readAtomText(entry, 'summary'),
+    author: childText(entry, 'author', 'name') || author,
+    date: getField('published') || getField('issued') || changed,
     changed,
-    tags: elementsIn(entry, 'category').map(
+    tags: childElements(entry, 'category').map(
       ({ attribs: { label = '', term = '' } }) => label || term,
     ),
     files: links
@@ -280,8 +283,8 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
 }
 
 /** Converts an Atom text construct (plain text, escaped HTML or XHTML) to HTML. */
-function htmlIn(entry: XmlElement, name: string): string {
-  const [element] = elementsIn(entry, name)
+function readAtomText(entry: XmlElement, name: string): string {
+  const [element] = childElements(entry, name)
   if (element === undefined) return ''
   const { type = 'text', mode } = element.attribs
   if (element.children.some(isElement)) return writeHtml(element.children)
@@ -290,33 +293,33 @@ function htmlIn(entry: XmlElement, name: string): string {
 }
 
 /** @throws SourceError if the JSON is not a JSON Feed. */
-function entriesOfJson(json: string, path: string): readonly FeedPart[] {
-  const feed = objectOf(parsedJson(json))
+function readJsonEntries(json: string, path: string): readonly FeedPart[] {
+  const feed = asObject(parsedJson(json))
   if (!Array.isArray(feed['items']))
     throw new SourceError(`${path} is not a JSON Feed: "items" is missing`)
-  const authorOf = (holder: typeof feed): string =>
-    stringOf(objectOf(listOf(holder['authors'])[0] ?? holder['author'])['name'])
-  const site: FeedPart = { kind: 'site', address: stringOf(feed['home_page_url']) }
-  const older = stringOf(feed['next_url'])
+  const readAuthor = (holder: typeof feed): string =>
+    asString(asObject(asArray(holder['authors'])[0] ?? holder['author'])['name'])
+  const site: FeedPart = { kind: 'site', address: asString(feed['home_page_url']) }
+  const older = asString(feed['next_url'])
   const entries = feed['items'].map((each): FeedEntry => {
-    const item = objectOf(each)
-    const stated = textsOfJson(item)
-    const plain = (name: string): string => escapeText(stated(name))
+    const item = asObject(each)
+    const getField = stringFields(item)
+    const plain = (name: string): string => escapeText(getField(name))
     return {
       kind: 'entry',
-      id: stated('id') || stated('url'),
-      address: stated('url'),
+      id: getField('id') || getField('url'),
+      address: getField('url'),
       title: plain('title'),
-      text: stated('content_html') || plain('content_text').replace(/\n/g, '<br />'),
+      text: getField('content_html') || plain('content_text').replace(/\n/g, '<br />'),
       summary: plain('summary'),
-      author: authorOf(item) || authorOf(feed),
-      date: stated('date_published') || stated('date_modified'),
-      changed: stated('date_modified'),
-      tags: listOf(item['tags']).map(stringOf),
+      author: readAuthor(item) || readAuthor(feed),
+      date: getField('date_published') || getField('date_modified'),
+      changed: getField('date_modified'),
+      tags: asArray(item['tags']).map(asString),
       files: [
-        { url: stated('image') || stated('banner_image') },
-        ...listOf(item['attachments'])
-          .map(textsOfJson)
+        { url: getField('image') || getField('banner_image') },
+        ...asArray(item['attachments'])
+          .map(stringFields)
           .map((field) => ({
             url: field('url'),
             type: field('mime_type'),

@@ -19,26 +19,31 @@
  * 11ty.dev/docs/data-frontmatter, Python-Markdown's meta extension, getnikola.com/handbook.
  */
 
-import { readHead } from './head-values.ts'
-import type { FrontMatter, HeadLanguage, HeadValue, ReadHead } from './head-values.ts'
+import { parseMetadata } from './parse-metadata.ts'
+import type {
+  FrontMatter,
+  MetadataLanguage,
+  MetadataValue,
+  ParsedMetadata,
+} from './parse-metadata.ts'
 
 /** Whitespace, zero-width characters and comments before the front matter. */
-const unseen = /^(?:[\s\u200B\u2060\uFEFF]+|<!--[^>]{0,2000}-->(?=\s*(?:---|\+\+\+)))*/
+const invisiblePrefix = /^(?:[\s\u200B\u2060\uFEFF]+|<!--[^>]{0,2000}-->(?=\s*(?:---|\+\+\+)))*/
 /** Word processors turn `---` into a long dash. */
 const opening = /^ {0,3}(-{3,}|\+{3,}|;{3,}|[—–][—–-]*)[ \t]*([a-z\d]*)[ \t]*(?:#[^\n]*)?(?:\n|$)/i
-const languages: Readonly<Record<string, HeadLanguage | undefined>> = {
+const languages: Readonly<Record<string, MetadataLanguage | undefined>> = {
   yaml: 'YAML',
   yml: 'YAML',
   toml: 'TOML',
   json: 'JSON',
   json5: 'JSON',
 }
-const programs =
+const codeLanguages =
   /^(?:js|javascript|ts|typescript|coffee|coffeescript|cson|lua|php|rb|ruby|py|python)$/i
 
 /** @param text - LF line ends, no BOM. */
 export function readFrontMatter(text: string): FrontMatter {
-  const rest = text.slice(unseen.exec(text)?.[0].length)
+  const rest = text.slice(invisiblePrefix.exec(text)?.[0].length)
   if (/^\{\s*"/.test(rest)) return readObject(rest)
   const [clojure] = /^\{\s*:[a-z][\w?-]*\s[^]*?\}[ \t]*(?:\n|$)/.exec(rest) ?? []
   if (clojure !== undefined) {
@@ -48,22 +53,22 @@ export function readFrontMatter(text: string): FrontMatter {
   }
   const opened = opening.exec(rest)
   if (opened === null) return readPlainHead(rest) ?? { kind: 'none', body: text }
-  const [line, fence = '', named = ''] = opened
-  const isProgram = programs.test(named)
-  const stated = languages[named.toLowerCase()]
-  if (named !== '' && stated === undefined && !isProgram) return { kind: 'none', body: text }
-  const language = stated ?? languageOf(fence)
-  const closed = closingOf(rest, line.length, fence)
-  if (closed === undefined) return unclosed(text, rest.slice(line.length), language)
+  const [line, fence = '', languageName = ''] = opened
+  const isCode = codeLanguages.test(languageName)
+  const declared = languages[languageName.toLowerCase()]
+  if (languageName !== '' && declared === undefined && !isCode) return { kind: 'none', body: text }
+  const language = declared ?? detectLanguage(fence)
+  const closed = findClosingDelimiter(rest, line.length, fence)
+  if (closed === undefined) return handleUnclosed(text, rest.slice(line.length), language)
   const source = rest.slice(line.length, closed.start)
   const body = withoutBlankLines(rest.slice(closed.end))
-  if (isProgram) {
-    const reason = `the front matter is code (${named}), which is not executed`
+  if (isCode) {
+    const reason = `the front matter is code (${languageName}), which is not executed`
     return { kind: 'broken', reason, source, body, isTooMuch: false }
   }
   const isBare = language === 'JSON' && !/^\s*\{/.test(source)
   return (
-    withBody(readHead(isBare ? `{${source}}` : source, language), source, body) ?? {
+    withBody(parseMetadata(isBare ? `{${source}}` : source, language), source, body) ?? {
       kind: 'none',
       body: text,
     }
@@ -71,12 +76,12 @@ export function readFrontMatter(text: string): FrontMatter {
 }
 
 /** @returns undefined if the block is prose between two Markdown thematic breaks. */
-function withBody(read: ReadHead, source: string, body: string): FrontMatter | undefined {
+function withBody(read: ParsedMetadata, source: string, body: string): FrontMatter | undefined {
   if (read.kind === 'prose') return undefined
   return read.kind === 'broken' ? { ...read, source, body } : { ...read, body }
 }
 
-function languageOf(fence: string): HeadLanguage {
+function detectLanguage(fence: string): MetadataLanguage {
   return fence.startsWith('+') ? 'TOML' : fence.startsWith(';') ? 'JSON' : 'YAML'
 }
 
@@ -84,18 +89,22 @@ function withoutBlankLines(text: string): string {
   return text.replace(/^\n(?:[ \t]*\n)*/, '')
 }
 
-const signs: Readonly<Record<string, string | undefined>> = { '-': '-', '+': '\\+', ';': ';' }
+const delimiterPatterns: Readonly<Record<string, string | undefined>> = {
+  '-': '-',
+  '+': '\\+',
+  ';': ';',
+}
 
 /** Finds the next line that equals the opening delimiter, or failing that, one made of the same character. */
-function closingOf(
+function findClosingDelimiter(
   text: string,
   from: number,
   fence: string,
 ): { readonly start: number; readonly end: number } | undefined {
-  const sign = signs[fence.charAt(0)]
+  const char = delimiterPatterns[fence.charAt(0)]
   const same =
-    sign === '-' ? `(?:-{${fence.length}}|\\.{3})` : `${sign ?? '[—–-]'}{${fence.length}}`
-  const similar = ` {0,3}${sign === undefined ? '[—–-]+' : `${sign}{3,}`}`
+    char === '-' ? `(?:-{${fence.length}}|\\.{3})` : `${char ?? '[—–-]'}{${fence.length}}`
+  const similar = ` {0,3}${char === undefined ? '[—–-]+' : `${char}{3,}`}`
   for (const mark of [same, similar]) {
     const closing = new RegExp(`^${mark}[ \\t]*$`, 'gm')
     closing.lastIndex = from
@@ -109,15 +118,15 @@ function closingOf(
 function readObject(text: string): FrontMatter {
   const end =
     /^\}[ \t]*$/m.exec(text)?.index ?? /^[^\n]*\}(?=[ \t]*(?:\n|$))/.exec(text)?.[0].length
-  if (end === undefined) return unclosed(text, text, 'JSON')
+  if (end === undefined) return handleUnclosed(text, text, 'JSON')
   const closed = text[end] === '}' ? end + 1 : end
   const source = text.slice(0, closed)
   const body = text.slice(closed).replace(/^[ \t]*\n(?:[ \t]*\n)*/, '')
-  return withBody(readHead(source, 'JSON'), source, body) ?? { kind: 'none', body: text }
+  return withBody(parseMetadata(source, 'JSON'), source, body) ?? { kind: 'none', body: text }
 }
 
 /** An unclosed opening delimiter is a thematic break, unless key-value pairs follow it. */
-function unclosed(text: string, source: string, language: HeadLanguage): FrontMatter {
+function handleUnclosed(text: string, source: string, language: MetadataLanguage): FrontMatter {
   const looksLikeHead = /^\s*\{?\s*["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
   if (!looksLikeHead) return { kind: 'none', body: text }
   const reason = `the ${language} front matter has no closing line`
@@ -137,71 +146,73 @@ function unclosed(text: string, source: string, language: HeadLanguage): FrontMa
  */
 
 /** One of these keys identifies front matter. Otherwise two `commonKey` matches are needed. */
-const telling = /^(?:title|status|draft|published|slug|permalink|post_?status)$/i
-const known =
+const decisiveKey = /^(?:title|status|draft|published|slug|permalink|post_?status)$/i
+const commonKey =
   /^(?:date|authors?|tags?|category|categories|keywords|layout|summary|description|modified|updated|lang|language|subtitle|template|url|save_as|email|type|link|has_math|excerpt|comments)$/i
 const nameLine = /^ {0,3}(?:\.\. )?([A-Za-z][\w-]*(?: [\w-]+){0,2}):(?:[ \t]+(.*)|)$/
-const goesOn = /^(?: {2,}|\t)[ \t]*([^\s-].*)$/
+const continuationLine = /^(?: {2,}|\t)[ \t]*([^\s-].*)$/
 const item = /^[ \t]*-[ \t]+(\S.*)$/
 
 /** @param text - has no leading blank lines. @returns undefined if there is no front matter. */
 function readPlainHead(text: string): FrontMatter | undefined {
-  const remark = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
+  const comment = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =
-    remark === null ? text : (remark[1] ?? '').trimStart().replace(/^[ \t]+(?=\.\. )/gm, '')
-  const { lines, end } = headLines(inner)
+    comment === null ? text : (comment[1] ?? '').trimStart().replace(/^[ \t]+(?=\.\. )/gm, '')
+  const { lines, end } = readMetadataLines(inner)
   const count = (names: RegExp): number => lines.filter(([name]) => names.test(name)).length
-  const isHead = count(telling) > 0 || count(known) > 1
+  const isHead = count(decisiveKey) > 0 || count(commonKey) > 1
   // A text above a row of `=` is a heading.
   if (!isHead || /^ {0,3}=+[ \t]*$/m.test(inner.slice(end, end + 80).split('\n', 1)[0] ?? '')) {
     return undefined
   }
-  const rest = remark === null ? text.slice(end) : text.slice(remark[0].length)
+  const rest = comment === null ? text.slice(end) : text.slice(comment[0].length)
   const closed = /^\s*(?:-{3,}|;{3,})[ \t]*(?:\n|$)/.exec(rest)
   const body = (closed === null ? rest : rest.slice(closed[0].length)).replace(/^(?:[ \t]*\n)+/, '')
   const source = text.slice(0, end)
-  const isYaml = closed !== null && remark === null
-  const yaml = isYaml ? withBody(readHead(source, 'YAML'), source, body) : undefined
-  return yaml ?? { kind: 'head', head: tableOfLines(lines), body }
+  const isYaml = closed !== null && comment === null
+  const yaml = isYaml ? withBody(parseMetadata(source, 'YAML'), source, body) : undefined
+  return yaml ?? { kind: 'head', head: linesToTable(lines), body }
 }
 
 const property = /^([^\s:][^:]{0,80}):(?:[ \t]+(.*))?$/
 const notionName = /^(?:created|last edited|owner)\b/i
 /** Notion appends this URL to a property that refers to another page. */
-const pageAddress = / \((?:https:\/\/(?:www\.)?notion\.so\/[^)]*|[^()]*\.md)\)/g
+const pageUrl = / \((?:https:\/\/(?:www\.)?notion\.so\/[^)]*|[^()]*\.md)\)/g
 
 /**
  * Reads the properties of a Notion page: `Name: value` lines below the title, at least one with a known name.
  *
  * @returns undefined if the page has no properties.
  */
-export function readProperties(text: string): FrontMatter | undefined {
+export function readNotionProperties(text: string): FrontMatter | undefined {
   const [found = '', title = '', below = ''] =
     /^\s*(# [^\n]*\n)\s*([^\n]+(?:\n[^\n]+)*)/.exec(text) ?? []
   const lines = below.split('\n').flatMap((line): [string, string][] => {
     const [, name, value = ''] = property.exec(line.trimEnd()) ?? []
-    return name === undefined ? [] : [[name.toLowerCase(), value.replace(pageAddress, '')]]
+    return name === undefined ? [] : [[name.toLowerCase(), value.replace(pageUrl, '')]]
   })
-  const isKnown = lines.some(([name]) => [telling, known, notionName].some((one) => one.test(name)))
+  const isKnown = lines.some(([name]) =>
+    [decisiveKey, commonKey, notionName].some((one) => one.test(name)),
+  )
   if (!isKnown || lines.length < below.split('\n').length) return undefined
   const body = `${title}\n${text.slice(found.length).trimStart()}`
-  return { kind: 'head', head: tableOfLines(lines), body }
+  return { kind: 'head', head: linesToTable(lines), body }
 }
 
-type HeadLine = readonly [name: string, value: string]
+type MetadataLine = readonly [name: string, value: string]
 
 const linesMax = 200
 
 /** @returns the lines, and the offset behind them. */
-function headLines(text: string): { lines: readonly HeadLine[]; end: number } {
+function readMetadataLines(text: string): { lines: readonly MetadataLine[]; end: number } {
   const lines: [string, string][] = []
   let end = 0
   while (end < text.length && lines.length < linesMax) {
-    const feed = text.indexOf('\n', end)
-    const next = feed < 0 ? text.length : feed + 1
-    const line = text.slice(end, feed < 0 ? text.length : feed).trimEnd()
+    const newline = text.indexOf('\n', end)
+    const next = newline < 0 ? text.length : newline + 1
+    const line = text.slice(end, newline < 0 ? text.length : newline).trimEnd()
     const [, name, value = ''] = nameLine.exec(line) ?? []
-    const [, more] = goesOn.exec(line) ?? []
+    const [, more] = continuationLine.exec(line) ?? []
     const [, one] = item.exec(line) ?? []
     const last = lines.at(-1)
     if (name !== undefined) lines.push([name.toLowerCase(), value.trim()])
@@ -214,8 +225,8 @@ function headLines(text: string): { lines: readonly HeadLine[]; end: number } {
 }
 
 /** The values of a repeated key are collected into a list. */
-function tableOfLines(lines: readonly HeadLine[]): ReadonlyMap<string, HeadValue> {
-  const table = new Map<string, HeadValue>()
+function linesToTable(lines: readonly MetadataLine[]): ReadonlyMap<string, MetadataValue> {
+  const table = new Map<string, MetadataValue>()
   for (const [name, value] of lines) {
     if (value === '') continue
     const before = table.get(name)

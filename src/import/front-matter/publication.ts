@@ -13,9 +13,9 @@ import type { Flags, PostStatus } from '../../../buckets/post-fields.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { oneLine } from '../../kernel/text.ts'
-import { cut } from '../text/plain-text.ts'
-import type { HeadTable } from './head-values.ts'
-import { namesOf, tableAt, textsAt } from './names.ts'
+import { truncate } from '../text/plain-text.ts'
+import type { MetadataTable } from './parse-metadata.ts'
+import { readNames, getTable, getStrings } from './accessors.ts'
 
 const yes = /^(?:true|yes|y|on|1)$/i
 const no = /^(?:false|no|n|off|0|never|none)$/i
@@ -23,7 +23,7 @@ const no = /^(?:false|no|n|off|0|never|none)$/i
 const notPublicName = 'not public'
 
 /** @param reason - why the site did not publish the post, or undefined if it did. */
-export function withReason(head: HeadTable, reason: string | undefined): HeadTable {
+export function markUnpublished(head: MetadataTable, reason: string | undefined): MetadataTable {
   return reason === undefined ? head : new Map([...head, [notPublicName, reason]])
 }
 
@@ -31,7 +31,7 @@ export function withReason(head: HeadTable, reason: string | undefined): HeadTab
 const draftNames = ['draft', 'isdraft', 'drafts', 'unpublished', 'wip']
 const publishedNames = ['published', 'publish', 'ispublished', 'public', 'ispublic', 'dgpublish']
 /** Rules that make a post a draft: the note kind, the triggering value, and the keys to check. */
-const hiding: readonly (readonly [kind: string, value: RegExp, names: readonly string[]])[] = [
+const hidingRules: readonly (readonly [kind: string, value: RegExp, names: readonly string[]])[] = [
   ['private posts', yes, ['private', 'isprivate', 'secret', 'internal', 'membersonly']],
   ['hidden posts', yes, ['hidden', 'hide', 'ishidden', 'eleventyexcludefromcollections']],
   ['posts without a generated page', yes, ['headless']],
@@ -39,9 +39,16 @@ const hiding: readonly (readonly [kind: string, value: RegExp, names: readonly s
   ['hidden posts', no, ['visible', 'discoverable']],
   ['posts without a generated page', no, ['render', 'output', 'permalink', 'build']],
 ]
-const passwords = ['password', 'passwd', 'passphrase', 'postpassword']
-const ends = ['expirydate', 'unpublishdate', 'expires', 'expireson', 'expiresat', 'expirationdate']
-const states = ['status', 'visibility', 'poststatus', 'state', 'access', 'privacy']
+const passwordKeys = ['password', 'passwd', 'passphrase', 'postpassword']
+const expiryKeys = [
+  'expirydate',
+  'unpublishdate',
+  'expires',
+  'expireson',
+  'expiresat',
+  'expirationdate',
+]
+const statusKeys = ['status', 'visibility', 'poststatus', 'state', 'access', 'privacy']
 /** Words for "draft" in many languages, as used in folder names and statuses. */
 const draftWords =
   'drafts?|wip|unfinished|entwurf|entw(?:ü|ue)rfe|brouillons?|borrador(?:es)?|rascunhos?|bozz[ae]|concepten|utkast|' +
@@ -61,14 +68,19 @@ const draftPath = new RegExp(
 )
 
 /** @param path - relative to the imported folder. @param notes - receives the reason if the post becomes a draft. */
-export function statusOf(head: HeadTable, path: string, nowMs: number, notes: Note[]): PostStatus {
-  const plain = plainNames(head)
-  if (isCalledDraft(plain) || draftPath.test(path.normalize('NFC'))) return 'draft'
-  const reason = reasonOf(plain, nowMs)
+export function resolveStatus(
+  head: MetadataTable,
+  path: string,
+  nowMs: number,
+  notes: Note[],
+): PostStatus {
+  const normalized = normalizeKeys(head)
+  if (isMarkedDraft(normalized) || draftPath.test(path.normalize('NFC'))) return 'draft'
+  const reason = findDraftReason(normalized, nowMs)
   if (reason === undefined) {
-    for (const [name, text] of namedTexts(plain, ends)) {
+    for (const [name, text] of listEntries(normalized, expiryKeys)) {
       const kind = 'posts with a future expiry date, which must be unpublished manually'
-      notes.push({ kind, text: `its ${name} is ${cut(oneLine(text), 60)}` })
+      notes.push({ kind, text: `its ${name} is ${truncate(oneLine(text), 60)}` })
     }
     return 'published'
   }
@@ -78,74 +90,76 @@ export function statusOf(head: HeadTable, path: string, nowMs: number, notes: No
 }
 
 /** Reads closed comments (Jekyll and Hugo themes), pinning (Hexo, Chirpy, Astro themes) and `unlisted` (Docusaurus). */
-export function flagsInHead(head: HeadTable): Flags {
-  const plain = plainNames(head)
-  const says = (pattern: RegExp, ...names: readonly string[]): boolean =>
-    namedTexts(plain, names).some(([, text]) => pattern.test(text))
-  const [list = ''] = namesOf(tableAt(plain, 'build')?.get('list'))
+export function readFlags(head: MetadataTable): Flags {
+  const normalized = normalizeKeys(head)
+  const matches = (pattern: RegExp, ...names: readonly string[]): boolean =>
+    listEntries(normalized, names).some(([, text]) => pattern.test(text))
+  const [list = ''] = readNames(getTable(normalized, 'build')?.get('list'))
   return {
     commentsClosed:
-      says(no, 'comments', 'comment', 'allowcomments') ||
-      says(yes, 'commentsclosed', 'nocomments', 'disablecomments') ||
-      says(/^closed$/i, 'commentstatus'),
+      matches(no, 'comments', 'comment', 'allowcomments') ||
+      matches(yes, 'commentsclosed', 'nocomments', 'disablecomments') ||
+      matches(/^closed$/i, 'commentstatus'),
     // Hexo orders its sticky posts by a number.
-    pinned: says(yes, 'pinned', 'pin', 'sticky', 'featured') || says(/^[1-9]\d*$/, 'sticky'),
+    pinned: matches(yes, 'pinned', 'pin', 'sticky', 'featured') || matches(/^[1-9]\d*$/, 'sticky'),
     unlisted:
-      says(yes, 'unlisted', 'isunlisted') ||
-      says(no, 'listed') ||
-      says(/^unlisted$/i, ...states) ||
+      matches(yes, 'unlisted', 'isunlisted') ||
+      matches(no, 'listed') ||
+      matches(/^unlisted$/i, ...statusKeys) ||
       no.test(list),
   }
 }
 
 /** Strips `-`, `_` and spaces from keys, so that `publish_date`, `publish-date` and `publishDate` are equivalent. */
-export function plainNames(head: HeadTable): HeadTable {
+export function normalizeKeys(head: MetadataTable): MetadataTable {
   return new Map([...head].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]))
 }
 
 /** Returns a key-value pair for each string under the given keys, including list items. */
-function namedTexts(head: HeadTable, names: readonly string[]): readonly [string, string][] {
+function listEntries(head: MetadataTable, names: readonly string[]): readonly [string, string][] {
   return names.flatMap((name) =>
-    textsAt(head, name).map((text) => [name, text.trim()] as [string, string]),
+    getStrings(head, name).map((text) => [name, text.trim()] as [string, string]),
   )
 }
 
-function isCalledDraft(plain: HeadTable): boolean {
+function isMarkedDraft(normalized: MetadataTable): boolean {
   return (
-    namedTexts(plain, draftNames).some(([, text]) => !no.test(text)) ||
-    namedTexts(plain, publishedNames).some(([, text]) => no.test(text) || draftState.test(text)) ||
-    namedTexts(plain, states).some(([, text]) => draftState.test(text)) ||
+    listEntries(normalized, draftNames).some(([, text]) => !no.test(text)) ||
+    listEntries(normalized, publishedNames).some(
+      ([, text]) => no.test(text) || draftState.test(text),
+    ) ||
+    listEntries(normalized, statusKeys).some(([, text]) => draftState.test(text)) ||
     // Old versions of Nikola mark drafts with a tag.
-    namedTexts(plain, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
+    listEntries(normalized, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
   )
 }
 
 type Reason = readonly [kind: string, text: string]
 
-function reasonOf(plain: HeadTable, nowMs: number): Reason | undefined {
-  const [hidden] = namedTexts(plain, [notPublicName.replace(' ', '')])
+function findDraftReason(normalized: MetadataTable, nowMs: number): Reason | undefined {
+  const [hidden] = listEntries(normalized, [notPublicName.replace(' ', '')])
   if (hidden !== undefined) return ['posts not published on the old site', hidden[1]]
-  if (plain.has('ignorepublish') && !plain.has('id')) {
+  if (normalized.has('ignorepublish') && !normalized.has('id')) {
     return ['posts that were never published', 'it has no Qiita id']
   }
-  for (const [name, text] of namedTexts(plain, states)) {
+  for (const [name, text] of listEntries(normalized, statusKeys)) {
     if (notPublic.test(text)) return ['private posts', `its ${name} is ${text}`]
   }
-  for (const [name, text] of namedTexts(plain, passwords)) {
+  for (const [name, text] of listEntries(normalized, passwordKeys)) {
     if (!no.test(text)) return ['password-protected posts', `it has a ${name}`]
   }
-  for (const [kind, value, names] of hiding) {
-    const found = namedTexts(plain, names).find(([, text]) => value.test(text))
+  for (const [kind, value, names] of hidingRules) {
+    const found = listEntries(normalized, names).find(([, text]) => value.test(text))
     if (found !== undefined) return [kind, `${found[0]} is ${found[1]}`]
   }
   // Hugo's `build: {render: never}`.
-  const [render = ''] = namesOf(tableAt(plain, 'build')?.get('render'))
+  const [render = ''] = readNames(getTable(normalized, 'build')?.get('render'))
   if (no.test(render) || render === 'link')
     return ['posts without a generated page', `build.render is ${render}`]
-  for (const [name, text] of namedTexts(plain, ends)) {
+  for (const [name, text] of listEntries(normalized, expiryKeys)) {
     const end = readDate(text)
-    const isOver = end === undefined ? !no.test(text) : Date.parse(end.iso) <= nowMs
-    if (isOver) return ['expired posts', `its ${name} is ${cut(oneLine(text), 60)}`]
+    const isExpired = end === undefined ? !no.test(text) : Date.parse(end.iso) <= nowMs
+    if (isExpired) return ['expired posts', `its ${name} is ${truncate(oneLine(text), 60)}`]
   }
   return undefined
 }

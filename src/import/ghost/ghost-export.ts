@@ -9,16 +9,16 @@
  */
 
 import { SourceError, type ImportedFile } from '../source/import-source.ts'
-import { listOf, objectOf, numberOf, stringOf, textsOfJson } from '../text/json-values.ts'
+import { asArray, asObject, asNumber, asString, stringFields } from '../text/json-values.ts'
 import { isJsonObject, type JsonObject } from '../../kernel/json.ts'
 import { stat } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
-import { decoderOf, assertSize, wholeFile } from '../source/decode-text.ts'
+import { detectDecoder, assertSize, readExportBytes } from '../source/decode-text.ts'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
 import { isZipName, openFolder } from '../source/zip-folder.ts'
-import { pathOf } from '../text/slugs.ts'
+import { extractPath } from '../text/slugs.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 export interface GhostPost {
@@ -37,31 +37,31 @@ export function readGhostExport(
   json: string,
   path: string,
 ): { posts: GhostPost[]; settings: Map<string, string> } {
-  const top = objectOf(parsed(json.replace(/^\uFEFF/, ''), path))
-  const first = listOf(top['db'])[0]
+  const top = asObject(parseExportJson(json.replace(/^\uFEFF/, ''), path))
+  const first = asArray(top['db'])[0]
   const db = isJsonObject(first) ? first : isJsonObject(top['db']) ? top['db'] : top
-  const data = objectOf(db['data'])
+  const data = asObject(db['data'])
   if (!Array.isArray(data['posts'])) {
     throw new SourceError(`${path} is not a Ghost export: it has no list of posts`)
   }
   const tags = byId(data['tags'])
   const users = byId(data['users'])
-  const tagsOf = joined(data['posts_tags'], 'tag_id', tags)
-  const authorsOf = joined(data['posts_authors'], 'author_id', users)
-  const metaOf = byId(data['posts_meta'], 'post_id')
-  const setting = listOf(data['settings']).map(textsOfJson)
+  const getTags = joinToPosts(data['posts_tags'], 'tag_id', tags)
+  const getAuthors = joinToPosts(data['posts_authors'], 'author_id', users)
+  const metaByPost = byId(data['posts_meta'], 'post_id')
+  const setting = asArray(data['settings']).map(stringFields)
   const settings = new Map(setting.map((row) => [row('key'), row('value')]))
   const isBehindPassword = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
-  const posts = data['posts'].map(objectOf).map((fields) => {
-    const id = stringOf(fields['id'])
-    const sole = users.get(stringOf(fields['author_id']))
-    const authors = authorsOf(id).length > 0 || sole === undefined ? authorsOf(id) : [sole]
-    return { fields, meta: metaOf.get(id) ?? {}, tags: tagsOf(id), authors, isBehindPassword }
+  const posts = data['posts'].map(asObject).map((fields) => {
+    const id = asString(fields['id'])
+    const sole = users.get(asString(fields['author_id']))
+    const authors = getAuthors(id).length > 0 || sole === undefined ? getAuthors(id) : [sole]
+    return { fields, meta: metaByPost.get(id) ?? {}, tags: getTags(id), authors, isBehindPassword }
   })
   return { posts, settings }
 }
 
-function parsed(json: string, path: string): unknown {
+function parseExportJson(json: string, path: string): unknown {
   try {
     return JSON.parse(json)
   } catch (cause) {
@@ -73,22 +73,22 @@ function parsed(json: string, path: string): unknown {
 }
 
 function byId(rows: unknown, column = 'id'): ReadonlyMap<string, JsonObject> {
-  return new Map(listOf(rows).map((row) => [stringOf(objectOf(row)[column]), objectOf(row)]))
+  return new Map(asArray(rows).map((row) => [asString(asObject(row)[column]), asObject(row)]))
 }
 
 /** The related rows of each post, sorted. */
-function joined(
+function joinToPosts(
   rows: unknown,
   column: string,
   others: ReadonlyMap<string, JsonObject>,
 ): (post: string) => readonly JsonObject[] {
-  const order = (row: JsonObject): number => numberOf(row['sort_order']) || 0
-  const sorted = listOf(rows)
-    .map(objectOf)
+  const order = (row: JsonObject): number => asNumber(row['sort_order']) || 0
+  const sorted = asArray(rows)
+    .map(asObject)
     .sort((a, b) => order(a) - order(b))
-  const byPost = groupBy(sorted, (row) => stringOf(row['post_id']))
+  const byPost = groupBy(sorted, (row) => asString(row['post_id']))
   return (post) =>
-    (byPost.get(post) ?? []).map((row) => others.get(stringOf(row[column]))).filter(isJsonObject)
+    (byPost.get(post) ?? []).map((row) => others.get(asString(row[column]))).filter(isJsonObject)
 }
 
 /*
@@ -102,7 +102,7 @@ function joined(
  */
 
 /** The size limit for the redirects and routes files. */
-const ghostSmallFileBytesMax = 4_194_304
+const configBytesMax = 4_194_304
 
 export interface GhostFiles {
   /** The export itself. @throws SourceError where it is missing or too large. */
@@ -119,38 +119,40 @@ const contentPath = /(?:^|\/)content\/((?:images|media|files)\/.+)$/
 
 /** @param media - the old site's `content` folder. By default it is looked for next to the export. */
 export async function openGhostFiles(path: string, media: string | undefined): Promise<GhostFiles> {
-  const isAlone = !isZipName(path) && !(await stat(path)).isDirectory()
-  const folder = await (isAlone ? openSourceFolder(dirname(path)) : openFolder(path))
-  const name = isAlone ? basename(path) : exportIn(folder)
+  const isSingleFile = !isZipName(path) && !(await stat(path)).isDirectory()
+  const folder = await (isSingleFile ? openSourceFolder(dirname(path)) : openFolder(path))
+  const name = isSingleFile ? basename(path) : findExportFile(folder)
   // A zip may wrap the site in a top-level folder.
   const root = name?.replace(/[^/]*$/, '') ?? ''
-  const find = filesIn(folder, [root, ''])
-  const given = media === undefined ? undefined : filesIn(await openSourceFolder(media), [''])
-  const small = async (config: string): Promise<string | undefined> => {
+  const find = createFileFinder(folder, [root, ''])
+  const findInMedia =
+    media === undefined ? undefined : createFileFinder(await openSourceFolder(media), [''])
+  const readSmallFile = async (config: string): Promise<string | undefined> => {
     const file = await folder.find(root + config)
-    if (file === undefined || file.byteLength > ghostSmallFileBytesMax) return undefined
+    if (file === undefined || file.byteLength > configBytesMax) return undefined
     return Buffer.from(await file.bytes()).toString()
   }
   return {
     json: async () => {
-      if (isAlone) return decoded(path, await wholeFile(path, 'a Ghost export'))
+      if (isSingleFile) return decodeExport(path, await readExportBytes(path, 'a Ghost export'))
       const file = name === undefined ? undefined : await folder.find(name)
       if (file === undefined) throw new SourceError(`${path} contains no Ghost export (.json)`)
-      const place = `${path}: ${file.name}`
-      assertSize(place, file.byteLength, 'a Ghost export')
-      return decoded(place, await file.bytes())
+      const location = `${path}: ${file.name}`
+      assertSize(location, file.byteLength, 'a Ghost export')
+      return decodeExport(location, await file.bytes())
     },
-    readConfig: async (config) => (await small(config)) ?? (await small(`data/${config}`)),
-    find: async (target) => (await given?.(target)) ?? find(target),
+    readConfig: async (config) =>
+      (await readSmallFile(config)) ?? (await readSmallFile(`data/${config}`)),
+    find: async (target) => (await findInMedia?.(target)) ?? find(target),
     close: async () => folder.close?.(),
   }
 }
 
 /** Prefers a file with Ghost's naming pattern, then the least deeply nested one. */
-function exportIn({ dataFiles }: SourceFolder): string | undefined {
+function findExportFile({ dataFiles }: SourceFolder): string | undefined {
   const names = [...dataFiles].filter((name) => isExportName(basename(name))).sort()
-  const depthOf = (name: string): number => name.split('/').length
-  const outer = names.sort((a, b) => depthOf(a) - depthOf(b))
+  const depth = (name: string): number => name.split('/').length
+  const outer = names.sort((a, b) => depth(a) - depth(b))
   return outer.find((name) => name.includes('.ghost.')) ?? outer[0]
 }
 
@@ -158,8 +160,8 @@ const isExportName = (name: string): boolean =>
   /\.json$/i.test(name) && !/^(?:redirects|package|package-lock|config\..*)\.json$/i.test(name)
 
 /** Windows editors may have saved the JSON as UTF-16. */
-function decoded(path: string, bytes: Uint8Array): string {
-  const text = decoderOf(bytes).decode(bytes)
+function decodeExport(path: string, bytes: Uint8Array): string {
+  const text = detectDecoder(bytes).decode(bytes)
   if (!text.includes('\uFFFD')) return text
   const broken = text.split('\uFFFD').length - 1
   // A few corrupt characters are tolerated here and reported per post.
@@ -168,16 +170,16 @@ function decoded(path: string, bytes: Uint8Array): string {
 }
 
 /** @param roots - folders that contain `content/`, or are that folder. */
-function filesIn(folder: SourceFolder, roots: readonly string[]): GhostFiles['find'] {
+function createFileFinder(folder: SourceFolder, roots: readonly string[]): GhostFiles['find'] {
   return async (target) => {
-    const inner = contentPath.exec(pathOf(target))?.[1]
+    const inner = contentPath.exec(extractPath(target))?.[1]
     const contentType = contentTypeOf(inner ?? '')
     if (inner === undefined || contentType === undefined) return undefined
-    const places = roots.flatMap((root) =>
-      sizesOf(inner).flatMap((wanted) => [`${root}content/${wanted}`, root + wanted]),
+    const candidates = roots.flatMap((root) =>
+      listSizeVariants(inner).flatMap((wanted) => [`${root}content/${wanted}`, root + wanted]),
     )
-    for (const place of places) {
-      const found = await folder.find(place)
+    for (const location of candidates) {
+      const found = await folder.find(location)
       if (found === undefined) continue
       if (found.byteLength > limits.mediaBytesMax) return 'too large'
       return importedFile(found, contentType).catch(() => undefined)
@@ -190,7 +192,7 @@ function filesIn(folder: SourceFolder, roots: readonly string[]): GhostFiles['fi
  * Returns the candidate paths of a file. For a resized image (`images/size/w600/2024/05/a.png`), the original comes
  * first.
  */
-function sizesOf(inner: string): readonly string[] {
-  const whole = inner.replace(/^images\/size\/w\d+(?:h\d+)?\/(?:format\/\w+\/)?/, 'images/')
-  return [...new Set([whole, inner])]
+function listSizeVariants(inner: string): readonly string[] {
+  const original = inner.replace(/^images\/size\/w\d+(?:h\d+)?\/(?:format\/\w+\/)?/, 'images/')
+  return [...new Set([original, inner])]
 }

@@ -10,35 +10,35 @@ import type {
   SourceListener,
   TargetBlog,
 } from '../source/import-source.ts'
-import { filesOf, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
+import { createUploadFinder, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
 import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
 import {
-  plainHost,
-  withNewLinks,
-  pathOf,
-  slugOfTitle,
+  normalizeHost,
+  rewritePostLinks,
+  extractPath,
+  slugFromTitle,
   uniqueSlugs,
   postPath,
 } from '../text/slugs.ts'
-import type { MovedAddresses } from '../text/slugs.ts'
+import type { MovedUrls } from '../text/slugs.ts'
 import { slugOfName, type Tagged } from '../../../buckets/names.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
-import { listOf, objectOf, stringOf, textsOfJson } from '../text/json-values.ts'
+import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
 import { parse } from 'yaml'
-import { draftNow, type Note } from '../text/notes.ts'
+import { noteDraft, type Note } from '../text/notes.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
-import { zoneNamed, readDate } from '../text/dates.ts'
-import { TagAddresses } from '../text/plain-text.ts'
+import { parseTimeZone, readDate } from '../text/dates.ts'
+import { TagRedirects } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import { knownToFeeds, type SourcePost } from '../source/import-source.ts'
-import { plainLine, wordsInJson } from '../html/html-tree.ts'
-import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
+import { feedIdentity, type SourcePost } from '../source/import-source.ts'
+import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
 import { readLexical } from './lexical.ts'
 import { readMobiledoc } from './mobiledoc.ts'
 import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
-import { type Piece } from './cards.ts'
-import { fromDialect } from '../text/dialects.ts'
-import { textOfHtml } from '../html/post-html.ts'
+import { type BodyPart } from './cards.ts'
+import { convertDialect } from '../text/dialects.ts'
+import { convertPostHtml } from '../html/post-html.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
 type PlannedPost = GhostPost & Pick<SourcePost, 'id' | 'slug' | 'aliases'>
@@ -55,13 +55,13 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       const [json, yaml, routes] = await Promise.all(
         ['redirects.json', 'redirects.yaml', 'routes.yaml'].map(files.readConfig),
       )
-      const redirects = redirectsOf(json, yaml, (note) => listener.noted('redirects', note))
-      const permalinks = permalinksOf(routes, settings.get('permalinks'))
-      const planned = await place(all, permalinks, redirects, listener, importedSlug)
-      const timeZone = zoneNamed(settings.get('timezone') ?? settings.get('active_timezone'))
-      const tags = new TagAddresses()
+      const redirects = readRedirects(json, yaml, (note) => listener.noted('redirects', note))
+      const permalinks = readPermalinks(routes, settings.get('permalinks'))
+      const planned = await planPosts(all, permalinks, redirects, listener, importedSlug)
+      const timeZone = parseTimeZone(settings.get('timezone') ?? settings.get('active_timezone'))
+      const tags = new TagRedirects()
       for (const { slug, name } of planned.flatMap((post) => post.tags))
-        tags.add(stringOf(slug), stringOf(name))
+        tags.add(asString(slug), asString(name))
       // Ignore Ghost's default time zone, which the author did not choose.
       return {
         total: planned.length,
@@ -74,48 +74,48 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
 }
 
 /** Ids and slugs are assigned in the order of the export, so that every run gives the same ones. */
-async function place(
+async function planPosts(
   posts: readonly GhostPost[],
   permalinks: readonly string[],
   redirects: ReadonlyMap<string, string>,
   listener: SourceListener,
   importedSlug: TargetBlog['importedSlug'],
 ): Promise<readonly PlannedPost[]> {
-  const ownSlug = uniqueSlugs()
+  const claimSlug = uniqueSlugs()
   const ids = new Set<string>()
-  const leadTo = groupBy(redirects.keys(), (from) => redirects.get(from))
-  const placed: PlannedPost[] = []
+  const redirectsByTarget = groupBy(redirects.keys(), (from) => redirects.get(from))
+  const planned: PlannedPost[] = []
   for (const [number, post] of posts.entries()) {
     const { fields } = post
-    const named = stringOf(fields['uuid']) || stringOf(fields['id']) || stringOf(fields['slug'])
-    if (named === '') {
-      listener.failed(originOf(post), 'the post has neither an id nor a slug')
+    const sourceKey = asString(fields['uuid']) || asString(fields['id']) || asString(fields['slug'])
+    if (sourceKey === '') {
+      listener.failed(describePost(post), 'the post has neither an id nor a slug')
       continue
     }
-    let id = derivedId('import', 'ghost', named)
-    if (ids.has(id)) id = derivedId('import', 'ghost', named, String(number))
+    let id = derivedId('import', 'ghost', sourceKey)
+    if (ids.has(id)) id = derivedId('import', 'ghost', sourceKey, String(number))
     ids.add(id)
     const wanted =
-      slugOfName(stringOf(fields['slug'])) ||
-      (await slugOfTitle(stringOf(fields['title']), id, importedSlug)) ||
+      slugOfName(asString(fields['slug'])) ||
+      (await slugFromTitle(asString(fields['title']), id, importedSlug)) ||
       id.toLowerCase()
-    const old = oldPathsOf(post, permalinks)
-    const redirected = old.flatMap((path) => leadTo.get(path) ?? [])
+    const old = buildOldPaths(post, permalinks)
+    const redirected = old.flatMap((path) => redirectsByTarget.get(path) ?? [])
     const aliases = [...new Set([...old, ...redirected])].filter(
       (alias) => alias !== '' && !/\p{Cc}/u.test(alias),
     )
-    placed.push({
+    planned.push({
       ...post,
       id,
-      slug: ownSlug(wanted),
+      slug: claimSlug(wanted),
       aliases: aliases.sort().slice(0, limits.aliasesMax),
     })
   }
-  return placed.sort((a, b) => compareText(dateOf(a), dateOf(b)))
+  return planned.sort((a, b) => compareText(getSortDate(a), getSortDate(b)))
 }
 
-const dateOf = ({ fields }: GhostPost): string =>
-  ghostDate(fields['published_at']) ?? ghostDate(fields['created_at']) ?? ''
+const getSortDate = ({ fields }: GhostPost): string =>
+  parseGhostDate(fields['published_at']) ?? parseGhostDate(fields['created_at']) ?? ''
 
 /** The field that holds the body depends on the Ghost version. */
 const textFields = ['lexical', 'mobiledoc', 'html', 'markdown']
@@ -135,96 +135,97 @@ async function* posts(
   // Where two posts had one address, the older keeps it.
   const paths = new Map<string, string>()
   for (const post of planned.toReversed()) {
-    for (const alias of post.aliases) paths.set(alias, postPath(kindOf(post), post.slug))
+    for (const alias of post.aliases) paths.set(alias, postPath(getContentType(post), post.slug))
   }
   const host = parseUrl(options.oldSite ?? '')?.host
-  const hosts = new Set(host === undefined ? [] : [plainHost(host)])
+  const hosts = new Set(host === undefined ? [] : [normalizeHost(host)])
   for (const post of planned) {
     const inline = new InlineFiles()
     const fields = { ...post.fields }
-    for (const name of textFields) fields[name] = inline.takeFrom(stringOf(fields[name]))
+    for (const name of textFields) fields[name] = inline.extract(asString(fields[name]))
     const read = readGhostPost({ ...post, fields }, { hosts, paths }, options.html)
     yield {
       post: read,
       original: { ...readOriginal(fields), hosts },
-      resolveFiles: (there) => resolveFiles(read.body, filesOf(oldSite, read.body, there), inline),
+      resolveFiles: (storedBody) =>
+        resolveFiles(read.body, createUploadFinder(oldSite, read.body, storedBody), inline),
     }
   }
 }
 
 /** The HTML that Ghost rendered; without it, the Markdown or the strings in the editor's document. */
 function readOriginal(fields: JsonObject): OriginalPost {
-  const field = (name: string): string => stringOf(fields[name]).replace(siteAddress, '')
+  const field = (name: string): string => asString(fields[name]).replace(siteUrlPlaceholder, '')
   const html = field('html')
   return {
     text:
       html ||
       field('markdown') ||
-      wordsInJson(parsedJson(field('lexical') || field('mobiledoc'))).join('\n'),
+      extractJsonText(parsedJson(field('lexical') || field('mobiledoc'))).join('\n'),
     syntax: html === '' ? 'markdown' : 'html',
     fields: [['feature_image', field('feature_image')]],
   }
 }
 
 /** Ghost's default. */
-const usualPermalink = '/{slug}/'
+const defaultPermalink = '/{slug}/'
 
 /**
  * Lists the site's permalink patterns, such as `/{year}/{slug}/`.
  *
  * @param routes - the contents of `routes.yaml`.
  */
-function permalinksOf(
+function readPermalinks(
   routes: string | undefined,
   oldSetting: string | undefined,
 ): readonly string[] {
-  const collections = Object.values(objectOf(objectOf(parsedYaml(routes ?? ''))['collections']))
-  const stated = collections.map((each) => stringOf(objectOf(each)['permalink']))
+  const collections = Object.values(asObject(asObject(tryParseYaml(routes ?? ''))['collections']))
+  const configured = collections.map((item) => asString(asObject(item)['permalink']))
   const old = (oldSetting ?? '').replace(/:(\w+)/g, '{$1}')
-  const all = [...stated, old, usualPermalink].filter(
+  const all = [...configured, old, defaultPermalink].filter(
     (pattern) => pattern.includes('{slug}') || pattern.includes('{id}'),
   )
   return [...new Set(all)]
 }
 
 /** Old paths of a post, without slashes at their ends. */
-function oldPathsOf(post: GhostPost, permalinks: readonly string[]): readonly string[] {
-  const slug = stringOf(post.fields['slug'])
+function buildOldPaths(post: GhostPost, permalinks: readonly string[]): readonly string[] {
+  const slug = asString(post.fields['slug'])
   if (slug === '') return []
   const [year = '', month = '', day = ''] =
-    ghostDate(post.fields['published_at'])?.split(/\D/) ?? []
+    parseGhostDate(post.fields['published_at'])?.split(/\D/) ?? []
   const values: Readonly<Record<string, string>> = {
     slug,
-    id: stringOf(post.fields['id']),
+    id: asString(post.fields['id']),
     year,
     month,
     day,
-    primary_tag: stringOf(post.tags[0]?.['slug']) || 'all',
-    author: stringOf(post.authors[0]?.['slug']),
-    primary_author: stringOf(post.authors[0]?.['slug']) || 'all',
+    primary_tag: asString(post.tags[0]?.['slug']) || 'all',
+    author: asString(post.authors[0]?.['slug']),
+    primary_author: asString(post.authors[0]?.['slug']) || 'all',
   }
-  const patterns = kindOf(post) === 'page' ? [usualPermalink] : permalinks
+  const patterns = getContentType(post) === 'page' ? [defaultPermalink] : permalinks
   const paths = patterns.map((pattern) => {
-    const path = pattern.replace(/\{(\w+)\}/g, (_whole, name: string) => values[name] ?? '')
-    return path.includes('//') ? '' : pathOf(path)
+    const path = pattern.replace(/\{(\w+)\}/g, (_match, name: string) => values[name] ?? '')
+    return path.includes('//') ? '' : extractPath(path)
   })
   return [...new Set(paths)].filter((path) => path !== '' && path.length <= limits.aliasCharsMax)
 }
 
 /** @returns targets keyed by old path. Pattern redirects are skipped with a note, because an alias is a single path. */
-function redirectsOf(
+function readRedirects(
   json: string | undefined,
   yaml: string | undefined,
   note: (note: Note) => void,
 ): ReadonlyMap<string, string> {
-  const rows = listOf(parsedJson(json ?? '')).map(objectOf)
-  const tables = Object.values(objectOf(parsedYaml(yaml ?? ''))).map(objectOf)
+  const rows = asArray(parsedJson(json ?? '')).map(asObject)
+  const tables = Object.values(asObject(tryParseYaml(yaml ?? ''))).map(asObject)
   const pairs = [
     ...rows.map(({ from, to }) => [from, to]),
     ...tables.flatMap(Object.entries<unknown>),
   ]
   const found = new Map<string, string>()
-  for (const [from = '', to = ''] of pairs.map((pair) => pair.map(stringOf))) {
+  for (const [from = '', to = ''] of pairs.map((pair) => pair.map(asString))) {
     const plain = from
       .replace(/^\^/, '')
       .replace(/(?:\/\?)?\$?$/, '')
@@ -232,12 +233,12 @@ function redirectsOf(
     if (plain === '' || /[\\^$*+?()[\]{}|]/.test(plain)) {
       const text = `${from.slice(0, 200)} → ${to.slice(0, 200)}`
       note({ kind: 'skipped: pattern redirects', text })
-    } else found.set(pathOf(plain), pathOf(to))
+    } else found.set(extractPath(plain), extractPath(to))
   }
   return found
 }
 
-function parsedYaml(text: string): unknown {
+function tryParseYaml(text: string): unknown {
   try {
     return parse(text, { maxAliasCount: 100 })
   } catch {
@@ -245,17 +246,17 @@ function parsedYaml(text: string): unknown {
   }
 }
 
-const kindOf = ({ fields: { type, page } }: GhostPost): PostKind =>
+const getContentType = ({ fields: { type, page } }: GhostPost): PostKind =>
   type === 'page' || page === 1 || page === true ? 'page' : 'post'
 
-function originOf({ fields }: GhostPost): string {
-  const title = cut(oneLine(stringOf(fields['title'])), 60) || 'untitled'
-  const slug = stringOf(fields['slug'])
-  return slug === '' ? `"${title}"` : `"${title}" (${cut(slug, 60)})`
+function describePost({ fields }: GhostPost): string {
+  const title = truncate(oneLine(asString(fields['title'])), 60) || 'untitled'
+  const slug = asString(fields['slug'])
+  return slug === '' ? `"${title}"` : `"${title}" (${truncate(slug, 60)})`
 }
 
 /** Before version 1 Ghost wrote epoch ms. */
-function ghostDate(value: unknown): string | undefined {
+function parseGhostDate(value: unknown): string | undefined {
   if (typeof value === 'number') {
     return Number.isFinite(value) && Math.abs(value) < 8e15
       ? new Date(value).toISOString()
@@ -264,42 +265,41 @@ function ghostDate(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? readDate(value)?.iso : undefined
 }
 
-function readGhostPost(
-  post: PlannedPost,
-  moved: MovedAddresses,
-  html: 'keep' | 'markdown',
-): SourcePost {
+function readGhostPost(post: PlannedPost, moved: MovedUrls, html: 'keep' | 'markdown'): SourcePost {
   const { fields, id, slug, aliases } = post
-  const text = textsOfJson(fields)
+  const text = stringFields(fields)
   const notes: Note[] = []
-  const status = statusOf(post, notes)
-  const publishedAt = ghostDate(fields['published_at'])
+  const status = resolveStatus(post, notes)
+  const publishedAt = parseGhostDate(fields['published_at'])
   if (status === 'published' && publishedAt === undefined) {
     notes.push({ kind: 'posts without a date', text: 'the date was set to 1 January 1970' })
   }
-  noteWhatStays(post, notes)
-  const title = postTitle(text('title'), notes, () => plainLine(text('html')))
+  noteUnsupportedFields(post, notes)
+  const title = postTitle(text('title'), notes, () => htmlToLine(text('html')))
   // Ghost writes a placeholder for the site's address.
-  const body = bodyOf(piecesOf(post, notes), html, notes).replace(siteAddress, '')
+  const body = joinBodyParts(readBodyParts(post, notes), html, notes).replace(
+    siteUrlPlaceholder,
+    '',
+  )
   return {
     id,
-    origin: originOf(post),
+    origin: describePost(post),
     title,
-    summary: cut(oneLine(printable(text('custom_excerpt'), [])), limits.summaryCharsMax),
-    ...tagsOf(post, notes),
-    body: withNewLinks(body, moved, notes),
+    summary: truncate(oneLine(sanitizeText(text('custom_excerpt'), [])), limits.summaryCharsMax),
+    ...readTags(post, notes),
+    body: rewritePostLinks(body, moved, notes),
     slug,
-    isSlugStated: stringOf(fields['slug']) !== '',
+    isSlugStated: asString(fields['slug']) !== '',
     status,
-    kind: kindOf(post),
-    author: authorsOf(post),
+    kind: getContentType(post),
+    author: buildByline(post),
     pinned: fields['featured'] === true || fields['featured'] === 1,
     publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
     dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
     // Before version 1, ids were numeric and feeds used the UUID.
-    ...knownToFeeds(
+    ...feedIdentity(
       text(typeof fields['id'] === 'string' ? 'id' : 'uuid'),
-      ghostDate(fields['updated_at']),
+      parseGhostDate(fields['updated_at']),
     ),
     aliases,
     notes,
@@ -307,59 +307,68 @@ function readGhostPost(
 }
 
 /** Reads the editor's native format, falling back to the HTML that Ghost rendered. */
-function piecesOf(post: GhostPost, notes: Note[]): readonly Piece[] {
+function readBodyParts(post: GhostPost, notes: Note[]): readonly BodyPart[] {
   const { fields } = post
-  const lexical = stringOf(fields['lexical'])
-  const mobiledoc = stringOf(fields['mobiledoc'])
-  const rendered = printable(stringOf(fields['html']), notes)
-  const own =
+  const lexical = asString(fields['lexical'])
+  const mobiledoc = asString(fields['mobiledoc'])
+  const rendered = sanitizeText(asString(fields['html']), notes)
+  const native =
     (lexical === '' ? undefined : readLexical(lexical, notes)) ??
     (mobiledoc === '' ? undefined : readMobiledoc(mobiledoc, notes))
-  if (own === undefined && lexical + mobiledoc !== '') {
+  if (native === undefined && lexical + mobiledoc !== '') {
     const text = "the editor's document is unreadable, so the rendered HTML was used"
     notes.push({ kind: 'posts imported from their rendered HTML', text })
   }
-  const markdown = stringOf(fields['markdown'])
+  const markdown = asString(fields['markdown'])
   const isMarkdown = rendered === '' && markdown !== ''
-  const other: Piece = isMarkdown
+  const fallback: BodyPart = isMarkdown
     ? { kind: 'markdown', text: markdown }
-    : { kind: 'html', text: withoutMarks(rendered) }
-  const pieces = own ?? [other]
-  const clean = pieces.map(({ kind, text }): Piece => ({ kind, text: printable(text, notes) }))
-  return [...featured(post, clean), ...clean]
+    : { kind: 'html', text: stripComments(rendered) }
+  const pieces = native ?? [fallback]
+  const clean = pieces.map(({ kind, text }): BodyPart => ({
+    kind,
+    text: sanitizeText(text, notes),
+  }))
+  return [...renderFeatureImage(post, clean), ...clean]
 }
 
 /** Removes comments such as `<!--kg-card-begin: html-->`. */
-const withoutMarks = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
+const stripComments = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
 
 /** Returns the feature image, unless the body already contains it. */
-function featured({ fields, meta }: GhostPost, pieces: readonly Piece[]): readonly Piece[] {
-  const source = stringOf(fields['feature_image']) || stringOf(fields['image'])
+function renderFeatureImage(
+  { fields, meta }: GhostPost,
+  pieces: readonly BodyPart[],
+): readonly BodyPart[] {
+  const source = asString(fields['feature_image']) || asString(fields['image'])
   if (source === '' || pieces.some(({ text }) => text.includes(escapeAttribute(source)))) return []
-  const alt = stringOf(meta['feature_image_alt'])
-  const caption = stringOf(meta['feature_image_caption'])
-  const under = plainLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
+  const alt = asString(meta['feature_image_alt'])
+  const caption = asString(meta['feature_image_caption'])
+  const under = htmlToLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
   const text = `<p>${imageHtml(source, alt)}</p>${under}`
   return [{ kind: 'html', text }]
 }
 
-const siteAddress = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g
+const siteUrlPlaceholder = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g
 
-function statusOf({ fields, isBehindPassword }: GhostPost, notes: Note[]): 'draft' | 'published' {
-  const status = stringOf(fields['status']) || 'published'
-  const visibility = stringOf(fields['visibility']) || 'public'
-  const become = (what: string): 'draft' => draftNow(what, notes)
+function resolveStatus(
+  { fields, isBehindPassword }: GhostPost,
+  notes: Note[],
+): 'draft' | 'published' {
+  const status = asString(fields['status']) || 'published'
+  const visibility = asString(fields['visibility']) || 'public'
+  const toDraft = (what: string): 'draft' => noteDraft(what, notes)
   if (status === 'draft') return 'draft'
-  if (status === 'scheduled') return become('scheduled posts (their date is kept)')
-  if (status === 'sent') return become('email-only posts')
-  if (status !== 'published') return become('posts with an unknown status')
-  if (isBehindPassword) return become('posts of a password-protected site')
-  return visibility === 'public' ? 'published' : become('members-only posts')
+  if (status === 'scheduled') return toDraft('scheduled posts (their date is kept)')
+  if (status === 'sent') return toDraft('email-only posts')
+  if (status !== 'published') return toDraft('posts with an unknown status')
+  if (isBehindPassword) return toDraft('posts of a password-protected site')
+  return visibility === 'public' ? 'published' : toDraft('members-only posts')
 }
 
-function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
+function readTags({ tags }: GhostPost, notes: Note[]): Tagged {
   const isInternal = ({ name, visibility }: JsonObject): boolean =>
-    visibility === 'internal' || stringOf(name).startsWith('#')
+    visibility === 'internal' || asString(name).startsWith('#')
   if (tags.some(isInternal)) {
     const text = tags.filter(isInternal).map(nameOrSlug).join(', ').slice(0, 200)
     notes.push({ kind: 'skipped: internal tags', text })
@@ -367,20 +376,20 @@ function tagsOf({ tags }: GhostPost, notes: Note[]): Tagged {
   return importTags(tags.filter((tag) => !isInternal(tag)).map(nameOrSlug), notes)
 }
 
-const nameOrSlug = ({ name, slug }: JsonObject): string => stringOf(name) || stringOf(slug)
+const nameOrSlug = ({ name, slug }: JsonObject): string => asString(name) || asString(slug)
 
-function authorsOf({ authors }: GhostPost): string {
-  const names = authors.map((author) => oneLine(printable(nameOrSlug(author), [])))
-  return bylineOf(names.filter((name) => name !== '').join(', '))
+function buildByline({ authors }: GhostPost): string {
+  const names = authors.map((author) => oneLine(sanitizeText(nameOrSlug(author), [])))
+  return formatByline(names.filter((name) => name !== '').join(', '))
 }
 
 /** Reports fields that Ringpost does not support. */
-function noteWhatStays({ fields }: GhostPost, notes: Note[]): void {
+function noteUnsupportedFields({ fields }: GhostPost, notes: Note[]): void {
   const scripts = [fields['codeinjection_head'], fields['codeinjection_foot']]
-  if (scripts.some((each) => stringOf(each).trim() !== '')) {
+  if (scripts.some((item) => asString(item).trim() !== '')) {
     notes.push({ kind: 'skipped: code injection', text: 'the injected code was not imported' })
   }
-  const canonical = stringOf(fields['canonical_url'])
+  const canonical = asString(fields['canonical_url'])
   if (canonical !== '') {
     notes.push({ kind: 'skipped: canonical URLs', text: canonical.slice(0, 200) })
   }
@@ -390,15 +399,19 @@ function noteWhatStays({ fields }: GhostPost, notes: Note[]): void {
 const dialect = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
 
 /** Joins adjacent pieces of HTML before converting them, as a list may extend over several. */
-export function bodyOf(pieces: readonly Piece[], html: 'keep' | 'markdown', notes: Note[]): string {
-  const joined: Piece[] = []
+export function joinBodyParts(
+  pieces: readonly BodyPart[],
+  html: 'keep' | 'markdown',
+  notes: Note[],
+): string {
+  const joined: BodyPart[] = []
   for (const { kind, text } of pieces) {
     const before = kind === 'html' && joined.at(-1)?.kind === kind ? joined.pop() : undefined
     joined.push({ kind, text: before === undefined ? text : `${before.text}\n${text}` })
   }
   const blocks = joined.map(({ kind, text }) => {
-    if (kind === 'markdown') return fromDialect(text.trim(), dialect)
-    return textOfHtml(text, kind === 'own html' ? 'keep' : html, notes).trim()
+    if (kind === 'markdown') return convertDialect(text.trim(), dialect)
+    return convertPostHtml(text, kind === 'own html' ? 'keep' : html, notes).trim()
   })
   const body = blocks.filter((block) => block !== '').join('\n\n')
   return body === '' ? '' : `${body}\n`

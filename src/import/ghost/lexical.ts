@@ -9,9 +9,9 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { isCard, readCard, type Piece } from './cards.ts'
+import { isCard, readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
-import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
+import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
 import { parsedJson, isJsonObject, type JsonObject } from '../../kernel/json.ts'
 
 /** The format bits of a text node, outermost tag first. */
@@ -32,11 +32,11 @@ const depthMax = 200
 class TooDeep extends Error {}
 
 /** @returns undefined if the JSON is not a Lexical document or is nested too deeply. */
-export function readLexical(json: string, notes: Note[]): readonly Piece[] | undefined {
-  const root = objectOf(objectOf(parsedJson(json))['root'])
+export function readLexical(json: string, notes: Note[]): readonly BodyPart[] | undefined {
+  const root = asObject(asObject(parsedJson(json))['root'])
   if (!Array.isArray(root['children'])) return undefined
   try {
-    return blocks(listOf(root['children']), notes, 0)
+    return renderBlocks(asArray(root['children']), notes, 0)
   } catch (error) {
     if (error instanceof TooDeep) return undefined
     throw error
@@ -44,83 +44,88 @@ export function readLexical(json: string, notes: Note[]): readonly Piece[] | und
 }
 
 /** Text and links between blocks become paragraphs. */
-function blocks(nodes: readonly unknown[], notes: Note[], depth: number): readonly Piece[] {
+function renderBlocks(
+  nodes: readonly unknown[],
+  notes: Note[],
+  depth: number,
+): readonly BodyPart[] {
   if (depth > depthMax) throw new TooDeep()
-  const pieces: Piece[] = []
+  const pieces: BodyPart[] = []
   let line = ''
   const end = (): void => {
     if (line.trim() !== '') pieces.push({ kind: 'html', text: `<p>${line}</p>` })
     line = ''
   }
   for (const node of nodes) {
-    const words = inline(node, notes, depth)
-    if (words !== undefined) line += words
+    const html = renderInline(node, notes, depth)
+    if (html !== undefined) line += html
     else {
       end()
-      pieces.push(...block(objectOf(node), notes, depth))
+      pieces.push(...renderBlock(asObject(node), notes, depth))
     }
   }
   end()
   return pieces
 }
 
-function block(node: JsonObject, notes: Note[], depth: number): readonly Piece[] {
-  const type = stringOf(node['type'])
-  const children = listOf(node['children'])
-  const wrap = (name: string): readonly Piece[] => [
-    { kind: 'html', text: `<${name}>${inside(children, notes, depth + 1)}</${name}>` },
+function renderBlock(node: JsonObject, notes: Note[], depth: number): readonly BodyPart[] {
+  const type = asString(node['type'])
+  const children = asArray(node['children'])
+  const wrap = (name: string): readonly BodyPart[] => [
+    { kind: 'html', text: `<${name}>${renderChildren(children, notes, depth + 1)}</${name}>` },
   ]
   const plain = type.replace(/^extended-/, '')
   if (plain === 'paragraph') return children.length === 0 ? [] : wrap('p')
-  if (plain === 'heading') return wrap(/^h[1-6]$/.exec(stringOf(node['tag']))?.[0] ?? 'h2')
+  if (plain === 'heading') return wrap(/^h[1-6]$/.exec(asString(node['tag']))?.[0] ?? 'h2')
   if (plain === 'quote' || plain === 'aside') return wrap('blockquote')
-  if (plain === 'list') return [{ kind: 'html', text: list(node, notes, depth + 1) }]
+  if (plain === 'list') return [{ kind: 'html', text: renderList(node, notes, depth + 1) }]
   if (isCard(type)) return readCard(type, node, notes)
   return children.length > 0
-    ? blocks(children, notes, depth + 1)
-    : readCard(type, withoutShape(node), notes)
+    ? renderBlocks(children, notes, depth + 1)
+    : readCard(type, omitCommonFields(node), notes)
 }
 
 /** Fields that every node has. */
-const shape = new Set(['type', 'version', 'format', 'children', 'direction', 'indent'])
+const commonFields = new Set(['type', 'version', 'format', 'children', 'direction', 'indent'])
 
-function withoutShape(node: JsonObject): JsonObject {
-  return Object.fromEntries(Object.entries(node).filter(([name]) => !shape.has(name)))
+function omitCommonFields(node: JsonObject): JsonObject {
+  return Object.fromEntries(Object.entries(node).filter(([name]) => !commonFields.has(name)))
 }
 
-function list(node: JsonObject, notes: Note[], depth: number): string {
+function renderList(node: JsonObject, notes: Note[], depth: number): string {
   const isNumbered = node['listType'] === 'number' || node['tag'] === 'ol'
-  const start = numberOf(node['start'])
+  const start = asNumber(node['start'])
   const from = isNumbered && Number.isInteger(start) && start > 1 ? ` start="${start}"` : ''
   const name = isNumbered ? 'ol' : 'ul'
   let items = ''
-  for (const child of listOf(node['children'])) {
-    const item = objectOf(child)
-    const inner = listOf(item['children'])
+  for (const child of asArray(node['children'])) {
+    const item = asObject(child)
+    const inner = asArray(item['children'])
     // A nested list is an item that contains only that list: it belongs to the item before it.
-    const isOfList = inner.length > 0 && inner.every((each) => objectOf(each)['type'] === 'list')
+    const isNestedList =
+      inner.length > 0 && inner.every((item) => asObject(item)['type'] === 'list')
     const { type, checked } = item
-    const box =
+    const checkbox =
       typeof checked === 'boolean'
         ? `<input type="checkbox" disabled${checked ? ' checked' : ''}> `
         : ''
-    const words = inside(type === 'listitem' ? inner : [child], notes, depth + 1)
-    if (isOfList && items.endsWith('</li>')) items = `${items.slice(0, -5)}${words}</li>`
-    else items += `<li>${box}${words}</li>`
+    const html = renderChildren(type === 'listitem' ? inner : [child], notes, depth + 1)
+    if (isNestedList && items.endsWith('</li>')) items = `${items.slice(0, -5)}${html}</li>`
+    else items += `<li>${checkbox}${html}</li>`
   }
   return `<${name}${from}>${items}</${name}>`
 }
 
 /** The content of a block as HTML. */
-function inside(nodes: readonly unknown[], notes: Note[], depth: number): string {
+function renderChildren(nodes: readonly unknown[], notes: Note[], depth: number): string {
   if (depth > depthMax) throw new TooDeep()
   return nodes
     .map((node) => {
-      const words = inline(node, notes, depth)
-      if (words !== undefined) return words
-      const found = objectOf(node)
-      if (found['type'] === 'list') return list(found, notes, depth + 1)
-      return block(found, notes, depth + 1)
+      const html = renderInline(node, notes, depth)
+      if (html !== undefined) return html
+      const child = asObject(node)
+      if (child['type'] === 'list') return renderList(child, notes, depth + 1)
+      return renderBlock(child, notes, depth + 1)
         .map(({ kind, text }) => (kind === 'markdown' ? escapeText(text) : text))
         .join('')
     })
@@ -128,13 +133,13 @@ function inside(nodes: readonly unknown[], notes: Note[], depth: number): string
 }
 
 /** @returns undefined for a block. */
-function inline(node: unknown, notes: Note[], depth: number): string | undefined {
+function renderInline(node: unknown, notes: Note[], depth: number): string | undefined {
   if (!isJsonObject(node)) return ''
-  switch (stringOf(node['type'])) {
+  switch (asString(node['type'])) {
     case 'text':
     case 'extended-text':
     case 'tk':
-      return formatted(stringOf(node['text']), numberOf(node['format']) || 0)
+      return applyFormat(asString(node['text']), asNumber(node['format']) || 0)
     case 'linebreak':
       return '<br>'
     case 'tab':
@@ -142,22 +147,22 @@ function inline(node: unknown, notes: Note[], depth: number): string | undefined
     case 'link':
     case 'autolink':
     case 'at-link': {
-      const words = inside(listOf(node['children']), notes, depth + 1)
-      const address = stringOf(node['url'])
-      if (address === '') return words
-      const title = stringOf(node['title'])
-      const named = title === '' ? '' : ` title="${escapeAttribute(title)}"`
-      return `<a href="${escapeAttribute(address)}"${named}>${words || escapeText(address)}</a>`
+      const html = renderChildren(asArray(node['children']), notes, depth + 1)
+      const url = asString(node['url'])
+      if (url === '') return html
+      const title = asString(node['title'])
+      const titleAttribute = title === '' ? '' : ` title="${escapeAttribute(title)}"`
+      return `<a href="${escapeAttribute(url)}"${titleAttribute}>${html || escapeText(url)}</a>`
     }
     case 'zwnj':
     case 'at-link-search':
-      return escapeText(stringOf(node['text']))
+      return escapeText(asString(node['text']))
     default:
       return undefined
   }
 }
 
-function formatted(text: string, format: number): string {
+function applyFormat(text: string, format: number): string {
   return formats
     .filter(([bit]) => (format & bit) !== 0)
     .reduceRight((inner, [, name]) => `<${name}>${inner}</${name}>`, escapeText(text))

@@ -5,9 +5,9 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { readCard, type Piece } from './cards.ts'
+import { readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
-import { listOf, objectOf, numberOf, stringOf } from '../text/json-values.ts'
+import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 
 const markupSection = 1
@@ -17,32 +17,40 @@ const cardSection = 10
 const sectionTags = /^(?:p|h[1-6]|blockquote|aside)$/
 const markupTags = /^(?:a|b|code|em|i|s|strong|sub|sup|u|mark|del)$/
 
-export function readMobiledoc(json: string, notes: Note[]): readonly Piece[] | undefined {
-  const document = objectOf(parsedJson(json))
+export function readMobiledoc(json: string, notes: Note[]): readonly BodyPart[] | undefined {
+  const document = asObject(parsedJson(json))
   if (!Array.isArray(document['sections'])) return undefined
-  return listOf(document['sections']).flatMap((section) => read(listOf(section), document, notes))
+  return asArray(document['sections']).flatMap((section) =>
+    renderSection(asArray(section), document, notes),
+  )
 }
 
-function read(section: readonly unknown[], document: JsonObject, notes: Note[]): readonly Piece[] {
+function renderSection(
+  section: readonly unknown[],
+  document: JsonObject,
+  notes: Note[],
+): readonly BodyPart[] {
   const [type, first, second] = section
-  const html = (text: string): readonly Piece[] => [{ kind: 'html', text }]
+  const html = (text: string): readonly BodyPart[] => [{ kind: 'html', text }]
   switch (type) {
     case markupSection: {
-      const words = line(listOf(second), document)
-      const name = stringOf(first).toLowerCase()
+      const content = renderMarkers(asArray(second), document)
+      const name = asString(first).toLowerCase()
       const tag = sectionTags.test(name) ? name.replace('aside', 'blockquote') : 'p'
-      return words === '' ? [] : html(`<${tag}>${words}</${tag}>`)
+      return content === '' ? [] : html(`<${tag}>${content}</${tag}>`)
     }
     case imageSection:
-      return html(`<p><img src="${escapeAttribute(stringOf(first))}" alt=""></p>`)
+      return html(`<p><img src="${escapeAttribute(asString(first))}" alt=""></p>`)
     case listSection: {
       const name = first === 'ol' ? 'ol' : 'ul'
-      const items = listOf(second).map((item) => `<li>${line(listOf(item), document)}</li>`)
+      const items = asArray(second).map(
+        (item) => `<li>${renderMarkers(asArray(item), document)}</li>`,
+      )
       return html(`<${name}>${items.join('')}</${name}>`)
     }
     case cardSection: {
-      const [name, payload] = listOf(listOf(document['cards'])[numberOf(first)])
-      return readCard(stringOf(name), payload, notes)
+      const [name, payload] = asArray(asArray(document['cards'])[asNumber(first)])
+      return readCard(asString(name), payload, notes)
     }
     default:
       return []
@@ -50,31 +58,34 @@ function read(section: readonly unknown[], document: JsonObject, notes: Note[]):
 }
 
 /** Each marker opens some markups, has a text, and closes some open markups. */
-function line(markers: readonly unknown[], document: JsonObject): string {
+function renderMarkers(markers: readonly unknown[], document: JsonObject): string {
   const open: string[] = []
   let html = ''
   for (const marker of markers) {
-    const [type, opened, closed, value] = listOf(marker)
-    for (const index of listOf(opened)) {
-      const [start, end] = markup(listOf(listOf(document['markups'])[numberOf(index)]))
+    const [type, opened, closed, value] = asArray(marker)
+    for (const index of asArray(opened)) {
+      const [start, end] = getMarkupTags(asArray(asArray(document['markups'])[asNumber(index)]))
       open.push(end)
       html += start
     }
     // A marker of type 1 is an atom: a soft return is a line break, and others give their text.
     const [atom, text] =
-      type === 1 ? listOf(listOf(document['atoms'])[numberOf(value)]) : ['', value]
-    html += atom === 'soft-return' ? '<br>' : escapeText(stringOf(text))
-    for (let left = Math.min(numberOf(closed) || 0, open.length); left > 0; left--)
+      type === 1 ? asArray(asArray(document['atoms'])[asNumber(value)]) : ['', value]
+    html += atom === 'soft-return' ? '<br>' : escapeText(asString(text))
+    for (let left = Math.min(asNumber(closed) || 0, open.length); left > 0; left--)
       html += open.pop() ?? ''
   }
   return html + open.reverse().join('')
 }
 
 /** @returns the opening and closing tags, or empty strings for an unknown markup. */
-function markup([name, attributes]: readonly unknown[]): readonly [start: string, end: string] {
-  const tag = stringOf(name).toLowerCase()
+function getMarkupTags([name, attributes]: readonly unknown[]): readonly [
+  start: string,
+  end: string,
+] {
+  const tag = asString(name).toLowerCase()
   if (tag !== 'a') return markupTags.test(tag) ? [`<${tag}>`, `</${tag}>`] : ['', '']
-  const at = listOf(attributes).indexOf('href')
-  const address = at === -1 ? '' : stringOf(listOf(attributes)[at + 1])
-  return address === '' ? ['', ''] : [`<a href="${escapeAttribute(address)}">`, '</a>']
+  const at = asArray(attributes).indexOf('href')
+  const url = at === -1 ? '' : asString(asArray(attributes)[at + 1])
+  return url === '' ? ['', ''] : [`<a href="${escapeAttribute(url)}">`, '</a>']
 }

@@ -22,50 +22,54 @@ const untouched = new Set('pre script style p table iframe object video audio'.s
 
 const oneLineElement = /^(?:li|t[dh]|d[dt]|h[1-6]|figcaption|caption|legend|summary)$/
 
-export function autop(written: string): string {
+export function autop(source: string): string {
   // Newlines inside a tag are plain whitespace.
-  const text = written.replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\n/g, ' '))
+  const text = source.replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\n/g, ' '))
   const parts: string[] = []
   let at = 0
   let isInLine = false
   /** The currently open `untouched` element and its nesting depth. */
-  let within: { readonly name: string; depth: number; readonly start: number } | undefined
+  let openElement: { readonly name: string; depth: number; readonly start: number } | undefined
   for (const tag of text.matchAll(blockTag)) {
-    const [whole, slash = '', rawName = ''] = tag
+    const [fullMatch, slash = '', rawName = ''] = tag
     const name = rawName.toLowerCase()
-    if (within !== undefined) {
-      if (name !== within.name) continue
+    if (openElement !== undefined) {
+      if (name !== openElement.name) continue
       // A paragraph ends where the next one begins.
-      if (slash === '' && name !== 'p') within.depth += 1
-      else if (slash !== '') within.depth -= 1
-      if (within.depth > 0) continue
-      parts.push(text.slice(within.start, tag.index + whole.length))
-      at = tag.index + whole.length
-      within = undefined
+      if (slash === '' && name !== 'p') openElement.depth += 1
+      else if (slash !== '') openElement.depth -= 1
+      if (openElement.depth > 0) continue
+      parts.push(text.slice(openElement.start, tag.index + fullMatch.length))
+      at = tag.index + fullMatch.length
+      openElement = undefined
       continue
     }
-    parts.push(paragraphs(text.slice(at, tag.index), isInLine))
+    parts.push(wrapParagraphs(text.slice(at, tag.index), isInLine))
     isInLine = slash === '' && oneLineElement.test(name)
-    if (slash === '' && untouched.has(name) && !whole.endsWith('/>')) {
-      within = { name, depth: 1, start: tag.index }
-    } else parts.push(whole)
-    at = tag.index + whole.length
+    if (slash === '' && untouched.has(name) && !fullMatch.endsWith('/>')) {
+      openElement = { name, depth: 1, start: tag.index }
+    } else parts.push(fullMatch)
+    at = tag.index + fullMatch.length
   }
   // An unclosed element extends to the end of the input.
-  parts.push(within === undefined ? paragraphs(text.slice(at), false) : text.slice(within.start))
+  parts.push(
+    openElement === undefined
+      ? wrapParagraphs(text.slice(at), false)
+      : text.slice(openElement.start),
+  )
   return parts.join('')
 }
 
 /** @param isInLine - true inside a list item, cell or heading, where a single paragraph needs no `<p>`. */
-function paragraphs(text: string, isInLine: boolean): string {
+function wrapParagraphs(text: string, isInLine: boolean): string {
   if (text.trim() === '') return text === '' ? '' : '\n'
   // A single run of text directly inside a block element is not wrapped in a paragraph.
   const hasSeveral = /\n[ \t]*\n/.test(text.trim())
   const parts = trimmedParts(text, /\n[ \t]*(?:\n[ \t]*)+/)
-  const made = parts.map((each) => `<p>${withBreaks(each)}</p>`)
-  if (hasSeveral) return made.join('\n')
+  const wrapped = parts.map((item) => `<p>${withBreaks(item)}</p>`)
+  if (hasSeveral) return wrapped.join('\n')
   if (isInLine) return withBreaks(text.trim())
-  return /^\s*\n|\n\s*$/.test(text) ? made.join('\n') : withBreaks(text)
+  return /^\s*\n|\n\s*$/.test(text) ? wrapped.join('\n') : withBreaks(text)
 }
 
 function withBreaks(text: string): string {

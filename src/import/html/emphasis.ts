@@ -16,7 +16,7 @@ const marks = {
 }
 export type MarkName = 'strong' | 'em' | 'del'
 
-const all = Object.values(marks)
+const allMarks = Object.values(marks)
 const anyMark = /[\u0001-\u0006]/
 
 export function wrapMark(name: MarkName, inner: string): string {
@@ -29,32 +29,33 @@ export function wrapMark(name: MarkName, inner: string): string {
 export function resolveMarks(line: string, hasTags: boolean): string {
   if (!anyMark.test(line)) return line
   const tidy = tidyMarks(line)
-  const signs = Array.from(tidy)
-  const made = [...signs]
-  for (const mark of all) {
+  const chars = Array.from(tidy)
+  const output = [...chars]
+  for (const mark of allMarks) {
     let openAt = -1
-    for (const [at, sign] of signs.entries()) {
-      if (sign === mark.open) openAt = at
-      if (sign !== mark.close || openAt < 0) continue
+    for (const [at, char] of chars.entries()) {
+      if (char === mark.open) openAt = at
+      if (char !== mark.close || openAt < 0) continue
       const isPlain =
-        isFlanking(signs, openAt, 1) &&
-        isFlanking(signs, at, -1) &&
-        isCertain(signs, openAt, at) &&
-        !isCrowded(signs, openAt, at)
-      made[openAt] = isPlain ? mark.sign : hasTags ? `<${mark.tag}>` : ''
-      made[at] = isPlain ? mark.sign : hasTags ? `</${mark.tag}>` : ''
+        isFlanking(chars, openAt, 1) &&
+        isFlanking(chars, at, -1) &&
+        isUnambiguous(chars, openAt, at) &&
+        !wouldMispair(chars, openAt, at)
+      output[openAt] = isPlain ? mark.sign : hasTags ? `<${mark.tag}>` : ''
+      output[at] = isPlain ? mark.sign : hasTags ? `</${mark.tag}>` : ''
       openAt = -1
     }
   }
-  return made.join('').replace(/[\u0001-\u0006]/g, '')
+  return output.join('').replace(/[\u0001-\u0006]/g, '')
 }
 
 /** Renderers disagree about delimiters next to punctuation, so these are only used there if no emphasis is nested. */
-function isCertain(signs: readonly string[], from: number, to: number): boolean {
-  const isBare = !isPunctuation(beyond(signs, from, 1)) && !isPunctuation(beyond(signs, to, -1))
+function isUnambiguous(chars: readonly string[], from: number, to: number): boolean {
+  const isBare =
+    !isPunctuation(nearestChar(chars, from, 1)) && !isPunctuation(nearestChar(chars, to, -1))
   if (isBare) return true
-  const inner = signs.slice(from + 1, to).join('')
-  const before = signs.slice(0, from).join('')
+  const inner = chars.slice(from + 1, to).join('')
+  const before = chars.slice(0, from).join('')
   const opened = before.match(/[\u0001\u0003\u0005]/g)?.length ?? 0
   const closed = before.match(/[\u0002\u0004\u0006]/g)?.length ?? 0
   return opened === closed && !/[\u0001-\u0006]|(?<!\\)[*~]/.test(inner)
@@ -64,46 +65,48 @@ function isCertain(signs: readonly string[], from: number, to: number): boolean 
  * Whether renderers would pair the delimiters differently. That happens around two marks of one type (`***a* *b***`),
  * and for strikethrough that starts or ends with a mark inside a word or another mark (`**~~a *b*~~**`).
  */
-function isCrowded(signs: readonly string[], from: number, to: number): boolean {
-  if (signs[from] === marks.del.open) {
+function wouldMispair(chars: readonly string[], from: number, to: number): boolean {
+  if (chars[from] === marks.del.open) {
     const isBare = (inner: number, outer: number): boolean =>
-      !anyMark.test(signs[inner] ?? '') || isEdge(signs[outer])
+      !anyMark.test(chars[inner] ?? '') || isEdge(chars[outer])
     return !isBare(from + 1, from - 1) || !isBare(to - 1, to + 1)
   }
-  const inner = all.find(({ open, close }) => open === signs[from + 1] && close === signs[to - 1])
-  return inner !== undefined && signs.indexOf(inner.close, from) < to - 1
+  const inner = allMarks.find(
+    ({ open, close }) => open === chars[from + 1] && close === chars[to - 1],
+  )
+  return inner !== undefined && chars.indexOf(inner.close, from) < to - 1
 }
 
 /** Moves whitespace outside marks, drops empty pairs, and merges adjacent pairs of the same type. */
 export function tidyMarks(line: string): string {
-  let now = line
-  for (let before = ''; before !== now;) {
-    before = now
-    now = now
+  let current = line
+  for (let before = ''; before !== current;) {
+    before = current
+    current = current
       .replace(/([\u0001\u0003\u0005])(\s+)/g, '$2$1')
       .replace(/(\s+)([\u0002\u0004\u0006])/g, '$2$1')
       .replace(/\u0001\u0002|\u0003\u0004|\u0005\u0006/g, '')
       .replace(/\u0002\u0001|\u0004\u0003|\u0006\u0005/g, '')
   }
-  return now
+  return current
 }
 
-const isSpace = (sign: string | undefined): boolean => sign === undefined || /\s/.test(sign)
+const isSpace = (char: string | undefined): boolean => char === undefined || /\s/.test(char)
 /**
  * Whether a delimiter next to this character can open or close. Renderers test one UTF-16 unit, so an emoji is not a
  * symbol.
  */
-const isEdge = (sign: string | undefined): boolean =>
-  isSpace(sign) || (sign?.length === 1 && isPunctuation(sign))
+const isEdge = (char: string | undefined): boolean =>
+  isSpace(char) || (char?.length === 1 && isPunctuation(char))
 /** Includes the placeholders for the start of an image or code span (`escape-markdown.ts`). */
-const isPunctuation = (sign: string | undefined): boolean =>
-  sign !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(sign)
+const isPunctuation = (char: string | undefined): boolean =>
+  char !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(char)
 
 /** Returns the nearest character that is not a mark. */
-function beyond(signs: readonly string[], from: number, step: number): string | undefined {
+function nearestChar(chars: readonly string[], from: number, step: number): string | undefined {
   let at = from + step
-  while (anyMark.test(signs[at] ?? '')) at += step
-  return signs[at]
+  while (anyMark.test(chars[at] ?? '')) at += step
+  return chars[at]
 }
 
 /**
@@ -111,15 +114,15 @@ function beyond(signs: readonly string[], from: number, step: number): string | 
  *
  * @param inward - 1 for an opening mark, -1 for a closing one.
  */
-function isFlanking(signs: readonly string[], at: number, inward: 1 | -1): boolean {
+function isFlanking(chars: readonly string[], at: number, inward: 1 | -1): boolean {
   const others = inward === 1 ? /[\u0002\u0004\u0006]/ : /[\u0001\u0003\u0005]/
-  const inner = beyond(signs, at, inward)
-  if (others.test(`${signs[at - 1] ?? ''}${signs[at + 1] ?? ''}`) || isSpace(inner)) return false
-  return !isPunctuation(inner) || isEdge(beyond(signs, at, -inward))
+  const inner = nearestChar(chars, at, inward)
+  if (others.test(`${chars[at - 1] ?? ''}${chars[at + 1] ?? ''}`) || isSpace(inner)) return false
+  return !isPunctuation(inner) || isEdge(nearestChar(chars, at, -inward))
 }
 
 /** The elements that become marks. */
-export const markOf: Readonly<Record<string, MarkName>> = {
+export const marksByElement: Readonly<Record<string, MarkName>> = {
   b: 'strong',
   strong: 'strong',
   em: 'em',

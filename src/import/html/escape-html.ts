@@ -13,18 +13,18 @@ export function escapeAttribute(value: string): string {
 }
 
 /** Renders a link. Without a URL it returns only the label; without a label it shows the URL. */
-export const linkHtml = (address: string, words: string = ''): string =>
-  address === ''
-    ? escapeText(words)
-    : `<a href="${escapeAttribute(address)}">${escapeText(words || address)}</a>`
+export const linkHtml = (url: string, label: string = ''): string =>
+  url === ''
+    ? escapeText(label)
+    : `<a href="${escapeAttribute(url)}">${escapeText(label || url)}</a>`
 
 /** Returns an empty string if there is no URL. */
-export const imageHtml = (address: string, alt: string): string =>
-  address === '' ? '' : `<img src="${escapeAttribute(address)}" alt="${escapeAttribute(alt)}">`
+export const imageHtml = (url: string, alt: string): string =>
+  url === '' ? '' : `<img src="${escapeAttribute(url)}" alt="${escapeAttribute(alt)}">`
 
 /** Renders a post's lead image in its own paragraph. */
-export const leadHtml = (address: string, alt: string): string =>
-  address === '' ? '' : `<p>${imageHtml(address, alt)}</p>\n\n`
+export const leadImageHtml = (url: string, alt: string): string =>
+  url === '' ? '' : `<p>${imageHtml(url, alt)}</p>\n\n`
 
 /*
  * Escapes what looks like a tag within code: `List<String>`, `<?php`.
@@ -44,16 +44,16 @@ export function escapeCode(html: string): string {
   return replaceEnclosed(html, opening, '</$1>', (inner, [tag, name = '', attributes = '']) => {
     const isRaw =
       pluginAttribute.test(attributes) && (inner.includes('<') || !isEscaped.test(inner))
-    return `${tag}${isRaw ? asWords(inner) : withoutStrangeTags(inner)}</${name}>`
+    return `${tag}${isRaw ? escapeLiteral(inner) : escapeUnknownTags(inner)}</${name}>`
   })
 }
 
 /** Escapes brackets as well, so that code contains no shortcodes. */
-function asWords(code: string): string {
+function escapeLiteral(code: string): string {
   return escapeText(code).replace(/\[/g, '&#91;')
 }
 
-const known = new Set(
+const knownTags = new Set(
   (
     'a abbr b bdi bdo big blockquote br center cite code del dfn div em font hr i img ins kbd li mark ol p pre q s ' +
     'samp small span strike strong sub sup table tbody td th thead time tr tt u ul var wbr'
@@ -61,15 +61,16 @@ const known = new Set(
 )
 
 /** Escapes unknown tags. Case matters: `<Object>` is a type parameter, not an element. */
-function withoutStrangeTags(code: string): string {
+function escapeUnknownTags(code: string): string {
   return code.replace(/<(?:!--|\/?([a-z][a-z\d]*)(?=[\s/>])[^<>]*>)?/gi, (found, name?: string) => {
-    const isTag = name !== undefined && !/^[A-Z][a-z]/.test(name) && known.has(name.toLowerCase())
+    const isTag =
+      name !== undefined && !/^[A-Z][a-z]/.test(name) && knownTags.has(name.toLowerCase())
     return isTag || found === '<!--' ? found : `&lt;${found.slice(1)}`
   })
 }
 
 /** Escapes text and attribute values. `>` is left alone, to match posts imported with `--html keep`. */
-export function quoted(text: string): string {
+export function escapeMinimal(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
 }
 

@@ -8,52 +8,53 @@
  */
 
 /** Bare URLs are not escaped: renderers autolink them, and a backslash would become part of the URL. */
-const address = /((?:https?|ftp):\/\/[^\s<>]+)/
-const meant = /[\\`*[\]~]|<(?=[a-z/!?])|&(?=#\d{1,7};|#x[\da-f]{1,6};|[a-z][a-z\d]{1,31};)/gi
+const url = /((?:https?|ftp):\/\/[^\s<>]+)/
+const specialChars = /[\\`*[\]~]|<(?=[a-z/!?])|&(?=#\d{1,7};|#x[\da-f]{1,6};|[a-z][a-z\d]{1,31};)/gi
 
 /** Text between two tags. Line starts are escaped later, when the lines are known (`escapeLineStarts`). */
 export function escapeMarkdown(text: string): string {
-  return withAddresses(text, (found) => found, escapeWords)
+  return mapUrlsAndText(text, (found) => found, escapeInline)
 }
 
 /** These placeholders enclose a URL while its line is being built, because the following text is not known yet. */
-const addressBegins = '\u0007'
-const addressEnds = '\u000e'
-const plainAddress = /^(?:https?|ftp):\/\/[\w.~/?=&%#:@+,;!$'()-]*[\w/=&%#~+-]/i
+const urlStart = '\u0007'
+const urlEnd = '\u000e'
+const plainUrl = /^(?:https?|ftp):\/\/[\w.~/?=&%#:@+,;!$'()-]*[\w/=&%#~+-]/i
 
 /** Escapes part of a line. The finished line must be passed to `resolvePlaceholders`. */
 export function escapeLine(text: string): string {
-  const withSigns = (found: string): string => {
-    const [plain = ''] = plainAddress.exec(found) ?? []
-    if (plain === '' || /&#?\w+;/.test(found)) return unlinked(found).replace('://', '\\://')
-    return addressBegins + plain + addressEnds + unlinked(found.slice(plain.length))
+  const markUrl = (found: string): string => {
+    const [plain = ''] = plainUrl.exec(found) ?? []
+    if (plain === '' || /&#?\w+;/.test(found))
+      return escapeWithoutAutolinks(found).replace('://', '\\://')
+    return urlStart + plain + urlEnd + escapeWithoutAutolinks(found.slice(plain.length))
   }
-  return withAddresses(text, withSigns, unlinked)
+  return mapUrlsAndText(text, markUrl, escapeWithoutAutolinks)
 }
 
 /** Also stops renderers from autolinking `www.`. */
-function unlinked(text: string): string {
-  return escapeWords(text).replace(/\bwww\.(?=\S)/gi, (start) => `${start.slice(0, 3)}\\.`)
+function escapeWithoutAutolinks(text: string): string {
+  return escapeInline(text).replace(/\bwww\.(?=\S)/gi, (start) => `${start.slice(0, 3)}\\.`)
 }
 
 /** A placeholder for the `!` of an image, to distinguish it from an exclamation mark before a link. */
-export const pictureBegins = '\u000f'
+export const imageStart = '\u000f'
 /** Precedes a code span, so that the backticks of adjacent spans can be kept apart. */
-export const codeBegins = '\u0010'
+export const codeStart = '\u0010'
 
 /**
  * Matches a URL. The second group is set if it needs no angle brackets, because `next` or the end of the line follows.
  */
-const addressBefore = (next: string): RegExp =>
+const urlBefore = (next: string): RegExp =>
   new RegExp(
     `\\u0007([^\\u000e]*)\\u000e(?=([.,;:!?'"”’)]*(?:${next}|[\\s\\u0001-\\u0006]*$))|)`,
     'g',
   )
 const blankInLine = '[^\\S\\n](?![\\s\\u0001-\\u0006]*\\n)'
 const endOfMark = '[\\u0002\\u0004\\u0006]'
-const addressInPost = addressBefore(`${blankInLine}|${endOfMark}`)
+const urlInPost = urlBefore(`${blankInLine}|${endOfMark}`)
 /** Comments may drop emphasis, so a closing mark alone does not end a URL. */
-const addressInComment = addressBefore(`${endOfMark}*${blankInLine}`)
+const urlInComment = urlBefore(`${endOfMark}*${blankInLine}`)
 
 /**
  * Replaces the placeholders in a finished line. A URL gets angle brackets unless whitespace or the end follows, because
@@ -61,39 +62,37 @@ const addressInComment = addressBefore(`${endOfMark}*${blankInLine}`)
  *
  * @param hasTags - adjacent code spans may be separated by an HTML comment.
  */
-export function resolveSigns(line: string, hasTags: boolean): string {
+export function resolvePlaceholders(line: string, hasTags: boolean): string {
   return line
-    .replace(hasTags ? addressInPost : addressInComment, (_whole, found: string, end?: string) =>
+    .replace(hasTags ? urlInPost : urlInComment, (_match, found: string, end?: string) =>
       end === undefined ? `<${found}>` : found,
     )
     .replace(/!(?=[\u0001-\u0006]*\[)/g, '\\!')
-    .replaceAll(pictureBegins, '!')
+    .replaceAll(imageStart, '!')
     .replace(/(?<![`\\])`\u0010`(?!`)/g, '')
     .replace(/(?<!\\)`\u0010`/g, hasTags ? '`<!-- -->`' : '`&#8203;`')
-    .replaceAll(codeBegins, '')
+    .replaceAll(codeStart, '')
 }
 
 /** Escapes link text, in which URLs are not autolinked and a bracket would end the link. */
-export function escapeLinkWords(text: string): string {
-  return escapeWords(text).replace(/\\([[\]])/g, (_whole, sign: string) =>
-    sign === '[' ? '&#91;' : '&#93;',
+export function escapeLinkText(text: string): string {
+  return escapeInline(text).replace(/\\([[\]])/g, (_match, char: string) =>
+    char === '[' ? '&#91;' : '&#93;',
   )
 }
 
-function withAddresses(
+function mapUrlsAndText(
   text: string,
-  addressOf: (found: string) => string,
-  wordsOf: (words: string) => string,
+  mapUrl: (found: string) => string,
+  mapText: (text: string) => string,
 ): string {
-  const parts = text
-    .split(address)
-    .map((part, at) => (at % 2 === 0 ? wordsOf(part) : addressOf(part)))
+  const parts = text.split(url).map((part, at) => (at % 2 === 0 ? mapText(part) : mapUrl(part)))
   return parts.join('')
 }
 
-function escapeWords(text: string): string {
+function escapeInline(text: string): string {
   return text
-    .replace(meant, (sign) => (sign === '&' ? '&amp;' : `\\${sign}`))
+    .replace(specialChars, (char) => (char === '&' ? '&amp;' : `\\${char}`))
     .replace(/_+/g, (run, at: number) => {
       const isInWord =
         /[\p{L}\p{N}]/u.test(text[at - 1] ?? '') &&
@@ -119,8 +118,8 @@ export function escapeLineStarts(block: string): string {
 }
 
 /** The destination of a link or picture, in angle brackets where it needs them. */
-export function destination(address: string): string {
-  const plain = address
+export function formatDestination(url: string): string {
+  const plain = url
     .trim()
     .replace(/[\n\r\t]+/g, '')
     .replace(/</g, '%3C')
@@ -143,8 +142,8 @@ export function codeSpan(code: string): string {
   let length = 1
   while (runs.has(length)) length += 1
   const fence = '`'.repeat(length)
-  const isEdged = /^`|`$|^ .* $/.test(line)
-  return isEdged ? `${fence} ${line} ${fence}` : `${fence}${line}${fence}`
+  const needsPadding = /^`|`$|^ .* $/.test(line)
+  return needsPadding ? `${fence} ${line} ${fence}` : `${fence}${line}${fence}`
 }
 
 /** A fenced block, with a fence longer than any within. */

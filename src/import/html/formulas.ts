@@ -13,14 +13,14 @@ const formula =
   /^(?: {4}|\t)[ \t]*(?!\$\$|[-*+\s]|\d+[.)]).*$|\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/gm
 
 /** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
-const hasMarks = /\\\S|[_^][\w{*\\]/
+const texSyntax = /\\\S|[_^][\w{*\\]/
 
-export function withTypedFormulas(text: string): string {
+export function escapeFormulas(text: string): string {
   if (!text.includes('$')) return text
-  return replaceOutside(text, codeRanges(text), formula, ([whole, block, inLine]) => {
-    if (/\n[ \t]*\n/.test(whole) || inLine?.includes('](') === true) return undefined
-    if (inLine !== undefined && hasMarks.test(inLine)) return escapeOnce(whole, escapeMarkdown)
-    return block === undefined ? undefined : escapeOnce(whole, escapeBlock)
+  return replaceOutside(text, codeRanges(text), formula, ([fullMatch, block, inLine]) => {
+    if (/\n[ \t]*\n/.test(fullMatch) || inLine?.includes('](') === true) return undefined
+    if (inLine !== undefined && texSyntax.test(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
+    return block === undefined ? undefined : escapeOnce(fullMatch, escapeBlock)
   })
 }
 
@@ -28,8 +28,8 @@ function escapeBlock(formula: string): string {
   const [first = '', ...lines] = escapeMarkdown(formula).split('\n')
   const isQuoted = lines.every((line) => /^\s*>/.test(line))
   const further = lines.map((line) => {
-    const [marks = ''] = isQuoted ? (/^[\s>]*/.exec(line) ?? []) : []
-    return `\n${marks}${escapeLineStarts(line.slice(marks.length))}`
+    const [quotePrefix = ''] = isQuoted ? (/^[\s>]*/.exec(line) ?? []) : []
+    return `\n${quotePrefix}${escapeLineStarts(line.slice(quotePrefix.length))}`
   })
   return first + further.join('')
 }

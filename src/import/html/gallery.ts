@@ -9,29 +9,29 @@
  * as some are a picture with its caption.
  */
 
-import { destination, escapeMarkdown, titlePart } from './escape-markdown.ts'
+import { formatDestination, escapeMarkdown, titlePart } from './escape-markdown.ts'
 import {
   attribute,
-  childrenOf,
+  getChildren,
   isElement,
   isText,
-  notText,
+  invisibleElements,
   openTag,
   rawText,
   writeHtml,
   hasContent,
   asElement,
-  onlyOf,
-  withAllBelow,
+  soleNode,
+  flattenElements,
   blockNames,
-  hasOnlyPicture,
+  hasOnlyImage,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
 const galleryClass =
   /(?:^|\s)(?:wp-block-gallery|blocks-gallery-grid|wp-block-jetpack-tiled-gallery|tiled-gallery|gallery|kg-gallery-container)(?=\s|$)/
 
-interface GalleryPicture {
+interface GalleryItem {
   readonly image: HtmlElement
   readonly link: HtmlElement | undefined
   readonly caption: readonly HtmlNode[]
@@ -44,73 +44,70 @@ export interface Gallery {
 }
 
 /** @returns undefined if the element is not a gallery, or contains more than images and captions. */
-export function galleryIn(node: HtmlElement): Gallery | undefined {
+export function parseGallery(node: HtmlElement): Gallery | undefined {
   if (!galleryClass.test(attribute(node, 'class'))) return undefined
-  const shown: GalleryPicture[] = []
+  const items: GalleryItem[] = []
   const caption: HtmlNode[] = []
-  if (!collect(childrenOf(node), shown, caption) || shown.length === 0) return undefined
-  const isPlain = shown.every(({ caption: words }) => !words.some(hasLink))
-  const pictures = isPlain
-    ? shown.map(markdownOf).join('\n')
-    : `<div class="gallery">${shown.map(htmlOf).join('')}</div>`
-  return { pictures, caption }
+  if (!collect(getChildren(node), items, caption) || items.length === 0) return undefined
+  const isPlain = items.every(({ caption: captionContent }) => !captionContent.some(hasLink))
+  const images = isPlain
+    ? items.map(itemToMarkdown).join('\n')
+    : `<div class="gallery">${items.map(itemToHtml).join('')}</div>`
+  return { pictures: images, caption }
 }
 
 /** @returns false where it finds anything but pictures and captions. */
-function collect(
-  nodes: readonly HtmlNode[],
-  shown: GalleryPicture[],
-  caption: HtmlNode[],
-): boolean {
+function collect(nodes: readonly HtmlNode[], items: GalleryItem[], caption: HtmlNode[]): boolean {
   return nodes.every((node) => {
     if (isText(node)) return node.data.trim() === ''
-    if (!isElement(node) || notText.has(node.name) || node.name === 'br') return true
+    if (!isElement(node) || invisibleElements.has(node.name) || node.name === 'br') return true
     if (node.name === 'figcaption') {
-      caption.push(...childrenOf(node))
+      caption.push(...getChildren(node))
       return true
     }
-    const only = pictureIn(node)
-    if (only === undefined) return collect(childrenOf(node), shown, caption)
-    shown.push(only)
+    const only = parseItem(node)
+    if (only === undefined) return collect(getChildren(node), items, caption)
+    items.push(only)
     return true
   })
 }
 
 /** A picture with the link or figure around it; classic galleries use `<dl>` as figure. */
-function pictureIn(node: HtmlElement): GalleryPicture | undefined {
+function parseItem(node: HtmlElement): GalleryItem | undefined {
   if (node.name === 'img') return { image: node, link: undefined, caption: [] }
   if (node.name === 'a') {
-    const image = asElement(onlyOf(node.children), 'img')
+    const image = asElement(soleNode(node.children), 'img')
     return image && { image, link: node, caption: [] }
   }
   if (!/^(?:figure|dl|li|div|dt|p)$/.test(node.name)) return undefined
-  const words = node.children.filter((child) => asElement(child, 'figcaption', 'dd'))
-  const only = onlyOf(node.children.filter((child) => !words.includes(child)))
-  const found = only && isElement(only) ? pictureIn(only) : undefined
-  if (found === undefined || words.length === 0) return found
-  return { ...found, caption: words.flatMap(childrenOf) }
+  const captionContent = node.children.filter((child) => asElement(child, 'figcaption', 'dd'))
+  const only = soleNode(node.children.filter((child) => !captionContent.includes(child)))
+  const found = only && isElement(only) ? parseItem(only) : undefined
+  if (found === undefined || captionContent.length === 0) return found
+  return { ...found, caption: captionContent.flatMap(getChildren) }
 }
 
 function hasLink(node: HtmlNode): boolean {
-  return isElement(node) && (node.name === 'a' || childrenOf(node).some(hasLink))
+  return isElement(node) && (node.name === 'a' || getChildren(node).some(hasLink))
 }
 
 /** @param caption - becomes the image's title. */
-export function pictureMarkdown(image: HtmlElement, caption: readonly HtmlNode[]): string {
+export function imageMarkdown(image: HtmlElement, caption: readonly HtmlNode[]): string {
   const alt = escapeMarkdown(attribute(image, 'alt').replace(/\s+/g, ' ').trim())
-  return `![${alt}](${destination(attribute(image, 'src'))}${titlePart(rawText(caption))})`
+  return `![${alt}](${formatDestination(attribute(image, 'src'))}${titlePart(rawText(caption))})`
 }
 
-function markdownOf({ image, link, caption }: GalleryPicture): string {
-  const picture = pictureMarkdown(image, caption)
+function itemToMarkdown({ image, link, caption }: GalleryItem): string {
+  const markdown = imageMarkdown(image, caption)
   const href = link === undefined ? '' : attribute(link, 'href').trim()
-  return href === '' ? picture : `[${picture}](${destination(href)})`
+  return href === '' ? markdown : `[${markdown}](${formatDestination(href)})`
 }
 
-function htmlOf({ image, link, caption }: GalleryPicture): string {
-  const picture = link === undefined ? openTag(image) : `${openTag(link)}${openTag(image)}</a>`
-  const words = caption.length === 0 ? '' : `<figcaption>${writeHtml(caption)}</figcaption>`
-  return `<figure>${picture}${words}</figure>`
+function itemToHtml({ image, link, caption }: GalleryItem): string {
+  const html = link === undefined ? openTag(image) : `${openTag(link)}${openTag(image)}</a>`
+  const captionContent =
+    caption.length === 0 ? '' : `<figcaption>${writeHtml(caption)}</figcaption>`
+  return `<figure>${html}${captionContent}</figure>`
 }
 
 /** @returns the cells of each row, or undefined if the table has merged cells, a caption or no rows. */
@@ -132,15 +129,20 @@ export function tableRows(table: HtmlElement): readonly (readonly HtmlElement[])
 /** Blogger and old editors write a captioned image as a two-row table. @returns whether the table was converted. */
 export function turnIntoFigure(table: HtmlElement): boolean {
   const rows = tableRows(table) ?? []
-  const [picture, words, other] = rows.flat()
-  if (rows.length !== 2 || picture === undefined || words === undefined || other !== undefined)
+  const [image, captionContent, other] = rows.flat()
+  if (
+    rows.length !== 2 ||
+    image === undefined ||
+    captionContent === undefined ||
+    other !== undefined
+  )
     return false
-  const isCaption = withAllBelow(words.children).every(
+  const isCaption = flattenElements(captionContent.children).every(
     ({ name }) => !blockNames.has(name) && name !== 'img',
   )
-  if (!isCaption || !hasOnlyPicture(picture.children)) return false
-  words.name = 'figcaption'
+  if (!isCaption || !hasOnlyImage(image.children)) return false
+  captionContent.name = 'figcaption'
   table.name = 'figure'
-  table.children = [...picture.children, words]
+  table.children = [...image.children, captionContent]
   return true
 }

@@ -15,49 +15,49 @@
  */
 
 import {
-  codeBegins,
+  codeStart,
   codeBlock,
   codeSpan,
-  destination,
+  formatDestination,
   escapeLine,
   escapeLineStarts,
-  escapeLinkWords,
+  escapeLinkText,
   escapeMarkdown,
-  pictureBegins,
-  resolveSigns,
+  imageStart,
+  resolvePlaceholders,
   titlePart,
 } from './escape-markdown.ts'
-import { markOf, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
-import { galleryIn, pictureMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
+import { marksByElement, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
+import { parseGallery, imageMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
 import {
   blockNames,
   attribute,
-  childrenOf,
+  getChildren,
   isElement,
   isText,
-  notText,
+  invisibleElements,
   openTag,
   rawText,
-  readHtml,
+  parseHtml,
   writeHtml,
   hasContent,
-  hasOnlyPicture,
-  withAllBelow,
+  hasOnlyImage,
+  flattenElements,
   asElement,
-  onlyOf,
+  soleNode,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
-import { withShownInstead } from './shown-instead.ts'
-import { withGists } from '../text/links.ts'
-import { quoted } from './escape-html.ts'
+import { applyFallbacks } from './fallbacks.ts'
+import { convertGists } from '../text/links.ts'
+import { escapeMinimal } from './escape-html.ts'
 
 /** `post` allows inline HTML. `comment` is pure Markdown in which a newline is a line break. */
 export type Flavour = 'post' | 'comment'
 
 /** These stay as HTML tags, with Markdown inside. */
-const keptInline = /^(?:sub|sup|abbr|kbd|mark|q|small|u|ins|samp|time|bdo|bdi|ruby|rt|rp)$/
+const preservedInline = /^(?:sub|sup|abbr|kbd|mark|q|small|u|ins|samp|time|bdo|bdi|ruby|rt|rp)$/
 /** These stay HTML with all their content. */
-const keptBlock = /^(?:dl|details|iframe|video|audio|embed|object)$/
+const preservedBlock = /^(?:dl|details|iframe|video|audio|embed|object)$/
 
 interface Context {
   readonly flavour: Flavour
@@ -74,7 +74,7 @@ interface Context {
 
 /** @returns undefined for HTML that is nested too deeply. */
 export function htmlToMarkdown(html: string, flavour: Flavour = 'post'): string | undefined {
-  const nodes = readHtml(withShownInstead(withGists(html)))
+  const nodes = parseHtml(applyFallbacks(convertGists(html)))
   if (nodes === undefined) return undefined
   const targets = new Set(
     [...html.matchAll(/href\s*=\s*["']?#([^"'\s>]+)/gi)].map(([, id = '']) => id),
@@ -89,65 +89,65 @@ export function nodesToMarkdown(
   targets: ReadonlySet<string> = new Set(),
 ): string {
   const written = { endsInBlank: true }
-  const place = { isLine: false, isInLink: false, isOfPictures: false, written }
-  return blocks(nodes, { flavour, targets, ...place }).join('\n\n')
+  const initial = { isLine: false, isInLink: false, isOfPictures: false, written }
+  return renderBlocks(nodes, { flavour, targets, ...initial }).join('\n\n')
 }
 
 /** Converts to blocks; text between block elements becomes paragraphs. */
-function blocks(nodes: readonly HtmlNode[], context: Context): readonly string[] {
-  const made: string[] = []
+function renderBlocks(nodes: readonly HtmlNode[], context: Context): readonly string[] {
+  const output: string[] = []
   let line: HtmlNode[] = []
   const endLine = (): void => {
-    const text = paragraph(line, context)
-    if (text !== '') made.push(text)
+    const text = renderParagraph(line, context)
+    if (text !== '') output.push(text)
     line = []
   }
-  for (const node of nodes.flatMap((each) => unwrap(each, context))) {
-    if (isElement(node) && holdsBlock(node)) {
+  for (const node of nodes.flatMap((item) => unwrap(item, context))) {
+    if (isElement(node) && containsBlock(node)) {
       endLine()
-      for (const block of blockOf(node, context)) if (block !== '') made.push(block)
+      for (const block of renderBlock(node, context)) if (block !== '') output.push(block)
     } else line.push(node)
   }
   endLine()
-  return separated(made)
+  return separateLists(output)
 }
 
 /** Whether it is a block element, or an inline element around one, such as `<a><div>`. */
-function holdsBlock(node: HtmlNode): boolean {
+function containsBlock(node: HtmlNode): boolean {
   if (!isElement(node)) return false
   if (blockNames.has(node.name)) return true
-  if (notText.has(node.name) || node.name === 'button') return false
-  return node.children.some(holdsBlock)
+  if (invisibleElements.has(node.name) || node.name === 'button') return false
+  return node.children.some(containsBlock)
 }
 
 /** Drops an inline element around blocks, so that text at its edges joins the text beside it. */
 function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
-  const isAround =
+  const isWrapper =
     isElement(node) &&
     !blockNames.has(node.name) &&
-    holdsBlock(node) &&
-    anchorOf(node, context) === ''
-  return isAround ? node.children.flatMap((each) => unwrap(each, context)) : [node]
+    containsBlock(node) &&
+    renderAnchor(node, context) === ''
+  return isWrapper ? node.children.flatMap((item) => unwrap(item, context)) : [node]
 }
 
 /** Two adjacent lists would become one: the second gets other markers. */
-function separated(made: readonly string[]): readonly string[] {
-  const blocks: string[] = []
+function separateLists(made: readonly string[]): readonly string[] {
+  const output: string[] = []
   for (const block of made) {
-    const before = blocks.at(-1) ?? ''
+    const before = output.at(-1) ?? ''
     const isSame = [/^- /, /^\d+\. /].some((mark) => mark.test(before) && mark.test(block))
-    blocks.push(isSame ? block.replace(/^- /gm, '* ').replace(/^(\d+)\. /gm, '$1) ') : block)
+    output.push(isSame ? block.replace(/^- /gm, '* ').replace(/^(\d+)\. /gm, '$1) ') : block)
   }
-  return blocks
+  return output
 }
 
-function blockOf(node: HtmlElement, context: Context): readonly string[] {
+function renderBlock(node: HtmlElement, context: Context): readonly string[] {
   const children = node.children
-  if (notText.has(node.name)) return []
-  if (context.flavour === 'post' && keptBlock.test(node.name)) return [writeHtml([node])]
-  const gallery = context.flavour === 'post' ? galleryIn(node) : undefined
-  if (gallery !== undefined) return [gallery.pictures, ...blocks(gallery.caption, context)]
-  if (/^h[1-6]$/.test(node.name)) return [heading(node, context)]
+  if (invisibleElements.has(node.name)) return []
+  if (context.flavour === 'post' && preservedBlock.test(node.name)) return [writeHtml([node])]
+  const gallery = context.flavour === 'post' ? parseGallery(node) : undefined
+  if (gallery !== undefined) return [gallery.pictures, ...renderBlocks(gallery.caption, context)]
+  if (/^h[1-6]$/.test(node.name)) return [renderHeading(node, context)]
   switch (node.name) {
     case 'hr':
       return ['***']
@@ -155,24 +155,24 @@ function blockOf(node: HtmlElement, context: Context): readonly string[] {
       // A code block cannot contain images, so they are placed below it.
       return [
         preformatted(node),
-        ...withAllBelow(children)
+        ...flattenElements(children)
           .filter(({ name }) => name === 'img')
-          .map((each) => paragraph([each], context)),
+          .map((item) => renderParagraph([item], context)),
       ]
     case 'ul':
     case 'ol':
     case 'menu':
     case 'dir':
-      return [list(node, context)]
+      return [renderList(node, context)]
     case 'blockquote':
-      return [prefixed(blocks(children, context).join('\n\n'), '> ', '> ')]
+      return [prefixLines(renderBlocks(children, context).join('\n\n'), '> ', '> ')]
     case 'table':
-      return turnIntoFigure(node) ? figure(node, context) : table(node, context)
+      return turnIntoFigure(node) ? renderFigure(node, context) : renderTable(node, context)
     case 'figure':
-      return figure(node, context)
+      return renderFigure(node, context)
     default: {
-      const inner = blocks(children, context)
-      const anchor = anchorOf(node, context)
+      const inner = renderBlocks(children, context)
+      const anchor = renderAnchor(node, context)
       return anchor === '' || inner[0] === undefined
         ? inner
         : [anchor + inner[0], ...inner.slice(1)]
@@ -180,9 +180,9 @@ function blockOf(node: HtmlElement, context: Context): readonly string[] {
   }
 }
 
-function paragraph(nodes: readonly HtmlNode[], context: Context): string {
+function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
   const isOfPictures = rawText(nodes).trim() === ''
-  const lines = finished(nodes, { ...context, isOfPictures })
+  const lines = renderLine(nodes, { ...context, isOfPictures })
     .trim()
     .split('\n')
     .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
@@ -191,40 +191,42 @@ function paragraph(nodes: readonly HtmlNode[], context: Context): string {
 }
 
 /** Renders a paragraph, heading or cell, and resolves its placeholders. */
-function finished(nodes: readonly HtmlNode[], context: Context): string {
-  const text = inline(nodes, { ...context, written: { endsInBlank: true } })
+function renderLine(nodes: readonly HtmlNode[], context: Context): string {
+  const text = renderInline(nodes, { ...context, written: { endsInBlank: true } })
   const hasTags = context.flavour === 'post'
-  return resolveMarks(resolveSigns(text, hasTags), hasTags)
+  return resolveMarks(resolvePlaceholders(text, hasTags), hasTags)
 }
 
 /** Renders inline content with placeholders for marks. Newlines represent line breaks. */
-function inline(nodes: readonly HtmlNode[], context: Context): string {
-  const escape = context.isInLink ? escapeLinkWords : escapeLine
+function renderInline(nodes: readonly HtmlNode[], context: Context): string {
+  const escape = context.isInLink ? escapeLinkText : escapeLine
   const parts = nodes.map((node) => {
-    if (isText(node)) return escape(collapseBlanks(node.data, context))
-    return isElement(node) && !notText.has(node.name) ? inlineOf(node, context) : ''
+    if (isText(node)) return escape(collapseWhitespace(node.data, context))
+    return isElement(node) && !invisibleElements.has(node.name)
+      ? renderInlineElement(node, context)
+      : ''
   })
   return parts.join('')
 }
 
 /** Collapses whitespace, including any at the end of the previous output. */
-function collapseBlanks(words: string, { written }: Context): string {
-  const text = words.replace(/[ \t\n\r\f]+/g, ' ').replace(/^ /, written.endsInBlank ? '' : ' ')
+function collapseWhitespace(content: string, { written }: Context): string {
+  const text = content.replace(/[ \t\n\r\f]+/g, ' ').replace(/^ /, written.endsInBlank ? '' : ' ')
   if (text !== '') written.endsInBlank = text.endsWith(' ')
   return text
 }
 
-function inlineOf(node: HtmlElement, context: Context): string {
+function renderInlineElement(node: HtmlElement, context: Context): string {
   const children = node.children
-  const mark = markOf[node.name]
+  const mark = marksByElement[node.name]
   if (mark !== undefined) {
-    const inner = inline(children, context)
+    const inner = renderInline(children, context)
     // In a comment two line breaks end the paragraph, and emphasis with it.
     const parts = context.flavour === 'comment' ? tidyMarks(inner).split(/(\n\s*\n)/) : [inner]
     return parts.map((part, at) => (at % 2 === 0 ? wrapMark(mark, part) : part)).join('')
   }
-  if (context.flavour === 'post' && keptInline.test(node.name)) {
-    return around(tidyMarks(inline(children, context)), openTag(node), `</${node.name}>`)
+  if (context.flavour === 'post' && preservedInline.test(node.name)) {
+    return wrapTrimmed(tidyMarks(renderInline(children, context)), openTag(node), `</${node.name}>`)
   }
   switch (node.name) {
     case 'br':
@@ -232,103 +234,106 @@ function inlineOf(node: HtmlElement, context: Context): string {
       return context.isLine ? ' ' : '\n'
     case 'code':
     case 'tt':
-      return codeInLine(rawText(children), context)
+      return renderInlineCode(rawText(children), context)
     case 'img':
-      return image(node, context)
+      return renderImage(node, context)
     case 'a':
-      return link(node, context)
+      return renderLink(node, context)
     case 'math':
-      return formula(node, context)
+      return renderMath(node, context)
     case 'acronym': {
       const title = attribute(node, 'title')
-      const inner = inline(children, context)
+      const inner = renderInline(children, context)
       if (context.flavour === 'comment' || title === '') return inner
-      return around(tidyMarks(inner), `<abbr title="${quoted(title)}">`, '</abbr>')
+      return wrapTrimmed(tidyMarks(inner), `<abbr title="${escapeMinimal(title)}">`, '</abbr>')
     }
     default:
-      return anchorOf(node, context) + inline(children, context)
+      return renderAnchor(node, context) + renderInline(children, context)
   }
 }
 
 /** Keeps MathML. Characters that are special in Markdown become character references. */
-function formula(node: HtmlElement, context: Context): string {
-  if (context.flavour === 'comment') return inline(node.children, context)
+function renderMath(node: HtmlElement, context: Context): string {
+  if (context.flavour === 'comment') return renderInline(node.children, context)
   context.written.endsInBlank = false
-  return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (sign) => `&#${sign.codePointAt(0) ?? 0};`)
+  return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (char) => `&#${char.codePointAt(0) ?? 0};`)
 }
 
 /** Wraps text in delimiters, leaving edge whitespace outside. A tag alone on a line would start an HTML block. */
-function around(inner: string, open: string, close: string): string {
-  const [before, words, after] = edgesOf(inner)
-  return words === '' ? before : before + open + words + close + after
+function wrapTrimmed(inner: string, open: string, close: string): string {
+  const [before, content, after] = splitEdges(inner)
+  return content === '' ? before : before + open + content + close + after
 }
 
-function edgesOf(text: string): readonly [before: string, words: string, after: string] {
-  const words = text.trim()
-  const at = text.indexOf(words)
-  return words === '' ? [text, '', ''] : [text.slice(0, at), words, text.slice(at + words.length)]
+function splitEdges(text: string): readonly [before: string, words: string, after: string] {
+  const content = text.trim()
+  const at = text.indexOf(content)
+  return content === ''
+    ? [text, '', '']
+    : [text.slice(0, at), content, text.slice(at + content.length)]
 }
 
 /** Leading and trailing whitespace stays outside the span. */
-function codeInLine(code: string, context: Context): string {
-  const [before, inner, after] = edgesOf(code)
-  const begun = collapseBlanks(before, context)
-  if (inner === '') return begun
+function renderInlineCode(code: string, context: Context): string {
+  const [before, inner, after] = splitEdges(code)
+  const leading = collapseWhitespace(before, context)
+  if (inner === '') return leading
   context.written.endsInBlank = false
   // Within a link renderers do not find the end of code that contains backticks.
   const isSpan = !context.isInLink || !inner.includes('`')
-  const shown = isSpan ? codeBegins + codeSpan(inner) : codeTag(inner, context.flavour)
-  return begun + shown.replaceAll('!', pictureBegins) + collapseBlanks(after, context)
+  const rendered = isSpan ? codeStart + codeSpan(inner) : codeTag(inner, context.flavour)
+  return leading + rendered.replaceAll('!', imageStart) + collapseWhitespace(after, context)
 }
 
 /** Renders code inside a link. */
-function codeTag(written: string, flavour: Flavour): string {
-  const code = written.replace(/\s+/g, ' ')
-  if (flavour === 'comment') return escapeLinkWords(code)
-  const words = code.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0) ?? 0};`)
-  return `<code>${words}</code>`
+function codeTag(source: string, flavour: Flavour): string {
+  const code = source.replace(/\s+/g, ' ')
+  if (flavour === 'comment') return escapeLinkText(code)
+  const content = code.replace(/[^\p{L}\p{N}\s]/gu, (char) => `&#${char.codePointAt(0) ?? 0};`)
+  return `<code>${content}</code>`
 }
 
-function link(node: HtmlElement, context: Context): string {
+function renderLink(node: HtmlElement, context: Context): string {
   const href = attribute(node, 'href').trim()
-  const words = inline(node.children, { ...context, isLine: true, isInLink: true })
-  const anchor = anchorOf(node, context)
-  if (href === '' || /^(?:javascript|vbscript|data):/i.test(href)) return anchor + words
-  if (words.trim() === '') return anchor + words
-  const isItself = rawText(node.children).trim() === href && /^https?:\/\/[^\s<>]+$/.test(href)
-  const text = resolveMarks(words, context.flavour === 'post')
-  if (isItself && attribute(node, 'title') === '') {
-    const [before, , after] = edgesOf(text)
+  const content = renderInline(node.children, { ...context, isLine: true, isInLink: true })
+  const anchor = renderAnchor(node, context)
+  if (href === '' || /^(?:javascript|vbscript|data):/i.test(href)) return anchor + content
+  if (content.trim() === '') return anchor + content
+  const isAutolink = rawText(node.children).trim() === href && /^https?:\/\/[^\s<>]+$/.test(href)
+  const text = resolveMarks(content, context.flavour === 'post')
+  if (isAutolink && attribute(node, 'title') === '') {
+    const [before, , after] = splitEdges(text)
     return `${before}${anchor}<${href}>${after}`
   }
-  const end = `](${destination(href)}${titlePart(attribute(node, 'title'))})`
-  return around(text, `${anchor}[`, end)
+  const end = `](${formatDestination(href)}${titlePart(attribute(node, 'title'))})`
+  return wrapTrimmed(text, `${anchor}[`, end)
 }
 
-function image(node: HtmlElement, context: Context): string {
+function renderImage(node: HtmlElement, context: Context): string {
   context.written.endsInBlank = false
   const src = attribute(node, 'src').trim()
   const title = context.isOfPictures ? '' : attribute(node, 'title')
-  const words = attribute(node, 'alt') || (context.isOfPictures ? attribute(node, 'title') : '')
-  const alt = words.replace(/\s+/g, ' ').trim()
+  const content = attribute(node, 'alt') || (context.isOfPictures ? attribute(node, 'title') : '')
+  const alt = content.replace(/\s+/g, ' ').trim()
   if (src === '') return ''
-  if (context.flavour === 'comment') return `[${escapeMarkdown(alt || src)}](${destination(src)})`
-  return `${pictureBegins}[${escapeMarkdown(alt)}](${destination(src)}${titlePart(title)})`
+  if (context.flavour === 'comment')
+    return `[${escapeMarkdown(alt || src)}](${formatDestination(src)})`
+  return `${imageStart}[${escapeMarkdown(alt)}](${formatDestination(src)}${titlePart(title)})`
 }
 
 /** An anchor for an element that the text links to. */
-function anchorOf(node: HtmlElement, context: Context): string {
+function renderAnchor(node: HtmlElement, context: Context): string {
   const id = attribute(node, 'id') || (node.name === 'a' ? attribute(node, 'name') : '')
   if (context.flavour === 'comment' || !context.targets.has(id)) return ''
   return `<a id="${id.replace(/&/g, '&amp;').replace(/"/g, '&quot;')}"></a>`
 }
 
-function heading(node: HtmlElement, context: Context): string {
-  const words = finished(node.children, { ...context, isLine: true })
+function renderHeading(node: HtmlElement, context: Context): string {
+  const content = renderLine(node.children, { ...context, isLine: true })
     .replace(/\s+/g, ' ')
     .trim()
-  if (words === '') return ''
-  const text = anchorOf(node, context) + words.replace(/(#+)$/, '\\$1')
+  if (content === '') return ''
+  const text = renderAnchor(node, context) + content.replace(/(#+)$/, '\\$1')
   return `${'#'.repeat(Number(node.name.slice(1)))} ${text}`
 }
 
@@ -336,11 +341,11 @@ function preformatted(node: HtmlElement): string {
   const code = rawText(node.children)
     .replace(/^(?:[ \t]*\n)+/, '')
     .replace(/\s+$/, '')
-  return code.trim() === '' ? '' : codeBlock(code, languageOf(node))
+  return code.trim() === '' ? '' : codeBlock(code, detectLanguage(node))
 }
 
 /** The language of code, as set by WordPress, its plugins, Prism and highlight.js. */
-function languageOf(pre: HtmlElement): string {
+function detectLanguage(pre: HtmlElement): string {
   const code = pre.children.flatMap((child) => asElement(child, 'code') ?? []).slice(0, 1)
   const names = [pre, ...code].flatMap((node) => [
     ...['data-lang', 'data-language', 'data-enlighter-language', 'lang'].map((name) =>
@@ -352,39 +357,41 @@ function languageOf(pre: HtmlElement): string {
   return names.find((name) => /^[\w+#-]+$/.test(name))?.toLowerCase() ?? ''
 }
 
-function list(node: HtmlElement, context: Context): string {
+function renderList(node: HtmlElement, context: Context): string {
   const items = node.children.filter(hasContent)
   const first = Number.parseInt(attribute(node, 'start') || '1', 10)
   const isNumbered = node.name === 'ol'
   let number = Number.isSafeInteger(first) && first >= 0 && first < 1e8 ? first : 1
-  const made = items.flatMap((item) => {
+  const output = items.flatMap((item) => {
     const isItem = isElement(item) && item.name === 'li'
-    const inner = blocks(isItem ? childrenOf(item) : [item], context)
+    const inner = renderBlocks(isItem ? getChildren(item) : [item], context)
     // Markers of nested empty items would be a thematic break.
     if (inner.length === 0 && !(isItem && isNumbered)) return []
     const mark = isNumbered ? `${number++}. ` : '- '
-    const box = isItem && context.flavour === 'post' ? boxOf(item) : ''
-    return [{ inner: withBox(inner, box), mark }]
+    const box = isItem && context.flavour === 'post' ? readCheckbox(item) : ''
+    return [{ inner: withCheckbox(inner, box), mark }]
   })
   // A list is loose if an item has several blocks; a nested list does not count.
-  const isLoose = made.some(({ inner }) => inner.some((block, at) => at > 0 && !isListBlock(block)))
-  return made
+  const isLoose = output.some(({ inner }) =>
+    inner.some((block, at) => at > 0 && !isListBlock(block)),
+  )
+  return output
     .map(({ inner, mark }) => {
       // In a tight list, all blocks but the first are lists.
       const text = inner.join(isLoose ? '\n\n' : '\n')
-      return prefixed(text, mark, ' '.repeat(mark.length)) || mark.trimEnd()
+      return prefixLines(text, mark, ' '.repeat(mark.length)) || mark.trimEnd()
     })
     .join(isLoose ? '\n\n' : '\n')
 }
 
 /** The checkbox at the beginning of an item. */
-function boxOf(item: HtmlElement): '' | '[x] ' | '[ ] ' {
+function readCheckbox(item: HtmlElement): '' | '[x] ' | '[ ] ' {
   const first = asElement(item.children.find(hasContent), 'input')
   if (first === undefined || attribute(first, 'type').toLowerCase() !== 'checkbox') return ''
   return 'checked' in first.attribs ? '[x] ' : '[ ] '
 }
 
-function withBox(inner: readonly string[], box: string): readonly string[] {
+function withCheckbox(inner: readonly string[], box: string): readonly string[] {
   const [first, ...rest] = inner
   return box === '' || first === undefined || isListBlock(first) ? inner : [box + first, ...rest]
 }
@@ -394,7 +401,7 @@ function isListBlock(block: string): boolean {
 }
 
 /** @param first - the prefix for the first line. @param rest - the prefix for the other lines. */
-function prefixed(text: string, first: string, rest: string): string {
+function prefixLines(text: string, first: string, rest: string): string {
   if (text === '') return ''
   return text
     .split('\n')
@@ -402,10 +409,10 @@ function prefixed(text: string, first: string, rest: string): string {
     .join('\n')
 }
 
-function table(node: HtmlElement, context: Context): readonly string[] {
+function renderTable(node: HtmlElement, context: Context): readonly string[] {
   const rows = tableRows(node)
-  const isPlain = rows?.every((row) => row.every((cell) => !cell.children.some(holdsBlock)))
-  if (context.flavour === 'comment') return blocks(cellsOf(node), context)
+  const isPlain = rows?.every((row) => row.every((cell) => !cell.children.some(containsBlock)))
+  if (context.flavour === 'comment') return renderBlocks(flattenCells(node), context)
   if (rows === undefined || isPlain !== true) return [writeHtml([node])]
   const width = Math.max(...rows.map((row) => row.length))
   const lines = rows.map((row) => {
@@ -420,7 +427,7 @@ function table(node: HtmlElement, context: Context): readonly string[] {
 
 /** A cell must fit on one line, so line breaks become `<br>`. */
 function cellText(nodes: readonly HtmlNode[], context: Context): string {
-  return finished(nodes, context)
+  return renderLine(nodes, context)
     .trim()
     .replace(/[^\S\n]*\n\s*/g, '<br>')
     .replace(/\s+/g, ' ')
@@ -428,10 +435,10 @@ function cellText(nodes: readonly HtmlNode[], context: Context): string {
 }
 
 /** The content of all cells, one after another. */
-function cellsOf(node: HtmlElement): readonly HtmlNode[] {
+function flattenCells(node: HtmlElement): readonly HtmlNode[] {
   return node.children.flatMap((child) =>
     isElement(child) && /^(?:t(?:head|body|foot|r)|caption)$/.test(child.name)
-      ? cellsOf(child)
+      ? flattenCells(child)
       : [child],
   )
 }
@@ -439,14 +446,14 @@ function cellsOf(node: HtmlElement): readonly HtmlNode[] {
 /**
  * Renders a single image with its caption as the title, and any other figure as its content followed by the caption.
  */
-function figure(node: HtmlElement, context: Context): readonly string[] {
+function renderFigure(node: HtmlElement, context: Context): readonly string[] {
   const caption = node.children.find((child) => asElement(child, 'figcaption'))
-  const shown = node.children.filter((child) => child !== caption && hasContent(child))
-  const words = caption === undefined ? [] : childrenOf(caption)
+  const bodyNodes = node.children.filter((child) => child !== caption && hasContent(child))
+  const captionNodes = caption === undefined ? [] : getChildren(caption)
   const isComment = context.flavour === 'comment'
-  const only = asElement(onlyOf(shown), 'img')
-  const isPlain = isComment || (words.length > 0 && words.every(isText))
-  if (only !== undefined && isPlain) return [pictureMarkdown(only, words)]
-  if (!isComment && words.length > 0 && hasOnlyPicture(shown)) return [writeHtml([node])]
-  return [...blocks(shown, context), ...blocks(words, context)]
+  const only = asElement(soleNode(bodyNodes), 'img')
+  const isPlain = isComment || (captionNodes.length > 0 && captionNodes.every(isText))
+  if (only !== undefined && isPlain) return [imageMarkdown(only, captionNodes)]
+  if (!isComment && captionNodes.length > 0 && hasOnlyImage(bodyNodes)) return [writeHtml([node])]
+  return [...renderBlocks(bodyNodes, context), ...renderBlocks(captionNodes, context)]
 }

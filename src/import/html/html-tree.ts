@@ -16,49 +16,50 @@ const depthMax = 200
  * Elements without visible text, which the page sanitiser also drops. `<head>` is absent because browsers ignore that
  * tag inside a body. A MathML annotation holds the formula's source.
  */
-export const notText: ReadonlySet<string> = new Set([
+export const invisibleElements: ReadonlySet<string> = new Set([
   ...['script', 'style', 'textarea', 'option', 'select', 'noscript', 'template', 'title'],
   ...['annotation', 'annotation-xml'],
 ])
 /** KaTeX's HTML output duplicates its MathML. */
-const drawnAgain = /(?:^|\s)katex-html(?:\s|$)/
+const katexHtmlClass = /(?:^|\s)katex-html(?:\s|$)/
 /** Subscription forms and share buttons that platforms and plugins add to every post. */
-const added =
+const boilerplateClass =
   /(?:^|\s)(?:subscription-widget(?:-wrap(?:-editor)?)?|captioned-button-wrap|sharedaddy|jp-relatedposts|feedflare|addtoany_\w+|addthis_\w*toolbox|mc4wp-form|wp-block-jetpack-subscriptions|kg-signup-card|formkit-form)(?=\s|$)/
 /** Screen-reader-only text. It is kept inside links, where it may be the only label. */
-const unseen = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
+const screenReaderClass = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
 const voidNames = new Set('br hr img wbr col source track input embed area'.split(' '))
 
 /** The depth is checked after each chunk, because parsing time is quadratic in the depth. */
-const charsAtOnce = 16_384
+const chunkChars = 16_384
 
 /** @returns undefined for a tree that is too deep. */
-export function readHtml(html: string): readonly HtmlNode[] | undefined {
-  const tree = new CountedTree()
+export function parseHtml(html: string): readonly HtmlNode[] | undefined {
+  const tree = new DepthLimitedHandler()
   const parser = new Parser(tree, { decodeEntities: true, recognizeSelfClosing: true })
-  for (let at = 0; at < html.length; at += charsAtOnce) {
-    parser.write(html.slice(at, at + charsAtOnce))
+  for (let at = 0; at < html.length; at += chunkChars) {
+    parser.write(html.slice(at, at + chunkChars))
     if (tree.isTooDeep) return undefined
   }
   parser.end()
   return tree.isTooDeep ? undefined : tree.root.children
 }
 
-class CountedTree extends DomHandler {
+class DepthLimitedHandler extends DomHandler {
   isTooDeep = false
 
   override onopentag(tag: string, attributes: Record<string, string>): void {
     this.isTooDeep ||= this.tagStack.length > depthMax
     const classes = attributes['class'] ?? ''
-    const isUnseen =
-      unseen.test(classes) && !this.tagStack.some((each) => asElement(each, 'a', 'button'))
-    const isLeft = isUnseen || drawnAgain.test(classes) || added.test(classes)
-    const name = isLeft ? 'template' : tag
+    const isHidden =
+      screenReaderClass.test(classes) &&
+      !this.tagStack.some((item) => asElement(item, 'a', 'button'))
+    const isDropped = isHidden || katexHtmlClass.test(classes) || boilerplateClass.test(classes)
+    const name = isDropped ? 'template' : tag
     // Lazy-loaded images have their URL in a data attribute.
-    const late = attributes['data-src'] ?? attributes['data-lazy-src']
-    const isLate =
-      name === 'img' && late !== undefined && /^(?:data:|$)/.test(attributes['src'] ?? '')
-    super.onopentag(name, isLate ? { ...attributes, src: late } : attributes)
+    const lazySource = attributes['data-src'] ?? attributes['data-lazy-src']
+    const isLazy =
+      name === 'img' && lazySource !== undefined && /^(?:data:|$)/.test(attributes['src'] ?? '')
+    super.onopentag(name, isLazy ? { ...attributes, src: lazySource } : attributes)
   }
 }
 
@@ -75,7 +76,7 @@ export function asElement(
 }
 
 /** Returns the only node that is not whitespace, or undefined if there is not exactly one. */
-export function onlyOf(nodes: readonly HtmlNode[]): HtmlNode | undefined {
+export function soleNode(nodes: readonly HtmlNode[]): HtmlNode | undefined {
   const [only, other] = nodes.filter(hasContent)
   return other === undefined ? only : undefined
 }
@@ -84,7 +85,7 @@ export function isText(node: HtmlNode): node is HtmlText {
   return node.nodeType === 3
 }
 
-export function childrenOf(node: HtmlNode): readonly HtmlNode[] {
+export function getChildren(node: HtmlNode): readonly HtmlNode[] {
   return 'children' in node ? node.children : []
 }
 
@@ -92,8 +93,10 @@ export function attribute(element: HtmlElement, name: string): string {
   return element.attribs[name] ?? ''
 }
 
-export function withAllBelow(nodes: readonly HtmlNode[]): readonly HtmlElement[] {
-  return nodes.flatMap((node) => (isElement(node) ? [node, ...withAllBelow(childrenOf(node))] : []))
+export function flattenElements(nodes: readonly HtmlNode[]): readonly HtmlElement[] {
+  return nodes.flatMap((node) =>
+    isElement(node) ? [node, ...flattenElements(getChildren(node))] : [],
+  )
 }
 
 /** Whether the node is anything other than whitespace. */
@@ -102,38 +105,38 @@ export function hasContent(node: HtmlNode): boolean {
 }
 
 /** HTML as one line of plain text, for titles, summaries and names. */
-export function plainLine(html: string): string {
+export function htmlToLine(html: string): string {
   if (!/[<&]/.test(html)) return html.replace(/\s+/g, ' ').trim()
-  const parts = readHtml(html)?.map(spaced) ?? []
+  const parts = parseHtml(html)?.map(spacedText) ?? []
   return parts.join('').replace(/\s+/g, ' ').trim()
 }
 
 /** The text of a tree unchanged, with a line feed for `<br>`. */
 export function rawText(nodes: readonly HtmlNode[]): string {
   const text = (node: HtmlNode): string =>
-    isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(childrenOf(node))
+    isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(getChildren(node))
   return nodes.map(text).join('')
 }
 
 /** The text of a node, with a blank between blocks, and without invisible elements. */
-function spaced(node: HtmlNode): string {
+function spacedText(node: HtmlNode): string {
   if (isText(node)) return node.data
-  if (!isElement(node) || notText.has(node.name)) return ''
-  const inner = node.children.map(spaced).join('')
+  if (!isElement(node) || invisibleElements.has(node.name)) return ''
+  const inner = node.children.map(spacedText).join('')
   return /^(?:p|div|br|li|h[1-6]|tr|td|th|dt|dd|blockquote|pre|figcaption)$/.test(node.name)
     ? ` ${inner} `
     : inner
 }
 
 /** Classes and styles of the old theme mean nothing here. */
-const keptAttributes = new Set([
+const allowedAttributes = new Set([
   ...['href', 'src', 'alt', 'title', 'width', 'height', 'cite', 'datetime', 'id', 'lang', 'dir'],
   ...['colspan', 'rowspan', 'scope', 'start', 'reversed', 'type', 'value', 'open', 'span', 'data'],
 ])
 
 export function openTag(element: HtmlElement): string {
   const attributes = Object.entries(element.attribs)
-    .filter(([name, value]) => keptAttributes.has(name) && (value !== '' || name === 'open'))
+    .filter(([name, value]) => allowedAttributes.has(name) && (value !== '' || name === 'open'))
     .map(([name, value]) => ` ${name}="${escapeAttribute(value.replace(/\s*\n\s*/g, ' '))}"`)
   return `<${element.name}${attributes.join('')}>`
 }
@@ -149,18 +152,18 @@ export function writeHtml(nodes: readonly HtmlNode[], isPre = false): string {
         const text = escapeText(node.data)
         return isPre ? text.replace(/\n(?=[ \t]*(?:\n|$))/g, '&#10;') : text.replace(/\s+/g, ' ')
       }
-      if (!isElement(node) || notText.has(node.name)) return ''
+      if (!isElement(node) || invisibleElements.has(node.name)) return ''
       if (voidNames.has(node.name)) return openTag(node)
-      const inner = writeHtml(childrenOf(node), isPre || node.name === 'pre')
+      const inner = writeHtml(getChildren(node), isPre || node.name === 'pre')
       return `${openTag(node)}${inner}</${node.name}>`
     })
     .join('')
 }
 
 /** Whether the nodes consist of a single, optionally linked, image. */
-export function hasOnlyPicture(nodes: readonly HtmlNode[]): boolean {
-  const only = asElement(onlyOf(nodes), 'img', 'a')
-  return only !== undefined && (only.name === 'img' || hasOnlyPicture(only.children))
+export function hasOnlyImage(nodes: readonly HtmlNode[]): boolean {
+  const only = asElement(soleNode(nodes), 'img', 'a')
+  return only !== undefined && (only.name === 'img' || hasOnlyImage(only.children))
 }
 
 /** Only these are tags in a title: `Vec<T>` is text. */
@@ -168,23 +171,23 @@ const inlineTags =
   /<\/?(?:a|abbr|b|big|br|cite|code|del|em|font|i|ins|kbd|mark|q|s|small|span|strong|sub|sup|tt|u|wbr)(?:\s[^<>]{0,500})?\/?>/gi
 
 /** Generators insert front matter into HTML unescaped: `Fish &amp; <em>chips</em>` → `Fish & chips`. */
-export function plainWords(text: string): string {
+export function stripInlineHtml(text: string): string {
   if (!/[<&]/.test(text)) return oneLine(text)
-  return plainLine(text.replace(inlineTags, '').replace(/</g, '&lt;'))
+  return htmlToLine(text.replace(inlineTags, '').replace(/</g, '&lt;'))
 }
 
-const wordsDepthMax = 16
+const jsonDepthMax = 16
 
 /** Collects the multi-word strings and URLs in a JSON value. */
-export function wordsInJson(value: unknown, depth = 0): readonly string[] {
-  if (depth > wordsDepthMax) return []
+export function extractJsonText(value: unknown, depth = 0): readonly string[] {
+  if (depth > jsonDepthMax) return []
   if (typeof value === 'string') {
-    const plain = plainLine(value)
+    const plain = htmlToLine(value)
     return /\s|^https?:/.test(plain) ? [plain] : []
   }
-  if (Array.isArray(value)) return value.flatMap((each) => wordsInJson(each, depth + 1))
+  if (Array.isArray(value)) return value.flatMap((item) => extractJsonText(item, depth + 1))
   if (!isJsonObject(value)) return []
-  return Object.values(value).flatMap((each) => wordsInJson(each, depth + 1))
+  return Object.values(value).flatMap((item) => extractJsonText(item, depth + 1))
 }
 
 export const blockNames: ReadonlySet<string> = new Set(

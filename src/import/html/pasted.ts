@@ -10,13 +10,13 @@
 import { nodesToMarkdown } from './html-to-markdown.ts'
 import {
   attribute,
-  childrenOf,
+  getChildren,
   isElement,
   isText,
-  notText,
+  invisibleElements,
   rawText,
-  readHtml,
-  withAllBelow,
+  parseHtml,
+  flattenElements,
   asElement,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
@@ -35,14 +35,14 @@ export function pastedToMarkdown(html: string): string | undefined {
   ) {
     return undefined
   }
-  const nodes = readHtml(html)
+  const nodes = parseHtml(html)
   if (nodes === undefined) return undefined
-  const pictures = withAllBelow(nodes).filter(({ name }) => name === 'img')
-  for (const [number, picture] of pictures.entries()) {
-    if (!isForAll(attribute(picture, 'src'))) picture.attribs['src'] = `pasted:${number}`
+  const images = flattenElements(nodes).filter(({ name }) => name === 'img')
+  for (const [number, image] of images.entries()) {
+    if (!isPublicUrl(attribute(image, 'src'))) image.attribs['src'] = `pasted:${number}`
   }
-  const tidy = tidied(nodes, { isBold: false, heading: '' })
-  return saysMore(tidy) ? nodesToMarkdown(tidy) : undefined
+  const tidy = normalizeNodes(nodes, { isBold: false, heading: '' })
+  return hasFormatting(tidy) ? nodesToMarkdown(tidy) : undefined
 }
 
 interface Ancestors {
@@ -52,131 +52,132 @@ interface Ancestors {
   readonly heading: string
 }
 
-const marked =
+const formattingElement =
   /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br)$/
 
-function saysMore(nodes: readonly HtmlNode[]): boolean {
-  const all = withAllBelow(nodes)
+function hasFormatting(nodes: readonly HtmlNode[]): boolean {
+  const all = flattenElements(nodes)
   const paragraphs = all.filter(({ name }) => name === 'p' || name === 'div')
-  return paragraphs.length > 1 || all.some(({ name }) => marked.test(name))
+  return paragraphs.length > 1 || all.some(({ name }) => formattingElement.test(name))
 }
 
-function tidied(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlNode[] {
-  const made: HtmlNode[] = []
+function normalizeNodes(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlNode[] {
+  const output: HtmlNode[] = []
   let lists: HtmlElement[] = []
   for (const node of nodes) {
     if (isText(node)) {
       if (node.data.trim() !== '') lists = []
-      made.push(node)
+      output.push(node)
     }
-    if (!isElement(node) || notText.has(node.name)) continue
+    if (!isElement(node) || invisibleElements.has(node.name)) continue
     const style = attribute(node, 'style')
     if (/display:\s*none|mso-list:\s*Ignore/i.test(style)) continue
     const level = /mso-list:\s*l\d+\s+level([1-9])/i.exec(style)?.[1]
     const list = level !== undefined && isNumbered(node) ? 'ol' : 'ul'
-    const kept = tidiedElement(node, style, ancestors)
+    const normalized = normalizeElement(node, style, ancestors)
     if (level === undefined) {
       if (!/^(?:o:p|meta|link)$/.test(node.name)) lists = []
-      made.push(...kept)
-    } else addItem(made, lists, Number(level), list, kept)
+      output.push(...normalized)
+    } else addItem(output, lists, Number(level), list, normalized)
   }
-  return made
+  return output
 }
 
-function tidiedElement(node: HtmlElement, style: string, ancestors: Ancestors): HtmlNode[] {
+function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors): HtmlNode[] {
   const { name } = node
-  const isHead = /^h[1-6]$|^th$/.test(name) || /MsoTitle/.test(attribute(node, 'class'))
+  const isHeading = /^h[1-6]$|^th$/.test(name) || /MsoTitle/.test(attribute(node, 'class'))
   const weight = /font-weight:\s*(\w+)/i.exec(style)?.[1]
   const isHeavy =
     weight === undefined ? /^(?:b|strong)$/.test(name) : /^(?:bold|[6-9]00)/.test(weight)
   const isStrong = isHeavy && !isBlock.test(name) && !ancestors.isBold
-  const isBold = ancestors.isBold || isHead || isStrong
-  const heading = isHead ? attribute(node, 'id') : ancestors.heading
-  const inner = tidied(childrenOf(node), { ...ancestors, isBold, heading })
+  const isBold = ancestors.isBold || isHeading || isStrong
+  const heading = isHeading ? attribute(node, 'id') : ancestors.heading
+  const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
-  if (isHead) return [element(name === 'p' ? 'h1' : name, inner)]
-  if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [tidiedTable(node, inner)]
+  if (isHeading) return [createElement(name === 'p' ? 'h1' : name, inner)]
+  if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [normalizeTable(node, inner)]
   // Drop links within the source document, and a heading's link to itself.
   const href = attribute(node, 'href')
-  const isOutward = /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
-  if ((name === 'a' && !isOutward) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner
+  const isExternal =
+    /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
+  if ((name === 'a' && !isExternal) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner
   if (!/^(?:b|strong|i|em|span|font)$/.test(name)) {
     node.children = isList.test(name) ? withInnerLists(inner) : inner
     return [node]
   }
-  const marks = marksOf(name, style)
+  const marks = styleToElements(name, style)
   const all = isStrong ? ['strong', ...marks] : marks
-  return all.reduce<HtmlNode[]>((content, mark) => [element(mark, content)], inner)
+  return all.reduce<HtmlNode[]>((content, mark) => [createElement(mark, content)], inner)
 }
 
 const isList = /^[uo]l$/
 
 /** Google Docs writes a nested list as a sibling of its parent item. */
 function withInnerLists(items: readonly HtmlNode[]): HtmlNode[] {
-  const made: HtmlNode[] = []
+  const output: HtmlNode[] = []
   for (const item of items) {
-    const before = made.findLast(isElement)
+    const before = output.findLast(isElement)
     if (isElement(item) && isList.test(item.name) && before?.name === 'li')
       before.children.push(item)
-    else made.push(item)
+    else output.push(item)
   }
-  return made
+  return output
 }
 
 const isBlock = /^(?:p|div|ul|ol|li|table|tbody|tr|td|th|blockquote|body|html|section|article)$/
 
 /** Excludes local files, and Google Docs URLs, which expire after an hour. */
-function isForAll(src: string): boolean {
+function isPublicUrl(src: string): boolean {
   return /^https?:/i.test(src) && !/^https?:\/\/[\w-]+\.googleusercontent\.com\/docs/i.test(src)
 }
 
 /** Maps an inline element's style, except bold, to element names. */
-function marksOf(name: string, style: string): readonly string[] {
+function styleToElements(name: string, style: string): readonly string[] {
   const slant = /font-style:\s*(\w+)/i.exec(style)?.[1]
-  const isSlanted = slant === undefined ? /^(?:i|em)$/.test(name) : slant === 'italic'
+  const isItalic = slant === undefined ? /^(?:i|em)$/.test(name) : slant === 'italic'
   const raised = /vertical-align:\s*(super|sub)\b/i.exec(style)?.[1]
   return [
     ...(/font-family:[^;]*(?:courier|consolas|monospace|roboto mono)/i.test(style) ? ['code'] : []),
-    ...(isSlanted ? ['em'] : []),
+    ...(isItalic ? ['em'] : []),
     ...(/text-decoration[^;]*line-through/i.test(style) ? ['del'] : []),
     ...(raised === undefined ? [] : [raised === 'super' ? 'sup' : 'sub']),
   ]
 }
 
 /** Markdown tables need single-line cells and a header row. */
-function tidiedTable(node: HtmlElement, inner: HtmlNode[]): HtmlElement {
-  node.children = node.name === 'td' ? inner.flatMap(unwrapped) : inner
+function normalizeTable(node: HtmlElement, inner: HtmlNode[]): HtmlElement {
+  node.children = node.name === 'td' ? inner.flatMap(unwrapParagraph) : inner
   if (node.name !== 'table') return node
-  const cells = withAllBelow(inner)
+  const cells = flattenElements(inner)
   const first = cells.find(({ name }) => name === 'tr')
   if (first !== undefined && !cells.some(({ name }) => name === 'th')) {
-    for (const cell of childrenOf(first)) if (isElement(cell)) cell.name = 'th'
+    for (const cell of getChildren(first)) if (isElement(cell)) cell.name = 'th'
   }
   return node
 }
 
-function unwrapped(node: HtmlNode): HtmlNode[] {
-  return asElement(node, 'p', 'div') ? [...childrenOf(node), element('br', [])] : [node]
+function unwrapParagraph(node: HtmlNode): HtmlNode[] {
+  return asElement(node, 'p', 'div') ? [...getChildren(node), createElement('br', [])] : [node]
 }
 
-function element(name: string, children: HtmlNode[]): HtmlElement {
-  const made = asElement(readHtml(`<${name}></${name}>`)?.[0], name)
-  if (made === undefined) throw new Error(`cannot create element: ${name}`)
-  made.children = children
-  return made
+function createElement(name: string, children: HtmlNode[]): HtmlElement {
+  const output = asElement(parseHtml(`<${name}></${name}>`)?.[0], name)
+  if (output === undefined) throw new Error(`cannot create element: ${name}`)
+  output.children = children
+  return output
 }
 
 /** Word writes the list marker as text: `<span style="mso-list:Ignore">1.</span>`. */
 function isNumbered(item: HtmlElement): boolean {
-  const mark = withAllBelow(childrenOf(item)).find((each) =>
-    /mso-list:\s*Ignore/i.test(attribute(each, 'style')),
+  const mark = flattenElements(getChildren(item)).find((item) =>
+    /mso-list:\s*Ignore/i.test(attribute(item, 'style')),
   )
   return mark !== undefined && /^[\s\u00a0]*\(?(?:\d+|[a-z]{1,4})[.)]/i.test(rawText([mark]))
 }
 
 /** Builds lists from consecutive Word list paragraphs. @param open - the open lists, innermost last. */
 function addItem(
-  made: HtmlNode[],
+  output: HtmlNode[],
   open: HtmlElement[],
   level: number,
   list: string,
@@ -184,13 +185,13 @@ function addItem(
 ): void {
   open.splice(level)
   while (open.length < level) {
-    const inner = element(list, [])
-    const around = open.at(-1)
-    const item = asElement(around?.children.at(-1), 'li')
-    if (around === undefined) made.push(inner)
-    else if (item === undefined) around.children.push(element('li', [inner]))
+    const inner = createElement(list, [])
+    const parent = open.at(-1)
+    const item = asElement(parent?.children.at(-1), 'li')
+    if (parent === undefined) output.push(inner)
+    else if (item === undefined) parent.children.push(createElement('li', [inner]))
     else item.children.push(inner)
     open.push(inner)
   }
-  open.at(-1)?.children.push(element('li', content))
+  open.at(-1)?.children.push(createElement('li', content))
 }

@@ -3,16 +3,16 @@
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
-import { withShownInstead } from './shown-instead.ts'
+import { applyFallbacks } from './fallbacks.ts'
 import { oneLine, isMailAddress, webAddress } from '../../kernel/text.ts'
 import type { CommentToImport } from '../../store/blog/blog.ts'
-import { plainLine } from './html-tree.ts'
+import { htmlToLine } from './html-tree.ts'
 import { escapeCode } from './escape-html.ts'
-import { cut, printable } from '../text/plain-text.ts'
+import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
 /** Converts a body to Markdown, unless `as` is `keep` or the HTML is nested too deeply. */
-export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {
+export function convertPostHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {
   if (as === 'keep') return htmlBlock(html)
   const markdown = html.length > limits.importTextCharsMax ? undefined : htmlToMarkdown(html)
   if (markdown !== undefined) return markdown === '' ? '' : `${markdown}\n`
@@ -30,20 +30,20 @@ export function textOfHtml(html: string, as: 'keep' | 'markdown', notes: Note[])
  */
 function htmlBlock(html: string): string {
   const isNested = html.includes('blocks-gallery-grid')
-  const coded = replaceEnclosed(withShownInstead(html), /<pre\b/gi, '</pre>', (inner, [tag]) => {
+  const coded = replaceEnclosed(applyFallbacks(html), /<pre\b/gi, '</pre>', (inner, [tag]) => {
     return `${tag}${inner.replace(/\n(?=[ \t]*\n)/g, '&#10;')}</pre>`
   })
-  const whole = coded
+  const block = coded
     .replace(/<img\b[^<>]*>/gi, (tag) =>
       tag.replace(/\s(?:srcset|sizes)\s*=\s*(?:"[^"]*"|'[^']*')/gi, ''),
     )
     .replace(/<(?:figure|div|ul)\b[^<>]*>/gi, (tag) => withGalleryClass(tag, isNested))
     .replace(/\n(?:[ \t]*\n)+/g, '\n')
     .trim()
-  if (whole === '') return ''
+  if (block === '') return ''
   const beginsBlock =
     /^<(?:p|div|h[1-6]|ul|ol|dl|table|blockquote|figure|section|article|hr|details)[\s/>]/i
-  return beginsBlock.test(whole) ? `${whole}\n` : `<div>\n${whole}\n</div>\n`
+  return beginsBlock.test(block) ? `${block}\n` : `<div>\n${block}\n</div>\n`
 }
 
 /** @param isNested - the pictures are in a list within WordPress's gallery element. */
@@ -61,21 +61,22 @@ export function commentAuthor(
   email: string,
   url: string,
 ): Pick<CommentToImport, 'author' | 'email' | 'url'> {
-  const address = webAddress(url) ?? ''
+  const website = webAddress(url) ?? ''
   return {
     author:
-      cut(oneLine(printable(plainLine(name), [])), limits.commentAuthorCharsMax) || 'Anonymous',
+      truncate(oneLine(sanitizeText(htmlToLine(name), [])), limits.commentAuthorCharsMax) ||
+      'Anonymous',
     email: isMailAddress(email) && email.length <= limits.emailCharsMax ? email : '',
-    url: address.length <= limits.urlCharsMax ? address : '',
+    url: website.length <= limits.urlCharsMax ? website : '',
   }
 }
 
 /** @returns Markdown, which is blank for an empty comment. */
 export function commentBody(html: string, note: (note: Note) => void): string {
-  const body = htmlToMarkdown(escapeCode(html), 'comment') ?? plainLine(html)
+  const body = htmlToMarkdown(escapeCode(html), 'comment') ?? htmlToLine(html)
   const bytes = Buffer.from(body, 'utf8')
   if (bytes.length <= limits.commentBodyBytesMax) return body
   note({ kind: 'comments truncated', text: `${bytes.length} bytes` })
-  const kept = bytes.subarray(0, limits.commentBodyBytesMax - 8).toString('utf8')
-  return `${kept.replace(/\uFFFD+$/, '')} …`
+  const truncated = bytes.subarray(0, limits.commentBodyBytesMax - 8).toString('utf8')
+  return `${truncated.replace(/\uFFFD+$/, '')} …`
 }

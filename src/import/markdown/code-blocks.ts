@@ -7,19 +7,19 @@
  */
 
 import { escapeMarkdown } from '../html/escape-markdown.ts'
-import { fencedRanges, edited, type Edit } from '../text/fences.ts'
+import { fencedRanges, applyEdits, type Edit } from '../text/fences.ts'
 
 const opening = /^([ \t]*)([`~]{3,})([^\n]*)/
 /** Excludes VuePress options such as `js:no-line-numbers`. */
-const behindColon =
+const colonTitle =
   /^((?:diff +)?[\w+#.-]*):(?!(?:no-)?line-numbers|v-pre|(?:no-)?collapsed-lines)(?:title=)?("[^"]+"|[^\s{][^{]*)/
-const named = /(?:^|[\s{,])(?:title|filename)=(?:"([^"]+)"|'([^']+)'|([^\s"'{},]+))/
-const inBrackets = /[ \t]\[([^[\]]*\p{L}[^[\]]*)\]/u
+const titleAttribute = /(?:^|[\s{,])(?:title|filename)=(?:"([^"]+)"|'([^']+)'|([^\s"'{},]+))/
+const bracketTitle = /[ \t]\[([^[\]]*\p{L}[^[\]]*)\]/u
 
 export function withCodeTitles(text: string): string {
   const edits = fencedRanges(text, 'indented').map(([start]): Edit => {
     const [line = '', indent = '', fence = '', info = ''] = opening.exec(text.slice(start)) ?? []
-    const { title, rest } = titleIn(info.trim())
+    const { title, rest } = extractTitle(info.trim())
     if (title === '') return [start, start, undefined]
     const gap = text.slice(text.lastIndexOf('\n', start - 2) + 1, start).trim() === '' ? '' : '\n'
     return [
@@ -28,18 +28,22 @@ export function withCodeTitles(text: string): string {
       `${gap}${indent}*${escapeMarkdown(title)}*\n\n${indent}${fence}${rest}`,
     ]
   })
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
-function titleIn(info: string): { readonly title: string; readonly rest: string } {
-  const colon = behindColon.exec(info)
+function extractTitle(info: string): { readonly title: string; readonly rest: string } {
+  const colon = colonTitle.exec(info)
   if (colon !== null) {
-    const [whole, language = '', title = ''] = colon
-    return { title: title.replace(/^"|"$/g, '').trim(), rest: language + info.slice(whole.length) }
+    const [fullMatch, language = '', title = ''] = colon
+    return {
+      title: title.replace(/^"|"$/g, '').trim(),
+      rest: language + info.slice(fullMatch.length),
+    }
   }
-  const [whole = '', double, single, plain] = named.exec(info) ?? inBrackets.exec(info) ?? []
+  const [fullMatch = '', double, single, plain] =
+    titleAttribute.exec(info) ?? bracketTitle.exec(info) ?? []
   const title = double ?? single ?? plain ?? ''
-  return { title: title.trim(), rest: info.replace(whole, '').trim() }
+  return { title: title.trim(), rest: info.replace(fullMatch, '').trim() }
 }
 
 /*
@@ -57,30 +61,30 @@ const languageLine = /^((?: {4}|\t)+)(?::::+|#!)([\w+#.-]+)(?:[ \t]+hl_lines=\S[
 export function withCodeLanguages(text: string): string {
   if (!/^[ \t]+(?::::|#!)\w/m.test(text)) return text
   const lines = text.split('\n')
-  const made: string[] = []
+  const output: string[] = []
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? ''
     const [, indent = '', language = ''] = languageLine.exec(line) ?? []
     const isFirst = indent !== '' && (lines[at - 1] ?? '').trim() === ''
-    const end = isFirst ? endOf(lines, at + 1, indent) : at
-    const code = lines.slice(at + 1, end).map((each) => each.slice(indent.length))
+    const end = isFirst ? findBlockEnd(lines, at + 1, indent) : at
+    const code = lines.slice(at + 1, end).map((item) => item.slice(indent.length))
     // A closing `:::` means that this is a callout inside a list, not code.
-    if (code.length === 0 || code.some((each) => /^:{3,}\s*$/.test(each))) {
+    if (code.length === 0 || code.some((item) => /^:{3,}\s*$/.test(item))) {
       const next = Math.max(end, at + 1)
-      made.push(...lines.slice(at, next))
+      output.push(...lines.slice(at, next))
       at = next - 1
       continue
     }
     const outer = indent.replace(/(?: {4}|\t)$/, '')
-    const fence = code.some((each) => each.includes('```')) ? '~~~~' : '```'
-    made.push(...[fence + language, ...code, fence].map((each) => outer + each))
+    const fence = code.some((item) => item.includes('```')) ? '~~~~' : '```'
+    output.push(...[fence + language, ...code, fence].map((item) => outer + item))
     at = end - 1
   }
-  return made.join('\n')
+  return output.join('\n')
 }
 
 /** Returns the index after the last line with this indentation. */
-function endOf(lines: readonly string[], from: number, indent: string): number {
+function findBlockEnd(lines: readonly string[], from: number, indent: string): number {
   let end = from
   for (let at = from; at < lines.length; at += 1) {
     const line = lines[at] ?? ''

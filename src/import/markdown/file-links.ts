@@ -9,13 +9,13 @@
 
 import { decodeUri } from '../../kernel/text.ts'
 import type { Note } from '../text/notes.ts'
-import { withDestinations, playerTag, targetsOf, isPicture } from '../text/links.ts'
-import { insideFolder } from './pictures.ts'
-import { isMarkdownName, mentionsMarkdown, withoutEnding } from '../source/text-names.ts'
+import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
+import { resolveInFolder } from './images.ts'
+import { isMarkdownName, mentionsMarkdown, stripExtension } from '../source/file-names.ts'
 import { codeRanges, replaceOutside, matchesOutsideCode } from '../text/fences.ts'
 
 /** New addresses of posts, by their files. */
-export interface PostAddresses {
+export interface PostUrlIndex {
   readonly byPath: ReadonlyMap<string, string>
   /** Keyed by slug and by file name without folder or extension. Null if the name is ambiguous. */
   readonly byName: ReadonlyMap<string, string | null>
@@ -23,77 +23,89 @@ export interface PostAddresses {
   readonly titles: ReadonlyMap<string, string>
 }
 
-const textFolders = ['', 'content/', '_posts/', 'source/_posts/', 'src/', 'src/content/', 'docs/']
+const contentFolders = [
+  '',
+  'content/',
+  '_posts/',
+  'source/_posts/',
+  'src/',
+  'src/content/',
+  'docs/',
+]
 
 /** @param urls - each post's file path and new URL. */
-export function postAddresses(
-  addresses: Iterable<readonly [path: string, address: string, title?: string]>,
-): PostAddresses {
+export function indexPostUrls(
+  urls: Iterable<readonly [path: string, address: string, title?: string]>,
+): PostUrlIndex {
   const byPath = new Map<string, string>()
   const byName = new Map<string, string | null>()
   const titles = new Map<string, string>()
-  for (const [path, address, title] of addresses) {
-    if (title !== undefined) titles.set(address, title)
-    byPath.set(path.normalize('NFC'), address)
-    const name = linkNameOf(path)
-    byName.set(name, byName.has(name) ? null : address)
+  for (const [path, url, title] of urls) {
+    if (title !== undefined) titles.set(url, title)
+    byPath.set(path.normalize('NFC'), url)
+    const name = toLinkName(path)
+    byName.set(name, byName.has(name) ? null : url)
   }
-  for (const address of byPath.values()) {
-    const slug = decodeUri(address.replace(/^.*\//, ''))
-    if (!byName.has(slug)) byName.set(slug, address)
+  for (const url of byPath.values()) {
+    const slug = decodeUri(url.replace(/^.*\//, ''))
+    if (!byName.has(slug)) byName.set(slug, url)
   }
   return { byPath, byName, titles }
 }
 
 /** @param path - the path of the linking file. @param notes - receives unresolved links. */
-export function linkedToPosts(
+export function rewriteFileLinks(
   text: string,
   path: string,
-  addresses: PostAddresses,
+  urls: PostUrlIndex,
   notes: Note[],
 ): string {
   // Any generator may have a wiki link plugin. Convert only known names, because `[[ -f a ]]` is not a link.
-  const body = withoutWikiLinks(
+  const body = convertWikiLinks(
     text,
-    (name) => typeof addresses.byName.get(linkNameOf(name)) === 'string',
+    (name) => typeof urls.byName.get(toLinkName(name)) === 'string',
   )
   if (!mentionsMarkdown(body)) return body
   const replacements = new Map<string, string>()
-  for (const target of targetsOf(body)) {
+  for (const target of findLinkTargets(body)) {
     const [file = '', fragment] = target.split('#', 2)
     if (!isMarkdownName(file) || /^[a-z][a-z\d+.-]*:|^\/\//i.test(file)) continue
-    const address = find(file, path, addresses)
-    if (address === undefined) {
+    const url = resolveTarget(file, path, urls)
+    if (url === undefined) {
       const text = `${target.slice(0, 200)} matches no imported post`
       notes.push({ kind: 'links to files that were not imported', text })
       continue
     }
-    replacements.set(target, fragment === undefined ? address : `${address}#${fragment}`)
+    replacements.set(target, fragment === undefined ? url : `${url}#${fragment}`)
   }
   if (replacements.size === 0) return body
-  const linked = withDestinations(body, (target) => replacements.get(target))
-  return linked.replace(/(?<!!)\[\]\(([^()\s]{1,2000})\)/g, (link, address: string) => {
-    const title = addresses.titles.get(address)?.replace(/[[\]\\]/g, '\\$&')
-    return title === undefined ? link : `[${title}](${address})`
+  const linked = replaceDestinations(body, (target) => replacements.get(target))
+  return linked.replace(/(?<!!)\[\]\(([^()\s]{1,2000})\)/g, (link, url: string) => {
+    const title = urls.titles.get(url)?.replace(/[[\]\\]/g, '\\$&')
+    return title === undefined ? link : `[${title}](${url})`
   })
 }
 
-function find(target: string, path: string, { byPath, byName }: PostAddresses): string | undefined {
-  const relative = target.startsWith('@/') ? undefined : insideFolder(path, target)
-  const rooted = insideFolder('', `/${target.replace(/^@?\/+/, '')}`)
-  const paths = textFolders.map((folder) => folder + (rooted ?? ''))
+function resolveTarget(
+  target: string,
+  path: string,
+  { byPath, byName }: PostUrlIndex,
+): string | undefined {
+  const relative = target.startsWith('@/') ? undefined : resolveInFolder(path, target)
+  const rooted = resolveInFolder('', `/${target.replace(/^@?\/+/, '')}`)
+  const paths = contentFolders.map((folder) => folder + (rooted ?? ''))
   for (const candidate of relative === undefined ? paths : [relative, ...paths]) {
-    const address = byPath.get(candidate.normalize('NFC'))
-    if (address !== undefined) return address
+    const url = byPath.get(candidate.normalize('NFC'))
+    if (url !== undefined) return url
   }
-  return byName.get(linkNameOf(rooted ?? target)) ?? undefined
+  return byName.get(toLinkName(rooted ?? target)) ?? undefined
 }
 
-function linkNameOf(path: string): string {
+function toLinkName(path: string): string {
   // An index file such as `trip/index.md` takes its folder's name.
-  const own = withoutEnding(path).replace(/\/index$/, '')
-  return own
-    .slice(own.lastIndexOf('/') + 1)
+  const stem = stripExtension(path).replace(/\/index$/, '')
+  return stem
+    .slice(stem.lastIndexOf('/') + 1)
     .normalize('NFC')
     .toLowerCase()
 }
@@ -110,45 +122,50 @@ const wikiLink =
   /!?\[\[(?![ \t]+["$!-])([^[\]|#\n]{0,300})(#[^[\]|\n]{0,300})?(?:\|([^[\]\n]{0,300}))?\]\]/g
 
 /** @param isLink - whether a bracketed name is a link. By default all are. */
-export function withoutWikiLinks(
+export function convertWikiLinks(
   text: string,
-  isMeant: (name: string) => boolean = () => true,
+  isLink: (name: string) => boolean = () => true,
 ): string {
   if (!text.includes('[[')) return text
   return replaceOutside(text, codeRanges(text), wikiLink, (found) =>
-    isMeant(found[1]?.trim() ?? '') ? linkOf(found) : found[0],
+    isLink(found[1]?.trim() ?? '') ? convertWikiLink(found) : found[0],
   )
 }
 
-function linkOf([whole, written = '', part = '', words = '']: RegExpExecArray): string {
+function convertWikiLink([
+  fullMatch,
+  rawName = '',
+  part = '',
+  alias = '',
+]: RegExpExecArray): string {
   // Inside a table, the pipe is escaped with a backslash.
-  const name = written.replace(/\\$/, '').trim()
+  const name = rawName.replace(/\\$/, '').trim()
   const target = name.replace(/[<>]/g, '')
-  const isEmbedded = whole.startsWith('!')
+  const isEmbedded = fullMatch.startsWith('!')
   // The Excalidraw plugin exports an SVG for each drawing.
   if (isEmbedded && /\.excalidraw(?:\.md)?$/.test(name))
     return `![](<${target.replace(/\.md$/, '')}.svg>)`
-  if (isPicture(name)) return `![${`|${words}`.replace(size, '').slice(1)}](<${target}>)`
+  if (isImagePath(name)) return `![${`|${alias}`.replace(size, '').slice(1)}](<${target}>)`
   const player = isEmbedded ? playerTag(target) : undefined
   if (player !== undefined) return player
-  const shown = words || (name === '' ? part.slice(1) : name + part.replace('#', ' > '))
+  const label = alias || (name === '' ? part.slice(1) : name + part.replace('#', ' > '))
   const fragment = /^#[^^]/.test(part)
     ? `#${part.slice(1).trim().toLowerCase().replace(/\s+/g, '-')}`
     : ''
-  if (target === '') return `[${shown}](${fragment})`
-  return `[${shown}](<${target}${/\.\w{1,5}$/.test(target) ? '' : '.md'}${fragment}>)`
+  if (target === '') return `[${label}](${fragment})`
+  return `[${label}](<${target}${/\.\w{1,5}$/.test(target) ? '' : '.md'}${fragment}>)`
 }
 
 /** The size of a picture: `|300`, `|300x200`. */
 const size = /(?:\|(?:\d*(?:x\d+)?|left|right|center))+$/
-const sizedPicture = /(!\[[^[\]\n|]*)\|[\dx|]+(?=\]\()/g
-const ownAddress = /\]\(obsidian:\/\/open\?[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g
+const sizedImage = /(!\[[^[\]\n|]*)\|[\dx|]+(?=\]\()/g
+const obsidianUrl = /\]\(obsidian:\/\/open\?[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g
 /** An Obsidian block id, which other notes can link to. */
 const paragraphId = /(?:^|[ \t]+)\^[a-zA-Z\d-]+[ \t]*$/gm
 
 /** Removes Obsidian syntax that is invisible to readers. */
-export function withoutMarksOfNotes(text: string): string {
-  const sized = text.replace(sizedPicture, '$1').replace(ownAddress, '](/$1.md)')
+export function stripObsidianSyntax(text: string): string {
+  const sized = text.replace(sizedImage, '$1').replace(obsidianUrl, '](/$1.md)')
   return replaceOutside(sized, codeRanges(sized), paragraphId, () => '')
 }
 
@@ -156,6 +173,6 @@ const tag =
   /(?<![^\s(])#(?:\[\[([^[\]\n]{1,100})\]\]|([\p{L}\p{N}_/-]*[\p{L}_/-][\p{L}\p{N}_/-]*))/gu
 
 /** Finds inline tags: `#garden`, and Logseq's `#[[two words]]`. */
-export function tagsInNote(text: string): readonly string[] {
-  return matchesOutsideCode(text, tag).map(([, words, word = '']) => words ?? word)
+export function findInlineTags(text: string): readonly string[] {
+  return matchesOutsideCode(text, tag).map(([, alias, word = '']) => alias ?? word)
 }

@@ -12,18 +12,18 @@
 import { limits } from '../../kernel/limits.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
-import { insideFolder } from './pictures.ts'
+import { resolveInFolder } from './images.ts'
 import { codeBlock, escapeMarkdown } from '../html/escape-markdown.ts'
-import { fencedRanges, isInside, editOf, edited, type Edit } from '../text/fences.ts'
-import { markdownOfNotebook } from './notebook.ts'
-import { firstOf } from '../sites/site.ts'
+import { fencedRanges, isInside, toEdit, applyEdits, type Edit } from '../text/fences.ts'
+import { notebookToMarkdown } from './notebook.ts'
+import { readFirstFile } from '../sites/site.ts'
 
-const includedWords =
+const includeDirective =
   /\{\{< *include +([^\s<>]{1,300}) *>\}\}|\{%-? *include_relative +([^\s%]{1,300}) *-?%\}|<!-- *@include: *([^\s>]{1,300}) *-->|^[ \t]*--8<-- +"([^"\n]{1,300})"|\{\{#include +([^\s}]{1,300})\}\}|<([A-Z]\w{0,99})\b[^<>]{0,300}\/>/gm
 const partial = /^import +(\w+) +from +['"]([^'"\n]+\.mdx?)['"]/gm
 
 /** Nested includes are not expanded. @param path - the path of the including file. */
-export async function withIncludedFiles(
+export async function expandIncludes(
   folder: SourceFolder,
   path: string,
   text: string,
@@ -38,7 +38,7 @@ async function withIncludedTexts(
 ): Promise<string> {
   if (!/include|--8<--|\.mdx?['"]/.test(text)) return text
   const partials = new Map(Array.from(text.matchAll(partial), ([, name, file]) => [name, file]))
-  return replaceEach(text, includedWords, (found) => {
+  return replaceEach(text, includeDirective, (found) => {
     const [, quarto, jekyll, vue, mkdocs, mdbook, component] = found
     const target = quarto ?? jekyll ?? vue ?? mkdocs ?? mdbook ?? partials.get(component)
     return target === undefined ? undefined : includedText(folder, path, target)
@@ -56,9 +56,9 @@ async function replaceEach(
   for (const found of text.matchAll(pattern)) {
     const content = found.index + added > limits.importTextCharsMax ? undefined : await read(found)
     added += content?.length ?? 0
-    edits.push(editOf(found, content))
+    edits.push(toEdit(found, content))
   }
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
 async function includedText(
@@ -66,8 +66,10 @@ async function includedText(
   path: string,
   target: string,
 ): Promise<string | undefined> {
-  const places = [path, 'text', 'docs/text'].flatMap((place) => insideFolder(place, target) ?? [])
-  const found = await firstOf(folder, places)
+  const candidates = [path, 'text', 'docs/text'].flatMap(
+    (base) => resolveInFolder(base, target) ?? [],
+  )
+  const found = await readFirstFile(folder, candidates)
   return found && readFrontMatter(found.text.replace(/\r\n?/g, '\n')).body.trim()
 }
 
@@ -98,30 +100,30 @@ async function withIncludedCode(folder: SourceFolder, text: string): Promise<str
 
 async function plainFile(folder: SourceFolder, target: string): Promise<string | undefined> {
   const path = target.replace(/(?:#[\w-]+)?(?:\{[^{}]*\})?$/, '')
-  const text = await textIn(folder, sourceFolders, path)
-  return text === undefined ? undefined : fenced(text, languageOf(path))
+  const text = await readFromFolders(folder, sourceFolders, path)
+  return text === undefined ? undefined : fenced(text, detectLanguage(path))
 }
 
 async function notebookFile(folder: SourceFolder, tag: string): Promise<string | undefined> {
   const [, path = '', from = '', to = ''] =
     /^(\S+)(?:\s+cells\[(\d*):(\d*)\])?/.exec(tag.replace(/["']/g, '')) ?? []
-  const json = await textIn(folder, notebookFolders, path)
+  const json = await readFromFolders(folder, notebookFolders, path)
   const cells = [Number(from), to === '' ? undefined : Number(to)] as const
-  const text = json === undefined ? undefined : markdownOfNotebook(json, cells)
+  const text = json === undefined ? undefined : notebookToMarkdown(json, cells)
   return text === undefined ? undefined : `\n\n${text}\n`
 }
 
 async function taggedFile(folder: SourceFolder, tag: string): Promise<string | undefined> {
   const options = new Map<string, string>()
-  const words = tag.split(/\s+/).filter((word) => {
+  const label = tag.split(/\s+/).filter((word) => {
     const [, name, value = ''] = /^(lang|from|to):(\S+)$/.exec(word) ?? []
     if (name !== undefined) options.set(name, value)
     return name === undefined
   })
-  for (const path of new Set([words.at(-1) ?? '', words[0] ?? ''])) {
-    const text = await textIn(folder, codeFolders, path)
+  for (const path of new Set([label.at(-1) ?? '', label[0] ?? ''])) {
+    const text = await readFromFolders(folder, codeFolders, path)
     if (text === undefined) continue
-    const title = words.filter((word) => word !== path).join(' ')
+    const title = label.filter((word) => word !== path).join(' ')
     const plain = title.replace(/^"(.*)"$/, '$1')
     const first = Number(options.get('from') ?? 1)
     const last = Number(options.get('to') ?? Infinity)
@@ -129,23 +131,23 @@ async function taggedFile(folder: SourceFolder, tag: string): Promise<string | u
       .split('\n')
       .slice(first - 1, last)
       .join('\n')
-    const shown = fenced(lines, options.get('lang') ?? languageOf(path))
-    return plain === '' ? shown : `\n\n*${escapeMarkdown(plain)}*${shown}`
+    const rendered = fenced(lines, options.get('lang') ?? detectLanguage(path))
+    return plain === '' ? rendered : `\n\n*${escapeMarkdown(plain)}*${rendered}`
   }
   return undefined
 }
 
-async function textIn(
+async function readFromFolders(
   folder: SourceFolder,
-  places: readonly string[],
+  candidates: readonly string[],
   target: string,
 ): Promise<string | undefined> {
-  const path = insideFolder('', target) ?? ''
-  const paths = /\.\w+$/.test(path) ? places.map((place) => place + path) : []
-  return (await firstOf(folder, paths))?.text
+  const path = resolveInFolder('', target) ?? ''
+  const paths = /\.\w+$/.test(path) ? candidates.map((base) => base + path) : []
+  return (await readFirstFile(folder, paths))?.text
 }
 
-const languageOf = (path: string): string => /\.(\w+)$/.exec(path)?.[1] ?? ''
+const detectLanguage = (path: string): string => /\.(\w+)$/.exec(path)?.[1] ?? ''
 
 const fenced = (code: string, language: string): string =>
   `\n\n${codeBlock(code.replace(/\r/g, '').trimEnd(), language)}\n\n`

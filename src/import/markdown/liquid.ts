@@ -18,12 +18,12 @@ import {
 } from 'liquidjs'
 
 import { limits } from '../../kernel/limits.ts'
-import { isTable, type HeadTable, type HeadValue } from '../front-matter/head-values.ts'
+import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
 import { codeRanges, isInside } from '../text/fences.ts'
 
 export interface LiquidValues {
-  readonly page: HeadTable
-  readonly site: HeadTable
+  readonly page: MetadataTable
+  readonly site: MetadataTable
 }
 
 const tagCharsMax = 2_000
@@ -42,9 +42,9 @@ const computed =
 
 /** Front matter as a Liquid object. Its names were lower-cased when it was parsed. */
 class Fields extends Drop {
-  readonly #table: HeadTable
+  readonly #table: MetadataTable
 
-  constructor(table: HeadTable) {
+  constructor(table: MetadataTable) {
     super()
     this.#table = table
   }
@@ -57,7 +57,7 @@ class Fields extends Drop {
   }
 }
 
-function toLiquid(value: HeadValue): unknown {
+function toLiquid(value: MetadataValue): unknown {
   if (typeof value !== 'string') return isTable(value) ? new Fields(value) : value.map(toLiquid)
   if (/^(?:true|false)$/.test(value)) return value === 'true'
   return /^(?:0|[1-9]\d{0,8})$/.test(value) ? Number(value) : value
@@ -87,7 +87,7 @@ export class LiquidScope {
       engine.registerFilter(name, (url: unknown) => String(url).replace(/^(?![a-z]+:|\/)/i, '/'))
     // The Markdown renderer escapes ampersands.
     engine.registerFilter('escape', (text: unknown) =>
-      String(text).replace(/["<>]/g, (sign) => `&#${sign.charCodeAt(0)};`),
+      String(text).replace(/["<>]/g, (char) => `&#${char.charCodeAt(0)};`),
     )
     const variables = {
       ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value)])),
@@ -149,13 +149,16 @@ export class LiquidScope {
     if (kind !== 'tag') return source
     const filled = source.replace(
       /\{\{([^{}]*)\}\}/g,
-      (whole, inner: string) => this.evaluate(inner) ?? whole,
+      (fullMatch, inner: string) => this.evaluate(inner) ?? fullMatch,
     )
     if (!/^\{%-?\s*include/.test(filled)) return filled
-    return filled.replace(/"[^"]*"|'[^']*'|(?<==)([a-z_][\w.-]*)/gi, (whole, variable?: string) => {
-      const value = variable && this.evaluate(variable)
-      return value === undefined ? whole : `"${value.replaceAll('"', '&quot;')}"`
-    })
+    return filled.replace(
+      /"[^"]*"|'[^']*'|(?<==)([a-z_][\w.-]*)/gi,
+      (fullMatch, variable?: string) => {
+        const value = variable && this.evaluate(variable)
+        return value === undefined ? fullMatch : `"${value.replaceAll('"', '&quot;')}"`
+      },
+    )
   }
 }
 

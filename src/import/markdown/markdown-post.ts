@@ -7,49 +7,71 @@
 
 import { limits } from '../../kernel/limits.ts'
 import {
-  knownToFeeds,
+  feedIdentity,
   type OriginalPost,
   type SourcePost,
-  type Undecoded,
+  type EncodingHint,
 } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
-import { withShownInstead } from '../html/shown-instead.ts'
+import { applyFallbacks } from '../html/fallbacks.ts'
 import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
-import { isPicture } from '../text/links.ts'
+import { isImagePath } from '../text/links.ts'
 import { oneLine } from '../../kernel/text.ts'
-import { bylineOf, cut, postTitle, printable, titleLine, importTags } from '../text/plain-text.ts'
+import {
+  formatByline,
+  truncate,
+  postTitle,
+  sanitizeText,
+  titleLine,
+  importTags,
+} from '../text/plain-text.ts'
 import { slugify } from '../../../buckets/names.ts'
-import { addressesOf, saysNothing, statedAddress, titleOfFile } from '../front-matter/addresses.ts'
+import {
+  derivePostPaths,
+  isOpaqueName,
+  readPermalink,
+  titleFromFile,
+} from '../front-matter/post-paths.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import type { FrontMatter, HeadTable } from '../front-matter/head-values.ts'
-import { withoutCells } from './notebook.ts'
+import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
+import { convertCodeCells } from './notebook.ts'
 import { withCodeLanguages, withCodeTitles } from './code-blocks.ts'
-import { fromDialect } from '../text/dialects.ts'
-import { withAlerts } from './note-boxes.ts'
-import { withMarkdownInHtml } from '../text/whole-blocks.ts'
-import { leadPictureOf, type LeadPicture } from './pictures.ts'
-import { hasJsx, withoutComponents } from './mdx.ts'
-import { authorOf, flattenFields, tagsOf, isYes, headWith } from '../front-matter/names.ts'
-import { isRest, markdownOfRest } from '../rest/rest-to-markdown.ts'
-import { flagsInHead, statusOf } from '../front-matter/publication.ts'
-import { isContents, leftOut, type ClassifiedText, type Site } from '../sites/site.ts'
+import { convertDialect } from '../text/dialects.ts'
+import { convertCallouts } from './callouts.ts'
+import { withMarkdownInHtml } from '../text/html-blocks.ts'
+import { readLeadImage, type LeadImage } from './images.ts'
+import { hasJsx, convertMdx } from './mdx.ts'
+import {
+  readByline,
+  flattenFields,
+  readTags,
+  isTrue,
+  createMetadata,
+} from '../front-matter/accessors.ts'
+import { isRest, restToMarkdown } from '../rest/rest-to-markdown.ts'
+import { readFlags, resolveStatus } from '../front-matter/publication.ts'
+import { isNavigationFile, skipReasons, type ClassifiedFile, type Site } from '../sites/site.ts'
 import { LiquidScope } from './liquid.ts'
 import { fromPandoc } from './pandoc.ts'
-import { withoutTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
-import { changeOf, dateOfText, type DateHabits } from '../front-matter/text-date.ts'
-import { isHtmlName, isMarkdownName } from '../source/text-names.ts'
-import { tagsInNote, withoutMarksOfNotes, withoutWikiLinks } from './file-links.ts'
+import { convertTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
+import {
+  readModifiedDate,
+  resolvePostDate,
+  type DateConventions,
+} from '../front-matter/post-date.ts'
+import { isHtmlName, isMarkdownName } from '../source/file-names.ts'
+import { findInlineTags, stripObsidianSyntax, convertWikiLinks } from './file-links.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import { replaceBlocks, codeRanges, fencedRanges, isInside } from '../text/fences.ts'
 import type { BlockTags } from '../text/fences.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { escapeText } from '../html/escape-html.ts'
-import { withoutLeftShortcodes } from './theme-tags.ts'
-import { plainWords } from '../html/html-tree.ts'
+import { convertLeftoverShortcodes } from './theme-tags.ts'
+import { stripInlineHtml } from '../html/html-tree.ts'
 import type { FileTimes } from '../source/source-folder.ts'
 
-export interface SourceText extends FileTimes, DateHabits {
+export interface SourceText extends FileTimes, DateConventions {
   /** Relative to the imported folder, with `/` separators. */
   readonly path: string
   readonly text: string
@@ -64,7 +86,7 @@ export interface MarkdownPost {
   /** True if neither the front matter nor the file name provides a slug. */
   readonly isSlugOfTitle: boolean
   /** Inserted above the body if the image file exists. */
-  readonly picture: LeadPicture | undefined
+  readonly picture: LeadImage | undefined
   /** The URL on the old site. Undefined if it is unknown or already among the aliases. */
   readonly oldAddress: string | undefined
   /** Set where it is not the site's default language. */
@@ -73,67 +95,67 @@ export interface MarkdownPost {
 
 export type ReadPost =
   | MarkdownPost
-  | ({ readonly kind: 'odd'; readonly reason: string } & Undecoded)
+  | ({ readonly kind: 'odd'; readonly reason: string } & EncodingHint)
   /** The file is not a post. `reason` is one of `skipReasons`. */
   | { readonly kind: 'left out'; readonly reason: string }
 
-const noHead: HeadTable = new Map()
+const noHead: MetadataTable = new Map()
 
 /** @param site - the recognised site that the file belongs to. */
 export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const notes: Note[] = []
   const { path } = source
-  const whole = printable(source.text.replace(/^\uFEFF/, ''), notes)
-  const isRestFile = isRest(path, whole)
-  const text = isRestFile ? markdownOfRest(whole) : whole
+  const content = sanitizeText(source.text.replace(/^\uFEFF/, ''), notes)
+  const isRestFile = isRest(path, content)
+  const text = isRestFile ? restToMarkdown(content) : content
   const read = site?.readHead?.(text, path) ?? readFrontMatter(text)
   if (read.kind === 'none' && !isMarkdownName(path))
-    return { kind: 'left out', reason: leftOut.headless }
+    return { kind: 'left out', reason: skipReasons.headless }
   if (read.kind === 'broken' && read.isTooMuch) return { kind: 'odd', reason: read.reason }
-  const { head: own, body } = headAndBody(read, notes)
-  if (isContents(path, body)) return { kind: 'left out', reason: leftOut.contents }
-  if (isOfPlugin(own ?? noHead)) return { kind: 'left out', reason: leftOut.drawings }
-  const placed = site?.place({ path, head: own, body }) ?? {
-    head: own ?? noHead,
+  const { head: ownMetadata, body } = headAndBody(read, notes)
+  if (isNavigationFile(path, body)) return { kind: 'left out', reason: skipReasons.contents }
+  if (isPluginData(ownMetadata ?? noHead)) return { kind: 'left out', reason: skipReasons.drawings }
+  const classified = site?.place({ path, head: ownMetadata, body }) ?? {
+    head: ownMetadata ?? noHead,
     kind: 'post',
     path,
   }
-  if (typeof placed === 'string') return { kind: 'left out', reason: placed }
+  if (typeof classified === 'string') return { kind: 'left out', reason: classified }
   if (text.trim() === '') return { kind: 'odd', reason: 'the file is empty' }
-  const evaluated = evaluateSource(path, placed.head, body, notes, site)
-  const fields = flattenFields(own ?? noHead)
+  const evaluated = evaluateSource(path, classified.head, body, notes, site)
+  const fields = flattenFields(ownMetadata ?? noHead)
   const original: OriginalPost = isRestFile
-    ? { text: whole, syntax: 'rest', fields }
+    ? { text: content, syntax: 'rest', fields }
     : { text: evaluated, syntax: isHtmlName(path) ? 'html' : 'markdown', fields }
-  return { ...postOfText(source, placed, evaluated, site, notes), original }
+  return { ...buildPost(source, classified, evaluated, site, notes), original }
 }
 
-function postOfText(
+function buildPost(
   source: SourceText,
-  placed: ClassifiedText,
+  classified: ClassifiedFile,
   text: string,
   site: Site | undefined,
   notes: Note[],
 ): Omit<MarkdownPost, 'original'> {
-  const { head, path, language } = placed
-  const plain = markdownOf({ path: source.path, head, body: text }, notes, site)
-  const titled = titleOf(head, plain) ?? untitled(path, plain, notes)
+  const { head, path, language } = classified
+  const plain = convertBody({ path: source.path, head, body: text }, notes, site)
+  const titled = extractTitle(head, plain) ?? deriveTitle(path, plain, notes)
   const title = titleLine(titled.title, notes)
-  const status = statusOf(head, source.path, source.nowMs, notes)
-  const addresses = addressesOf(head, path)
-  const id = idOfPath(source.path)
-  const { publishedAt, dateSource, written } = dateOfText(head, path, status, source, notes)
-  const kind = isPage(head) ? 'page' : placed.kind
-  const byline = authorOf(head)
-  const siteAuthor = byline === '' && kind === 'post' ? plainWords(site?.author ?? '') : ''
-  const stated = { title, slug: addresses.isStated ? addresses.slug : '', written }
-  const address = addresses.isWhole ? statedAddress(head) : (placed.address?.(stated) ?? '')
+  const status = resolveStatus(head, source.path, source.nowMs, notes)
+  const urls = derivePostPaths(head, path)
+  const id = idFromPath(source.path)
+  const { publishedAt, dateSource, written } = resolvePostDate(head, path, status, source, notes)
+  const kind = isPage(head) ? 'page' : classified.kind
+  const byline = readByline(head)
+  const siteAuthor = byline === '' && kind === 'post' ? stripInlineHtml(site?.author ?? '') : ''
+  const explicit = { title, slug: urls.isExplicit ? urls.slug : '', written }
+  const url = urls.isWhole ? readPermalink(head) : (classified.address?.(explicit) ?? '')
   const day = (written ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
-  const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(address, day) : '')
+  const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(url, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
   const fields = flattenFields(head)
-  const ownTags = site?.isVault === true ? tagsInNote(text) : []
+  const inlineTags = site?.isVault === true ? findInlineTags(text) : []
   return {
     kind: 'post',
     post: {
@@ -141,45 +163,45 @@ function postOfText(
       origin: source.path,
       title,
       body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
-      summary: summaryOf(head, notes),
-      ...importTags([...tagsOf(head), ...ownTags, language ?? ''], notes),
-      slug: addresses.slug || slugify(title) || id.toLowerCase(),
-      isSlugStated: addresses.isStated,
+      summary: readSummary(head, notes),
+      ...importTags([...readTags(head), ...inlineTags, language ?? ''], notes),
+      slug: urls.slug || slugify(title) || id.toLowerCase(),
+      isSlugStated: urls.isExplicit,
       status,
-      ...flagsInHead(head),
+      ...readFlags(head),
       kind,
-      author: bylineOf(byline || siteAuthor),
+      author: formatByline(byline || siteAuthor),
       ...(siteAuthor === '' ? {} : { isAuthorOfSite: true }),
       publishedAt,
       dateSource,
-      ...knownToFeeds(feedId, changeOf(head, source)),
-      aliases: addresses.aliases.slice(0, limits.aliasesMax),
+      ...feedIdentity(feedId, readModifiedDate(head, source)),
+      aliases: urls.aliases.slice(0, limits.aliasesMax),
       notes,
     },
-    isSlugOfTitle: addresses.slug === '',
-    picture: leadPictureOf(head, titled.body),
-    oldAddress: addresses.isWhole ? undefined : address,
+    isSlugOfTitle: urls.slug === '',
+    picture: readLeadImage(head, titled.body),
+    oldAddress: urls.isWhole ? undefined : url,
     language,
   }
 }
 
 /** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */
-const isOfPlugin = (head: HeadTable): boolean =>
+const isPluginData = (head: MetadataTable): boolean =>
   [...head.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
 
 /** Unreadable front matter may have marked the post as private, so the post becomes a draft that starts with it. */
-function headAndBody(read: FrontMatter, notes: Note[]): { head?: HeadTable; body: string } {
+function headAndBody(read: FrontMatter, notes: Note[]): { head?: MetadataTable; body: string } {
   if (read.kind === 'none') return read
   if (read.kind === 'head') {
     const kind = 'invalid YAML lines in front matter, read literally'
-    for (const line of read.odd ?? []) notes.push({ kind, text: cut(oneLine(line), 100) })
+    for (const line of read.odd ?? []) notes.push({ kind, text: truncate(oneLine(line), 100) })
     return read
   }
   notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
   const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
   const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {
-    head: headWith({ title, draft: 'true' }),
+    head: createMetadata({ title, draft: 'true' }),
     body: `${codeBlock(read.source.trim(), '')}\n\n${read.body}`,
   }
 }
@@ -190,19 +212,19 @@ const isPandocFile = (path: string, site: Site | undefined): boolean =>
 /** The part of a source that reached readers: without template comments and hidden code cells, and with Liquid evaluated. */
 function evaluateSource(
   path: string,
-  head: HeadTable,
+  head: MetadataTable,
   body: string,
   notes: Note[],
   site: Site | undefined,
 ): string {
-  const text = withoutRemarks(body, site?.isVault === true)
-  if (isPandocFile(path, site) && !isHtmlName(path)) return withoutCells(text, head, notes)
+  const text = stripTemplateComments(body, site?.isVault === true)
+  if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, head, notes)
   if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
   return new LiquidScope({ page: head, site: site.values ?? noHead }).render(text)
 }
 
-function markdownOf(
-  { path, head, body }: { path: string; head: HeadTable; body: string },
+function convertBody(
+  { path, head, body }: { path: string; head: MetadataTable; body: string },
   notes: Note[],
   site: Site | undefined,
 ): string {
@@ -214,22 +236,22 @@ function markdownOf(
     hasTags: isLiquid || site?.hasTags === true,
     values: { page: head, site: site?.values ?? noHead },
   }
-  const seen = withShownInstead(body, isHtmlName(path) ? [] : codeRanges(body))
-  const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(seen))
-  const content = withoutLeftShortcodes(seen, isHtml)
-  if (isHtml) return markdownOfHtml(content, notes, tags)
+  const visible = applyFallbacks(body, isHtmlName(path) ? [] : codeRanges(body))
+  const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(visible))
+  const content = convertLeftoverShortcodes(visible, isHtml)
+  if (isHtml) return convertHtmlFile(content, notes, tags)
   const isPandoc = isPandocFile(path, site)
-  const shown = isPandoc ? fromPandoc(content) : content
-  const isMdx = /\.mdx$/i.test(path) || hasJsx(shown)
-  const bare = isMdx ? withoutComponents(shown, notes) : shown
+  const normalized = isPandoc ? fromPandoc(content) : content
+  const isMdx = /\.mdx$/i.test(path) || hasJsx(normalized)
+  const bare = isMdx ? convertMdx(normalized, notes) : normalized
   const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
   // For other sites, `file-links.ts` later converts the wiki links that match a post.
-  const linked = withoutWikiLinks(
-    isVault ? withoutMarksOfNotes(plain) : plain,
-    hasWikiLinks ? undefined : isPicture,
+  const linked = convertWikiLinks(
+    isVault ? stripObsidianSyntax(plain) : plain,
+    hasWikiLinks ? undefined : isImagePath,
   )
-  const tagless = withoutTemplateTags(linked, notes, { ...tags, hasBoxes: true })
-  return fromDialect(withAlerts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
+  const tagless = convertTemplateTags(linked, notes, { ...tags, hasBoxes: true })
+  return convertDialect(convertCallouts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
 }
 
 /** Whether every paragraph starts with a tag, as in the output of an HTML editor. */
@@ -244,30 +266,30 @@ interface Titled {
   readonly body: string
 }
 
-function titleOf(head: HeadTable, body: string): Titled | undefined {
-  const stated = head.get('title')
+function extractTitle(head: MetadataTable, body: string): Titled | undefined {
+  const explicit = head.get('title')
   const heading = firstHeading(body)
-  const title = typeof stated === 'string' ? plainWords(stated) : ''
+  const title = typeof explicit === 'string' ? stripInlineHtml(explicit) : ''
   if (title === '') return heading
   // Many posts repeat their title as a heading, for themes that do not show it.
   return heading?.title === title ? heading : { title, body }
 }
 
 /** A post without a title is named after its file, as in note-taking apps. */
-function untitled(path: string, body: string, notes: Note[]): Titled {
-  const title = titleOfFile(path) || 'Untitled'
-  if (saysNothing(title)) {
+function deriveTitle(path: string, body: string, notes: Note[]): Titled {
+  const title = titleFromFile(path) || 'Untitled'
+  if (isOpaqueName(title)) {
     const heading = openingHeading(body)
     if (heading !== undefined) return heading
-    const words = (): string =>
-      plainWords(body.replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1').replace(/[*_`#>]/g, ''))
-    return { title: postTitle('', notes, words), body }
+    const getPlainText = (): string =>
+      stripInlineHtml(body.replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1').replace(/[*_`#>]/g, ''))
+    return { title: postTitle('', notes, getPlainText), body }
   }
   notes.push({ kind: 'titles derived from file names', text: `the title is now "${title}"` })
   return { title, body }
 }
 
-function summaryOf(head: HeadTable, notes: Note[]): string {
+function readSummary(head: MetadataTable, notes: Note[]): string {
   for (const name of [
     'summary',
     'description',
@@ -280,33 +302,33 @@ function summaryOf(head: HeadTable, notes: Note[]): string {
   ]) {
     const value = head.get(name)
     if (typeof value !== 'string') continue
-    const text = plainWords(value)
+    const text = stripInlineHtml(value)
     if (Array.from(text).length > limits.summaryCharsMax) {
       notes.push({ kind: 'summaries shortened', text: `the ${name} was shortened` })
     }
-    return cut(text, limits.summaryCharsMax)
+    return truncate(text, limits.summaryCharsMax)
   }
   return ''
 }
 
-function isPage(head: HeadTable): boolean {
+function isPage(head: MetadataTable): boolean {
   // Bear has `is_page: true`.
-  return head.get('kind') === 'page' || head.get('type') === 'page' || isYes(head.get('is_page'))
+  return head.get('kind') === 'page' || head.get('type') === 'page' || isTrue(head.get('is_page'))
 }
 
 /** Hashes a path into a ULID, so that a repeated import finds the post. NFC and NFD paths give the same id. */
-export function idOfPath(path: string): string {
+export function idFromPath(path: string): string {
   return derivedId('import', 'markdown', path.normalize('NFC'))
 }
 
-const remarks: readonly BlockTags[] = [
+const commentTags: readonly BlockTags[] = [
   { opens: /\{%-?\s*comment\b[^%{}]{0,200}%\}/g, closes: /\{%-?\s*endcomment\s*-?%\}/g },
   { opens: /\{\{[<%]\s*comment\s*[>%]\}\}/g, closes: /\{\{[<%]\s*\/\s*comment\s*[>%]\}\}/g },
   { opens: /\{\{-?\/\*/g, closes: /\*\/-?\}\}/g },
   { opens: /\{#(?=\s)/g, closes: /#\}/g },
   { opens: /\{::comment\}/g, closes: /\{:\/(?:comment)?\}/g },
 ]
-const obsidianRemark: BlockTags = { opens: /%%/g, closes: /%%/g }
+const obsidianComment: BlockTags = { opens: /%%/g, closes: /%%/g }
 
 /**
  * Removes comments of template languages, which never reached readers and which Markdown would show.
@@ -321,8 +343,8 @@ const obsidianRemark: BlockTags = { opens: /%%/g, closes: /%%/g }
  *
  * @param isVault - an Obsidian vault: only there `%%` marks a comment.
  */
-function withoutRemarks(text: string, isVault: boolean): string {
-  const all = isVault ? [...remarks, obsidianRemark] : remarks
+function stripTemplateComments(text: string, isVault: boolean): string {
+  const all = isVault ? [...commentTags, obsidianComment] : commentTags
   return all.reduce(
     (rest, tags) =>
       rest.search(tags.opens) < 0 ? rest : replaceBlocks(rest, tags, codeRanges(rest), () => ''),
@@ -353,7 +375,7 @@ function openingHeading(text: string): Titled | undefined {
 }
 
 function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
-  const title = plainWords(withoutMarkup(found[1] ?? found[2] ?? found[3] ?? ''))
+  const title = stripInlineHtml(withoutMarkup(found[1] ?? found[2] ?? found[3] ?? ''))
   if (title === '') return undefined
   // Remove an opening heading, because the page already shows the title.
   const isOpening = text.slice(0, found.index).trim() === ''
@@ -384,28 +406,31 @@ const codeTags = {
   closes: /\{%-?\s*end(?:highlight|codeblock|code)\s*-?%\}/g,
 }
 
-function markdownOfHtml(html: string, notes: Note[], options: TemplateOptions): string {
+function convertHtmlFile(html: string, notes: Note[], options: TemplateOptions): string {
   // Only check the start: further down, these tags would be part of an HTML example.
   const isDocument = /^\s*<(?:!doctype|html|head|body)\b/i.test(html)
   const body = isDocument ? /<body\b[^>]{0,1000}>([^]*?)(?:<\/body>|$)/i.exec(html) : null
   const inner = body?.[1] ?? html
-  const plain = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => codeOf(info, code))
+  const plain = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => renderCode(info, code))
   const tags: string[] = []
-  const named = plain.replace(anyTag, (tag, ...[, , , at]: (string | number)[]) => {
-    const name = `${mark}${tags.push(tag)}z`
+  const masked = plain.replace(anyTag, (tag, ...[, , , at]: (string | number)[]) => {
+    const name = `${tagPlaceholder}${tags.push(tag)}z`
     const isAlone = /(?:^|\n)[ \t]*$/.test(plain.slice(0, Number(at)))
     return isAlone ? `<p>${name}</p>` : name
   })
-  const text = htmlToMarkdown(named) ?? named
-  const tagged = text.replace(marked, (_, number: string) => tags[Number(number) - 1] ?? '')
-  return withoutTemplateTags(tagged, notes, options)
+  const text = htmlToMarkdown(masked) ?? masked
+  const tagged = text.replace(
+    placeholderPattern,
+    (_, number: string) => tags[Number(number) - 1] ?? '',
+  )
+  return convertTemplateTags(tagged, notes, options)
 }
 
 /** Replaces a template tag while the surrounding HTML is converted to Markdown. */
-const mark = 'tagoftemplatex'
-const marked = new RegExp(`${mark}(\\d+)z`, 'g')
+const tagPlaceholder = 'tagoftemplatex'
+const placeholderPattern = new RegExp(`${tagPlaceholder}(\\d+)z`, 'g')
 
-function codeOf(info: string, code: string): string {
+function renderCode(info: string, code: string): string {
   const language = /(?:lang:)?([\w+#.-]{1,40})/.exec(info)?.[1] ?? ''
   // Template tags inside code are literal.
   const escaped = escapeText(code.replace(/^[ \t]*\n/, '')).replace(/\{(?=[{%])/g, '&#123;')

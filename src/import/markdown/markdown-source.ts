@@ -11,32 +11,32 @@ import type {
   TargetBlog,
 } from '../source/import-source.ts'
 import { resolveFiles, InlineFiles } from '../source/resolve-files.ts'
-import { pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
-import { linkedToPosts, postAddresses } from './file-links.ts'
+import { extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import { rewriteFileLinks, indexPostUrls } from './file-links.ts'
 import {
   database,
   isHtmlName,
   isMarkdownName,
-  isTableName,
-  withoutEnding,
+  isCsvName,
+  stripExtension,
   drawing,
   type SourceFile,
-} from '../source/text-names.ts'
-import { withIncludedFiles } from './included-files.ts'
-import { withLeadPicture, findPicture } from './pictures.ts'
+} from '../source/file-names.ts'
+import { expandIncludes } from './included-files.ts'
+import { withLeadImage, findImage } from './images.ts'
 import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
-import type { DateHabits } from '../front-matter/text-date.ts'
-import { isNotebook, markdownOfNotebook } from './notebook.ts'
+import type { DateConventions } from '../front-matter/post-date.ts'
+import { isNotebook, notebookToMarkdown } from './notebook.ts'
 import { openSite } from '../sites/open-site.ts'
-import { leftOut, type Site } from '../sites/site.ts'
+import { skipReasons, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { parsedJson } from '../../kernel/json.ts'
-import { objectOf, stringOf } from '../text/json-values.ts'
+import { asObject, asString } from '../text/json-values.ts'
 import { isFoundBySlug } from '../sites/patterns.ts'
-import { zoneNamed, zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
+import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** How much text is cached between the two passes. The rest of a large blog is read twice. */
-const heldCharsMax = 33_554_432
+const cachedCharsMax = 33_554_432
 
 interface ReadFile extends MarkdownPost {
   readonly inline: InlineFiles
@@ -56,12 +56,12 @@ interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly rank: number
 }
 
-interface Folder extends TargetBlog {
+interface FolderContext extends TargetBlog {
   readonly files: SourceFolder
   /** Undefined: no site generator was recognised. */
   readonly site: Site | undefined
   readonly listener: SourceListener
-  readonly habits: DateHabits
+  readonly habits: DateConventions
 }
 
 export function markdownSource(files: SourceFolder): ImportSource {
@@ -75,28 +75,28 @@ export function markdownSource(files: SourceFolder): ImportSource {
         const { origin, text } = site.seen
         listener.noted(origin, { kind: 'site generator detected', text })
       }
-      const seen = await habitsSeen(files)
-      const zone = zoneNamed(site?.zone) ?? seen.zone
-      const habits = { ...seen, zone: zone ?? timeZone }
-      const folder = { files, site, listener, nowMs, habits, importedSlug }
-      const { planned, leftOut } = await plan(folder)
-      nameForeign(folder)
+      const inferred = await inferDateConventions(files)
+      const zone = parseTimeZone(site?.zone) ?? inferred.zone
+      const conventions = { ...inferred, zone: zone ?? timeZone }
+      const folder = { files, site, listener, nowMs, habits: conventions, importedSlug }
+      const { planned, leftOut } = await planPosts(folder)
+      reportUnsupportedFiles(folder)
       if (planned.length === 0 && leftOut === files.files.length) {
         const origin = site?.seen.origin ?? counted(leftOut, 'file')
-        listener.noted(origin, { kind: 'nothing found', text: adviceFor(files, site) })
+        listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
       }
       const total = files.files.length - leftOut
-      return { total, timeZone: zone, posts: () => inOrder(folder, planned) }
+      return { total, timeZone: zone, posts: () => readPlannedPosts(folder, planned) }
     },
   }
 }
 
 /** Reports posts in formats that cannot be imported. */
-function nameForeign(folder: Folder): void {
+function reportUnsupportedFiles(folder: FolderContext): void {
   const { files, site, listener } = folder
   const head = new Map([['title', 'any']])
   for (const [path, format] of files.foreign) {
-    if (format === drawing) leaveOut(folder, path, leftOut.drawings)
+    if (format === drawing) reportSkipped(folder, path, skipReasons.drawings)
     // Most database files in a site contain no posts.
     if (format === database || format === drawing) continue
     if (typeof site?.place({ path, head, body: 'any' }) === 'string') continue
@@ -104,7 +104,7 @@ function nameForeign(folder: Folder): void {
     listener.noted(path, { kind: 'skipped: unsupported formats', text, isLeftOut: true })
   }
   // CSV files in a generator's subfolders are its own data.
-  for (const path of [...files.dataFiles].filter(isTableName)) {
+  for (const path of [...files.dataFiles].filter(isCsvName)) {
     if (site !== undefined && (path === site.seen.origin || path.includes('/'))) continue
     const text = 'if it lists posts or subscribers, import it separately'
     listener.noted(path, { kind: 'CSV files that were not read', text })
@@ -112,7 +112,7 @@ function nameForeign(folder: Folder): void {
 }
 
 /** Samples are spread across the folder to cover both standard and daylight saving time. */
-const datesSeenMax = 100
+const dateSamplesMax = 100
 const zonedDate =
   /^["']?(?:date|pub\w*|created\w*)["']?\s*[:=]\s*["']?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?([+-])(\d\d):?(\d\d)/im
 
@@ -120,9 +120,9 @@ const numericDate =
   /^["']?[\w -]{0,20}(?:date|publish|created)[\w -]{0,20}["']?\s*[:=]\s*["']?(?:\d\d?:\d\d )?(\d\d?)([-/])(\d\d?)\2\d{4}\b/im
 
 /** Infers the time zone from the dates' UTC offsets, and the day/month order from numbers above 12. */
-async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
+async function inferDateConventions(folder: SourceFolder): Promise<DateConventions> {
   const { files } = folder
-  const step = Math.ceil(files.length / datesSeenMax)
+  const step = Math.ceil(files.length / dateSamplesMax)
   const times: OffsetTime[] = []
   const firsts = new Set<boolean>()
   for (const [at, { path, problem }] of files.entries()) {
@@ -133,17 +133,17 @@ async function habitsSeen(folder: SourceFolder): Promise<DateHabits> {
     if (Number(first) > 12 || Number(second) > 12) firsts.add(Number(first) > 12)
     const found = zonedDate.exec(beginning)
     if (found === null) continue
-    const [, day = '', time = '', sign, hours, minutes] = found
-    const offsetMs = (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -60_000 : 60_000)
+    const [, day = '', time = '', char, hours, minutes] = found
+    const offsetMs = (Number(hours) * 60 + Number(minutes)) * (char === '-' ? -60_000 : 60_000)
     const ms = Date.parse(`${day}T${time}Z`) - offsetMs
     if (!Number.isNaN(ms)) times.push({ ms, offsetMs })
   }
   const [isDayFirst] = firsts
-  return { zone: zoneOfOffsets(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
+  return { zone: inferTimeZone(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
 }
 
-function adviceFor({ files, foreign }: SourceFolder, site: Site | undefined): string {
-  const formats = [...new Set(foreign.values())].filter((each) => each !== drawing).join(', ')
+function explainEmptyImport({ files, foreign }: SourceFolder, site: Site | undefined): string {
+  const formats = [...new Set(foreign.values())].filter((item) => item !== drawing).join(', ')
   if (formats === database) {
     return "the posts are in an unsupported database: import the site's feed instead"
   }
@@ -162,64 +162,64 @@ function adviceFor({ files, foreign }: SourceFolder, site: Site | undefined): st
  * The first pass. Slugs are assigned in path order, so they are deterministic. The result is sorted by date: listings
  * are stored in time segments, so posts in order touch only the newest segment.
  */
-async function plan(
-  folder: Folder,
+async function planPosts(
+  folder: FolderContext,
 ): Promise<{ readonly planned: readonly PlannedPost[]; readonly leftOut: number }> {
   const { files } = folder.files
   const found: PlannedPost[] = []
-  let heldChars = 0
+  let cachedChars = 0
   let leftOut = 0
   for (const [index, file] of files.entries()) {
     folder.listener.read(index, files.length)
     const read = await readPost(folder, file)
     if (read.kind === 'odd') folder.listener.failed(file.path, read.reason, read)
     if (read.kind === 'left out') {
-      leaveOut(folder, file.path, read.reason)
+      reportSkipped(folder, file.path, read.reason)
       leftOut += 1
     }
     if (read.kind !== 'post') continue
     const { post, language } = read
     const titleSlug = read.isSlugOfTitle
-      ? await slugOfTitle(post.title, post.id, folder.importedSlug)
+      ? await slugFromTitle(post.title, post.id, folder.importedSlug)
       : ''
     const chars = post.body.length + read.original.text.length
-    const isHeld = heldChars + chars <= heldCharsMax
-    if (isHeld) heldChars += chars
+    const isCached = cachedChars + chars <= cachedCharsMax
+    if (isCached) cachedChars += chars
     found.push({
       path: file.path,
       date: post.publishedAt ?? '9999',
       kind: post.kind,
       title: post.title,
       slug: titleSlug || post.slug,
-      read: isHeld ? read : undefined,
+      read: isCached ? read : undefined,
       language,
       rank: (post.status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
     })
   }
-  const ownSlug = uniqueSlugs()
-  const byReaders = found.sort((a, b) => a.rank - b.rank)
-  const planned = byReaders.map((each) => ({ ...each, slug: ownSlug(each.slug, each.language) }))
+  const claimSlug = uniqueSlugs()
+  const ranked = found.sort((a, b) => a.rank - b.rank)
+  const planned = ranked.map((item) => ({ ...item, slug: claimSlug(item.slug, item.language) }))
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
     leftOut,
   }
 }
 
-async function isCopy(folder: SourceFolder, { path, twinOf }: SourceFile): Promise<boolean> {
+async function isDuplicate(folder: SourceFolder, { path, twinOf }: SourceFile): Promise<boolean> {
   if (twinOf === undefined) return false
   const [one, other] = await Promise.all([folder.readText(path), folder.readText(twinOf)])
   return one.kind === 'text' && other.kind === 'text' && one.text === other.text
 }
 
-async function* inOrder(
-  folder: Folder,
+async function* readPlannedPosts(
+  folder: FolderContext,
   planned: readonly PlannedPost[],
 ): AsyncGenerator<SourceItem, void, undefined> {
-  const addresses = postAddresses(
+  const urls = indexPostUrls(
     planned.map(({ path, slug, kind, title }) => [path, postPath(kind, slug), title]),
   )
-  for (const { path, slug, read: held } of planned) {
-    const read = held ?? (await readPost(folder, { path }))
+  for (const { path, slug, read: cached } of planned) {
+    const read = cached ?? (await readPost(folder, { path }))
     if (read.kind !== 'post') {
       folder.listener.failed(
         path,
@@ -228,9 +228,9 @@ async function* inOrder(
       continue
     }
     const { files, site } = folder
-    const { post, original, picture, oldAddress, inline } = read
+    const { post, original, picture: image, oldAddress: oldUrl, inline } = read
     const notes = [...post.notes]
-    const body = linkedToPosts(post.body, path, addresses, notes)
+    const body = rewriteFileLinks(post.body, path, urls, notes)
     yield {
       post: {
         ...post,
@@ -238,15 +238,14 @@ async function* inOrder(
         slug,
         body,
         notes,
-        aliases: withOldAddress(post, slug, oldAddress),
+        aliases: withOldUrl(post, slug, oldUrl),
       },
       original,
       resolveFiles: async () => {
-        const shown =
-          picture === undefined ? body : await withLeadPicture(files, path, body, picture)
+        const rendered = image === undefined ? body : await withLeadImage(files, path, body, image)
         return resolveFiles(
-          shown,
-          (target, found) => findPicture(files, path, target, found, site?.isVault),
+          rendered,
+          (target, found) => findImage(files, path, target, found, site?.isVault),
           inline,
         )
       },
@@ -255,37 +254,38 @@ async function* inOrder(
 }
 
 /** Adds a redirect from the old URL, unless the slug fallback already resolves it. */
-function withOldAddress(
+function withOldUrl(
   { aliases }: SourcePost,
   slug: string,
-  address: string | undefined,
+  url: string | undefined,
 ): readonly string[] {
-  const path = pathOf(address ?? '')
+  const path = extractPath(url ?? '')
   const isNeeded = path !== '' && path.length <= limits.aliasCharsMax && !isFoundBySlug(path, slug)
   if (!isNeeded || aliases.includes(path) || aliases.length >= limits.aliasesMax) return aliases
   return [...aliases, path].sort()
 }
 
 async function readPost(
-  { files, site, nowMs, habits }: Folder,
+  { files, site, nowMs, habits: conventions }: FolderContext,
   file: SourceFile,
 ): Promise<ReadFile | Exclude<ReadPost, MarkdownPost>> {
   const { path, problem } = file
-  if (await isCopy(files, file)) return { kind: 'left out', reason: leftOut.copies }
+  if (await isDuplicate(files, file)) return { kind: 'left out', reason: skipReasons.copies }
   if (problem !== undefined) return { kind: 'odd', reason: problem }
-  if (await isSourceOf(files, path)) return { kind: 'left out', reason: leftOut.sources }
+  if (await hasRenderedOutput(files, path)) return { kind: 'left out', reason: skipReasons.sources }
   const source = await files.readText(path)
   if (source.kind === 'odd') return source
-  const whole = isNotebook(path)
-    ? markdownOfNotebook(source.text)
-    : await withIncludedFiles(files, path, await withResults(files, path, source.text))
-  if (whole === undefined) return { kind: 'odd', reason: 'not a valid Jupyter notebook' }
-  const isAlone = site !== undefined || files.files.length === 1
-  if (!isAlone && isAboutFolder(path, whole)) return { kind: 'left out', reason: leftOut.outside }
+  const expanded = isNotebook(path)
+    ? notebookToMarkdown(source.text)
+    : await expandIncludes(files, path, await useFrozenOutput(files, path, source.text))
+  if (expanded === undefined) return { kind: 'odd', reason: 'not a valid Jupyter notebook' }
+  const importsAllFiles = site !== undefined || files.files.length === 1
+  if (!importsAllFiles && isRepositoryFile(path, expanded))
+    return { kind: 'left out', reason: skipReasons.outside }
   const inline = new InlineFiles()
-  const text = inline.takeFrom(whole)
+  const text = inline.extract(expanded)
   if (inline.tooLong !== undefined) return { kind: 'odd', reason: inline.tooLong }
-  const read = readMarkdownPost({ path, nowMs, ...habits, ...source, text }, site)
+  const read = readMarkdownPost({ path, nowMs, ...conventions, ...source, text }, site)
   if (read.kind !== 'post') return read
   // Files in a fresh clone all have today's modification time, so the first commit is a better date.
   const commits = read.post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
@@ -297,20 +297,22 @@ async function readPost(
   }
 }
 
-function leaveOut({ listener }: Folder, path: string, reason: string): void {
+function reportSkipped({ listener }: FolderContext, path: string, reason: string): void {
   listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isLeftOut: true })
 }
 
 /** R Markdown writes its rendered output next to the source. The output is imported instead. */
-async function isSourceOf(folder: SourceFolder, path: string): Promise<boolean> {
+async function hasRenderedOutput(folder: SourceFolder, path: string): Promise<boolean> {
   const [, name] = /^(.+)\.(?:rmd|rmarkdown)$/i.exec(path) ?? []
   if (name === undefined) return false
-  const made = ['md', 'markdown', 'html'].map((ending) => folder.readData(`${name}.${ending}`))
-  return (await Promise.all(made)).some((text) => text !== undefined && /^\s*---/.test(text))
+  const outputs = ['md', 'markdown', 'html'].map((extension) =>
+    folder.readData(`${name}.${extension}`),
+  )
+  return (await Promise.all(outputs)).some((text) => text !== undefined && /^\s*---/.test(text))
 }
 
 /** Whether the file is repository boilerplate without front matter. */
-const isAboutFolder = (path: string, text: string): boolean =>
+const isRepositoryFile = (path: string, text: string): boolean =>
   /^(?:LICEN[CS]E|CHANGELOG|CONTRIBUTING|CODE_OF_CONDUCT|SECURITY|TODO|AUTHORS|HISTORY|AGENTS|CLAUDE)\.(?:md|rst)$/.test(
     path,
   ) && !/^\s*(?:---|\+\+\+)/.test(text)
@@ -322,12 +324,14 @@ const isAboutFolder = (path: string, text: string): boolean =>
  *
  * Source: quarto.org/docs/projects/code-execution.html#freeze; sites that people have published.
  */
-async function withResults(folder: SourceFolder, path: string, text: string): Promise<string> {
-  const kept = `_freeze/${withoutEnding(path)}`
-  const json = await folder.readData(`${kept}/execute-results/html.json`)
+async function useFrozenOutput(folder: SourceFolder, path: string, text: string): Promise<string> {
+  const freezeFolder = `_freeze/${stripExtension(path)}`
+  const json = await folder.readData(`${freezeFolder}/execute-results/html.json`)
   if (json === undefined) return text
-  const { hash, result } = objectOf(parsedJson(json))
+  const { hash, result } = asObject(parsedJson(json))
   if (hash !== createHash('md5').update(text).digest('hex')) return text
-  const shown = stringOf(objectOf(result)['markdown'])
-  return shown.replace(/(\]\(|src=")[^\s()"/]+_files\/(?=figure-)/g, `$1/${kept}/`) || text
+  const rendered = asString(asObject(result)['markdown'])
+  return (
+    rendered.replace(/(\]\(|src=")[^\s()"/]+_files\/(?=figure-)/g, `$1/${freezeFolder}/`) || text
+  )
 }

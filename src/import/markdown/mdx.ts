@@ -21,8 +21,8 @@ import {
   replaceOutside,
   codeRanges,
   matchesOutsideCode,
-  editOf,
-  edited,
+  toEdit,
+  applyEdits,
 } from '../text/fences.ts'
 import type { Edit } from '../text/fences.ts'
 import { playerTag, markdownLink } from '../text/links.ts'
@@ -35,10 +35,10 @@ const brokenTagsMax = 1_000
 /** Components nested deeper than this only have their tags removed. */
 const openTagsMax = 32
 const indentMax = 200
-const boxName = /^(?:Aside|Callout|Admonition|Alert\w*|Note|Tip|Info|Warning|Caution|Danger)$/
+const calloutName = /^(?:Aside|Callout|Admonition|Alert\w*|Note|Tip|Info|Warning|Caution|Danger)$/
 
 /** An open component, with its converted content so far. */
-interface Open {
+interface OpenComponent {
   readonly name: string
   readonly parts: string[]
   readonly close: string
@@ -52,18 +52,18 @@ export function hasJsx(text: string): boolean {
 }
 
 /** @param notes - receives the components that were left out. */
-export function withoutComponents(text: string, notes: Note[]): string {
+export function convertMdx(text: string, notes: Note[]): string {
   const files = new Map<string, string>()
   const plain = replaceOutside(text, fencedRanges(text), moduleLine, ([line]) => {
     const [, name, file] = importedFile.exec(line) ?? []
     if (name !== undefined && file !== undefined) files.set(name, file)
     return ''
   })
-  return closedUp(withoutTags(withoutExpressions(plain), files, notes))
+  return collapseBlankLines(withoutTags(withoutExpressions(plain), files, notes))
 }
 
 /** Reduces several blank lines to one, outside code. */
-function closedUp(text: string): string {
+function collapseBlankLines(text: string): string {
   const joined = replaceOutside(text, fencedRanges(text), /\n(?:[ \t]*\n){2,}/g, () => '\n\n')
   return joined.replace(/^(?:[ \t]*\n)+|(?<=\n)(?:[ \t]*\n)+$/g, '')
 }
@@ -73,21 +73,21 @@ function withoutExpressions(text: string): string {
   let commentEnd = 0
   const edits = matchesOutsideCode(text, /\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g).map(
     (found): Edit => {
-      if (found[0] !== '{/*') return editOf(found, found[2])
+      if (found[0] !== '{/*') return toEdit(found, found[2])
       // Reuse the last search result, even a failed one, to stay linear.
       if (commentEnd !== -1 && commentEnd < found.index + 1)
         commentEnd = text.indexOf('*/}', found.index)
       return [found.index, commentEnd + 3, commentEnd === -1 ? undefined : '']
     },
   )
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
 function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: Note[]): string {
   const code = codeRanges(text, fencedRanges(text, 'indented'))
-  const open: Open[] = []
-  const whole: string[] = []
-  const parts = (): string[] => open.at(-1)?.parts ?? whole
+  const open: OpenComponent[] = []
+  const output: string[] = []
+  const parts = (): string[] => open.at(-1)?.parts ?? output
   let at = 0
   let broken = 0
   for (const { index } of text.matchAll(/<\/?[A-Za-z]/g)) {
@@ -104,21 +104,21 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
     at = tag.end
     if (tag.isClosing) {
       // A closing tag without an opening one is dropped.
-      if (open.some(({ name }) => name === tag.name)) closeUntil(tag.name, open, whole)
+      if (open.some(({ name }) => name === tag.name)) closeUntil(tag.name, open, output)
       continue
     }
-    const [words, close] = componentText(tag, files)
+    const [replacement, close] = componentText(tag, files)
     if (tag.isEmpty || close === undefined) {
-      if (words === '') noteGone(tag, notes)
-      parts().push(words)
+      if (replacement === '') noteSkipped(tag, notes)
+      parts().push(replacement)
     } else if (open.length < openTagsMax) {
-      const isBox = boxName.test(tag.name) && lineStart !== undefined
-      open.push({ name: tag.name, parts: [words], close, isBox })
+      const isBox = calloutName.test(tag.name) && lineStart !== undefined
+      open.push({ name: tag.name, parts: [replacement], close, isBox })
     }
   }
   parts().push(text.slice(at))
-  while (open.length > 0) closeUntil(open.at(-1)?.name ?? '', open, whole)
-  return whole.join('')
+  while (open.length > 0) closeUntil(open.at(-1)?.name ?? '', open, output)
+  return output.join('')
 }
 
 /** @returns undefined if other text precedes `at` on its line. */
@@ -131,17 +131,17 @@ function startOfLine(text: string, at: number): number | undefined {
   return undefined
 }
 
-function closeUntil(name: string, open: Open[], whole: string[]): void {
+function closeUntil(name: string, open: OpenComponent[], output: string[]): void {
   for (let last = open.pop(); last !== undefined; last = open.pop()) {
-    const into = open.at(-1)?.parts ?? whole
-    const content = outdented(last.parts.join(''))
+    const into = open.at(-1)?.parts ?? output
+    const content = dedent(last.parts.join(''))
     into.push(last.isBox ? asQuotation(content) : content, last.close)
     if (last.name === name) return
   }
 }
 
 function asQuotation(text: string): string {
-  return `${closedUp(text).trim().replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
+  return `${collapseBlankLines(text).trim().replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
 }
 
 /** @returns the text to write before and after the content. Without `close`, the tag encloses nothing. */
@@ -150,7 +150,7 @@ function componentText(
   files: ReadonlyMap<string, string>,
 ): readonly [words: string, close?: string] {
   const { name, texts, expressions } = tag
-  const source = texts.get('src') ?? fileOf(expressions.get('src'), files)
+  const source = texts.get('src') ?? resolveImportedFile(expressions.get('src'), files)
   if (/(?:^img|Image|Img|Picture|Figure)$/.test(name) && source !== undefined) {
     const caption = texts.get('caption') ?? ''
     return [`!${markdownLink(texts.get('alt') ?? caption, source, caption)}`]
@@ -163,29 +163,30 @@ function componentText(
   }
   if (/Vimeo$/.test(name) && /^\d{1,20}$/.test(id)) return [`<https://vimeo.com/${id}>`]
   const tabValue = name === 'TabItem' ? texts.get('value') : undefined
-  const given = texts.get('title') ?? texts.get('label') ?? texts.get('summary') ?? tabValue ?? ''
+  const rawTitle =
+    texts.get('title') ?? texts.get('label') ?? texts.get('summary') ?? tabValue ?? ''
   // Titles without letters are icons.
-  const title = /[\p{L}\p{N}]/u.test(given) ? given : ''
-  const address = texts.get('href') ?? texts.get('to') ?? texts.get('url')
-  if (address !== undefined && /^[A-Z]/.test(name)) {
-    const target = `<${address.replace(/[<>\n]/g, '')}>`
+  const title = /[\p{L}\p{N}]/u.test(rawTitle) ? rawTitle : ''
+  const url = texts.get('href') ?? texts.get('to') ?? texts.get('url')
+  if (url !== undefined && /^[A-Z]/.test(name)) {
+    const target = `<${url.replace(/[<>\n]/g, '')}>`
     if (!tag.isEmpty) return ['[', `](${target})`]
-    return [title === '' && /^https?:/.test(address) ? target : title && `[${title}](${target})`]
+    return [title === '' && /^https?:/.test(url) ? target : title && `[${title}](${target})`]
   }
   // An HTML tag keeps its plain attributes.
   if (!/^[A-Z]/.test(name)) {
-    const kept = [...texts].map(
+    const attributes = [...texts].map(
       ([key, value]) => ` ${key === 'className' ? 'class' : key}="${value}"`,
     )
     // An open frame or player would hide the rest of the post as its fallback.
     const end = tag.isEmpty && /^(?:iframe|video|audio)$/.test(name) ? `</${name}>` : ''
-    return [`<${name}${kept.join('')}>${end}`]
+    return [`<${name}${attributes.join('')}>${end}`]
   }
   return [title && `**${title}**\n\n`, '']
 }
 
 /** The file of `{map}`, `{map.src}` or `{import('./map.png')}`. */
-function fileOf(
+function resolveImportedFile(
   expression: string | undefined,
   files: ReadonlyMap<string, string>,
 ): string | undefined {
@@ -195,7 +196,7 @@ function fileOf(
 }
 
 /** Removes the common indentation, which Markdown would read as code. */
-function outdented(text: string): string {
+function dedent(text: string): string {
   const indents = [...text.matchAll(/\n([ \t]*)(?=\S)/g)].map(([, indent]) => indent?.length ?? 0)
   const least = indents.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY)
   return least === 0 || !Number.isFinite(least)
@@ -203,7 +204,7 @@ function outdented(text: string): string {
     : text.replace(new RegExp(`\\n[ \\t]{1,${least}}`, 'g'), '\n')
 }
 
-function noteGone({ name }: JsxTag, notes: Note[]): void {
+function noteSkipped({ name }: JsxTag, notes: Note[]): void {
   const text = `<${name.slice(0, 60)}> cannot be rendered without its JavaScript`
   if (notes.some((note) => note.text === text)) return
   notes.push({ kind: 'skipped: MDX components', text })
@@ -237,28 +238,28 @@ function readTag(text: string, at: number): JsxTag | undefined {
   const texts = new Map<string, string>()
   const expressions = new Map<string, string>()
   const inner = text.slice(at + opening.length, at + charsMax)
-  let reached = 0
-  while (reached < inner.length) {
-    const sign = inner.charAt(reached)
-    if (sign === '>') {
-      const end = at + opening.length + reached + 1
-      const isEmpty = inner.charAt(reached - 1) === '/'
+  let position = 0
+  while (position < inner.length) {
+    const char = inner.charAt(position)
+    if (char === '>') {
+      const end = at + opening.length + position + 1
+      const isEmpty = inner.charAt(position - 1) === '/'
       return { name, end, isClosing: slash === '/', isEmpty, texts, expressions }
     }
-    if (sign === '<') return undefined
-    if (sign !== '"' && sign !== "'" && sign !== '{') {
-      reached += 1
+    if (char === '<') return undefined
+    if (char !== '"' && char !== "'" && char !== '{') {
+      position += 1
       continue
     }
-    const end = sign === '{' ? endOfBraces(inner, reached) : inner.indexOf(sign, reached + 1)
+    const end = char === '{' ? endOfBraces(inner, position) : inner.indexOf(char, position + 1)
     if (end < 0) return undefined
     const key = /([\w:-]{1,60})\s{0,10}=\s{0,10}$/.exec(
-      inner.slice(Math.max(0, reached - 80), reached),
+      inner.slice(Math.max(0, position - 80), position),
     )?.[1]
-    const value = inner.slice(reached + 1, end).trim()
-    if (sign === '{') expressions.set(key ?? '', value)
+    const value = inner.slice(position + 1, end).trim()
+    if (char === '{') expressions.set(key ?? '', value)
     else if (key !== undefined) texts.set(key, value)
-    reached = end + 1
+    position = end + 1
   }
   return undefined
 }
@@ -267,9 +268,9 @@ function readTag(text: string, at: number): JsxTag | undefined {
 function endOfBraces(text: string, at: number): number {
   let depth = 0
   for (let index = at; index < text.length; index++) {
-    const sign = text.charAt(index)
-    if (sign === '{') depth += 1
-    else if (sign === '}') depth -= 1
+    const char = text.charAt(index)
+    if (char === '{') depth += 1
+    else if (char === '}') depth -= 1
     if (depth === 0) return index
   }
   return -1

@@ -9,13 +9,13 @@
  * Source: quarto.org/docs/reference/cells, bookdown.org/yihui/rmarkdown-cookbook (chunk options).
  */
 
-import { isTable, type HeadTable } from '../front-matter/head-values.ts'
+import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
-import { fencedRanges, edited, type Edit } from '../text/fences.ts'
+import { fencedRanges, applyEdits, type Edit } from '../text/fences.ts'
 import type { Note } from '../text/notes.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
-import { listOf, numberOf, objectOf, stringOf } from '../text/json-values.ts'
+import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import { counted } from '../../kernel/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
@@ -27,23 +27,27 @@ const diagram = /^(?:mermaid|dot)$/
  * @param isShown - whether code is shown by default.
  * @returns the code without its options (empty if hidden), and whether its output was shown.
  */
-function cellOf(source: string, info = '', isShown = true): { code: string; hasOutput: boolean } {
-  const says = (names: string, value: 'true' | 'false'): boolean =>
+function parseCell(
+  source: string,
+  info = '',
+  isShown = true,
+): { code: string; hasOutput: boolean } {
+  const hasOption = (names: string, value: 'true' | 'false'): boolean =>
     new RegExp(`^\\W{1,2}\\s*\\|\\s*(?:${names}):\\s*${value}\\b`, 'm').test(source) ||
     new RegExp(`\\b(?:${names})\\s*=\\s*${value.charAt(0)}`, 'i').test(info)
   const isMarked = (mark: string): boolean =>
     new RegExp(`^#\\s*\\|?\\s*${mark}\\s*$`, 'm').test(source)
-  const isHidden = says('include', 'false') || isMarked('hide')
-  const hasCode = isShown ? !says('echo', 'false') : says('echo', 'true')
+  const isHidden = hasOption('include', 'false') || isMarked('hide')
+  const hasCode = isShown ? !hasOption('echo', 'false') : hasOption('echo', 'true')
   const code = source.replace(options, '').trimEnd()
   return {
     code: isHidden || !hasCode || isMarked('hide_input') ? '' : code,
-    hasOutput: !isHidden && !says('output|eval', 'false') && !isMarked('hide_output'),
+    hasOutput: !isHidden && !hasOption('output|eval', 'false') && !isMarked('hide_output'),
   }
 }
 
 /** @param notes - receives a note if cell output is missing, because the code is not executed. */
-export function withoutCells(text: string, head: HeadTable, notes: Note[]): string {
+export function convertCodeCells(text: string, head: MetadataTable, notes: Note[]): string {
   const execute = head.get('execute')
   const areHidden =
     (isTable(execute) && execute.get('echo') === 'false') ||
@@ -56,17 +60,17 @@ export function withoutCells(text: string, head: HeadTable, notes: Note[]): stri
     if (found === undefined) continue
     const source = text.slice(start + found.length, text.lastIndexOf('\n', end - 1))
     const isRun = raw === '' && plain === '' && !diagram.test(language)
-    const { code, hasOutput } = cellOf(source, info, !isRun || !areHidden)
+    const { code, hasOutput } = parseCell(source, info, !isRun || !areHidden)
     if (isRun && hasOutput) computed += 1
     const block = code && codeBlock(code, language.toLowerCase())
-    const shown = raw === '' ? block : language === 'html' ? source : ''
-    edits.push([start, end, shown.replace(/^(?=.)/gm, indent)])
+    const rendered = raw === '' ? block : language === 'html' ? source : ''
+    edits.push([start, end, rendered.replace(/^(?=.)/gm, indent)])
   }
   if (computed > 0) {
     const text = `the output of ${counted(computed, 'code cell')} is not in this file`
     notes.push({ kind: 'posts with missing code output', text })
   }
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
 /*
@@ -85,42 +89,42 @@ export const isNotebook = (path: string): boolean => /\.ipynb$/i.test(path)
 const colour = /\x1b\[[\d;]*m/g
 
 /** @param range - the cells to include, as for `slice`. @returns undefined if the file is not a notebook. */
-export function markdownOfNotebook(
+export function notebookToMarkdown(
   json: string,
   range: readonly [from?: number, to?: number | undefined] = [],
 ): string | undefined {
-  const { cells, worksheets, metadata } = objectOf(parsedJson(json))
+  const { cells, worksheets, metadata } = asObject(parsedJson(json))
   // Before version 4, cells were nested in worksheets.
   const all = Array.isArray(cells)
     ? cells
-    : listOf(worksheets).flatMap((sheet) => listOf(objectOf(sheet)['cells']))
+    : asArray(worksheets).flatMap((sheet) => asArray(asObject(sheet)['cells']))
   if (all.length === 0) return undefined
-  const { language_info: info, kernelspec } = objectOf(metadata)
-  const language = stringOf(objectOf(info)['name']) || stringOf(objectOf(kernelspec)['language'])
-  const shown = all
+  const { language_info: info, kernelspec } = asObject(metadata)
+  const language = asString(asObject(info)['name']) || asString(asObject(kernelspec)['language'])
+  const rendered = all
     .slice(...range)
-    .map((cell, at) => cellText(objectOf(cell), language || 'python', at === 0))
-  return `${shown.filter((text) => text !== '').join('\n\n')}\n`
+    .map((cell, at) => cellText(asObject(cell), language || 'python', at === 0))
+  return `${rendered.filter((text) => text !== '').join('\n\n')}\n`
 }
 
 /** Notebooks store text as a string or as a list of lines. */
-const linesOf = (value: unknown): string =>
-  Array.isArray(value) ? value.map(stringOf).join('') : stringOf(value)
+const joinLines = (value: unknown): string =>
+  Array.isArray(value) ? value.map(asString).join('') : asString(value)
 
 function cellText(cell: JsonObject, language: string, isFirst: boolean): string {
-  const source = linesOf(cell['source'] ?? cell['input'])
-  switch (stringOf(cell['cell_type'])) {
+  const source = joinLines(cell['source'] ?? cell['input'])
+  switch (asString(cell['cell_type'])) {
     case 'markdown':
-      return withAttachments(source, objectOf(cell['attachments']))
+      return withAttachments(source, asObject(cell['attachments']))
     case 'heading':
-      return `${'#'.repeat(Math.min(6, numberOf(cell['level']) || 1))} ${source}`
+      return `${'#'.repeat(Math.min(6, asNumber(cell['level']) || 1))} ${source}`
     case 'raw':
       // A leading raw cell is front matter. Others target a single output format.
       return isFirst ? source : ''
     case 'code': {
-      const { code, hasOutput } = cellOf(source)
-      const outputs = hasOutput ? listOf(cell['outputs']) : []
-      const results = outputs.map((output) => outputText(objectOf(output)))
+      const { code, hasOutput } = parseCell(source)
+      const outputs = hasOutput ? asArray(cell['outputs']) : []
+      const results = outputs.map((output) => outputText(asObject(output)))
       return [code && codeBlock(code, language), ...results]
         .filter((part) => part !== '')
         .join('\n\n')
@@ -131,26 +135,28 @@ function cellText(cell: JsonObject, language: string, isFirst: boolean): string 
 }
 
 const withAttachments = (text: string, files: JsonObject): string =>
-  text.replace(/\]\(attachment:([^()\s]+)\)/g, (whole, name: string) => {
-    const [found] = Object.entries(objectOf(files[name]))
-    return found === undefined ? whole : `](data:${found[0]};base64,${linesOf(found[1]).trim()})`
+  text.replace(/\]\(attachment:([^()\s]+)\)/g, (fullMatch, name: string) => {
+    const [found] = Object.entries(asObject(files[name]))
+    return found === undefined
+      ? fullMatch
+      : `](data:${found[0]};base64,${joinLines(found[1]).trim()})`
   })
 
-const pictures = ['image/png', 'image/jpeg', 'image/gif', 'png', 'jpeg']
+const imageTypes = ['image/png', 'image/jpeg', 'image/gif', 'png', 'jpeg']
 
 /** Picks the best representation of an output: image, HTML, Markdown or plain text. */
 function outputText(output: JsonObject): string {
-  const data = output['data'] === undefined ? output : objectOf(output['data'])
-  const picture = pictures.find((type) => data[type] !== undefined)
-  if (picture !== undefined) {
-    const type = picture.includes('/') ? picture : `image/${picture}`
-    return `![](data:${type};base64,${linesOf(data[picture]).replace(/\s+/g, '')})`
+  const data = output['data'] === undefined ? output : asObject(output['data'])
+  const imageType = imageTypes.find((type) => data[type] !== undefined)
+  if (imageType !== undefined) {
+    const type = imageType.includes('/') ? imageType : `image/${imageType}`
+    return `![](data:${type};base64,${joinLines(data[imageType]).replace(/\s+/g, '')})`
   }
-  const html = linesOf(data['text/html'] ?? data['html'])
+  const html = joinLines(data['text/html'] ?? data['html'])
   if (html !== '') return htmlToMarkdown(html)?.trim() ?? ''
-  const markdown = linesOf(data['text/markdown'])
+  const markdown = joinLines(data['text/markdown'])
   if (markdown !== '') return markdown
-  const words = linesOf(data['text/plain'] ?? data['text'] ?? output['traceback'])
-  const plain = words.replace(colour, '').trimEnd()
+  const text = joinLines(data['text/plain'] ?? data['text'] ?? output['traceback'])
+  const plain = text.replace(colour, '').trimEnd()
   return plain === '' ? '' : codeBlock(plain, '')
 }

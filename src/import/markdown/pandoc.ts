@@ -2,7 +2,7 @@
  * Converts the extensions of pandoc's Markdown, which Quarto and R Markdown use:
  *
  *     x^2^, H~2~O, [words]{.mark}     ──▶  x<sup>2</sup>, H<sub>2</sub>O, <mark>words</mark>
- *     ![A boat](a.png){fig-alt="B"}   ──▶  ![B](a.png "A boat"), where it stands alone: its words are a caption
+ *     ![A boat](a.png){fig-alt="B"}   ──▶  ![B](a.png "A boat"), if it is alone in its paragraph
  *     : Prices {#tbl-prices}          ──▶  *Prices*
  *     | Roses                         ──▶  lines
  *     +---+ and --- ---               ──▶  tables
@@ -11,75 +11,76 @@
  * Source: pandoc.org/MANUAL.html#pandocs-markdown
  */
 
-import { drawnTable, type DrawnTable } from '../rest/rest-tables.ts'
+import { parseTextTable, type TextTable } from '../rest/rest-tables.ts'
 import { fencedRanges, isInside, replaceOutside, codeRanges, type Range } from '../text/fences.ts'
 
 /** Formulas are matched first, because they use the same characters. */
-const marks =
+const inlineSyntax =
   /(\$\$[^$]*\$\$)(?:[ \t]*\{#[^{}\n]*\})?|\$(?=\S)[^$\n]*\$|(?<![!\]\\])\[([^[\]\n]{1,500})\]\{([^{}\n]{1,200})\}|(?<=[^\s^\\[])\^([^\s^[\]]{1,100})\^|(?<=[^\s~\\])~([^\s~]{1,100})~(?!~)/g
-const picture =
+const image =
   /^( {0,3})!\[([^[\]\n]+)\]\(([^\s()]+)\)(?:\{([^{}\n]*)\})?[ \t]*(?=\n[ \t]*(?:\n|$)|$(?![^]))/gm
 export function fromPandoc(text: string): string {
   const tabled = withTables(text.split('\n'), fencedRanges(text))
   const fences = fencedRanges(tabled)
-  const shown = replaceOutside(
+  const rendered = replaceOutside(
     tabled,
     fences,
-    picture,
-    ([, indent = '', words = '', to = '', info = '']) => {
-      const [, alt = words] = /\bfig-alt="([^"]*)"/.exec(info) ?? []
-      return `${indent}![${alt}](${to} "${words.replace(/["\\]/g, '\\$&')}")`
+    image,
+    ([, indent = '', label = '', to = '', info = '']) => {
+      const [, alt = label] = /\bfig-alt="([^"]*)"/.exec(info) ?? []
+      return `${indent}![${alt}](${to} "${label.replace(/["\\]/g, '\\$&')}")`
     },
   )
   return replaceOutside(
-    shown,
-    codeRanges(shown),
-    marks,
-    ([, formula, words, info = '', above, below]) => {
+    rendered,
+    codeRanges(rendered),
+    inlineSyntax,
+    ([, formula, label, info = '', superscript, below]) => {
       if (formula !== undefined) return formula
-      if (above !== undefined) return `<sup>${above.replace(/\\ /g, ' ')}</sup>`
+      if (superscript !== undefined) return `<sup>${superscript.replace(/\\ /g, ' ')}</sup>`
       if (below !== undefined) return `<sub>${below.replace(/\\ /g, ' ')}</sub>`
       const [, name] = /\.(mark|underline)\b/.exec(info) ?? []
       const tag = name === 'underline' ? 'u' : name
-      return tag === undefined ? words : `<${tag}>${words ?? ''}</${tag}>`
+      return tag === undefined ? label : `<${tag}>${label ?? ''}</${tag}>`
     },
   )
 }
 
 const dashes = /^ *-{3,}(?: +-{3,})+ *$/
 const caption = /^(?:Table)?:[ \t]+(\S.*?)(?:[ \t]*\{[^{}]*\})?[ \t]*$/
-const verse = /^\|(?: +(.*[^|\s]))?[ \t]*$/
-const counted = /^( *)(?:\(@[\w-]*\)|#\.)(?=[ \t])/
+const lineBlock = /^\|(?: +(.*[^|\s]))?[ \t]*$/
+const autoNumber = /^( *)(?:\(@[\w-]*\)|#\.)(?=[ \t])/
 
 /** The maximum number of lines in a table. */
 const linesMax = 1_000
 
 function withTables(lines: readonly string[], code: readonly Range[]): string {
-  const made: string[] = []
+  const output: string[] = []
   let isBelowTable = false
   let offset = 0
   for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? ''
     const isCode = isInside(code, offset)
-    const table = isCode ? undefined : tableAt(lines, at)
-    if (table !== undefined && dashes.test(line)) made.pop()
+    const table = isCode ? undefined : parseTable(lines, at)
+    if (table !== undefined && dashes.test(line)) output.pop()
     const isLine = isCode || line.trim() === ''
     const next = lines[at + 1] ?? ''
-    made.push(table?.text ?? (isLine ? line : plainLine(line, next, isBelowTable)))
+    output.push(table?.text ?? (isLine ? line : convertLine(line, next, isBelowTable)))
     if (line.trim() !== '') isBelowTable = table !== undefined || /^\|.*\|\s*$/.test(line)
     for (const end = table?.end ?? at + 1; at < end; at += 1) offset += (lines[at]?.length ?? 0) + 1
   }
-  return made.join('\n')
+  return output.join('\n')
 }
 
-function plainLine(line: string, next: string, isBelowTable: boolean): string {
+function convertLine(line: string, next: string, isBelowTable: boolean): string {
   const [, title] = isBelowTable ? (caption.exec(line) ?? []) : []
   if (title !== undefined) return `\n*${title}*`
-  if (verse.test(line)) return line.replace(verse, '$1') + (verse.test(next) ? '\\' : '')
-  return line.replace(counted, '$11.')
+  if (lineBlock.test(line))
+    return line.replace(lineBlock, '$1') + (lineBlock.test(next) ? '\\' : '')
+  return line.replace(autoNumber, '$11.')
 }
 
-function tableAt(
+function parseTable(
   lines: readonly string[],
   at: number,
 ): { readonly text: string; readonly end: number } | undefined {
@@ -88,23 +89,23 @@ function tableAt(
   if (!isSimple && !line.startsWith('+--')) return undefined
   const below = lines.slice(at, at + linesMax)
   if (!isSimple) {
-    const table = drawnTable(below, 0)
-    return table && { text: pipes(table), end: at + table.end }
+    const table = parseTextTable(below, 0)
+    return table && { text: toPipeTable(table), end: at + table.end }
   }
   // Add top and bottom borders, so that the reStructuredText parser can read the table.
   const border = line.replaceAll('-', '=')
   const length = below.findIndex(
-    (each, row) => row > 0 && (each.trim() === '' || dashes.test(each)),
+    (item, row) => row > 0 && (item.trim() === '' || dashes.test(item)),
   )
   const rows = below.slice(1, length < 0 ? undefined : length)
   const head = lines[at - 1] ?? ''
   const headed = head.trim() === '' ? [] : [head, border]
-  const table = drawnTable([border, ...headed, ...rows, border], 0)
+  const table = parseTextTable([border, ...headed, ...rows, border], 0)
   const end = at + 1 + rows.length
-  return table && { text: pipes(table), end: dashes.test(lines[end] ?? '') ? end + 1 : end }
+  return table && { text: toPipeTable(table), end: dashes.test(lines[end] ?? '') ? end + 1 : end }
 }
 
-function pipes({ rows, headRows }: DrawnTable): string {
+function toPipeTable({ rows, headRows }: TextTable): string {
   const row = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.trim().replace(/\s*\n\s*/g, '<br>')).join(' | ')} |`
   const [first = []] = rows

@@ -1,23 +1,23 @@
 /** Converts one template tag to the Markdown for what it displayed, judging by its name and arguments. */
 
-import { markdownLink, playerTag, filmPlaces, isPicture } from '../text/links.ts'
-import { hexoWords, shownByInclude, argumentValues } from './theme-tags.ts'
+import { markdownLink, playerTag, videoUrlPrefixes, isImagePath } from '../text/links.ts'
+import { convertHexoTag, convertInclude, argumentValues } from './theme-tags.ts'
 
 /** @returns undefined for an unknown tag. */
 export function knownTagText(name: string, rest: string, canBeBlock: boolean): string | undefined {
-  const card = addressOfCard(name, rest)
+  const card = findEmbedUrl(name, rest)
   if (card !== undefined) return `<${card}>`
-  const hexo = hexoWords(name, rest)
+  const hexo = convertHexoTag(name, rest)
   if (hexo !== undefined) return hexo
-  const { first, named } = argumentsOf(rest)
+  const { first, named } = parseArguments(rest)
   const id = named.get('id') ?? first
   const isId = id !== undefined && /^[\w-]{1,40}$/.test(id)
   switch (name) {
     case 'figure':
-      return figure(named) ?? included(named) ?? unnamedPicture(rest)
+      return figure(named) ?? convertImageArguments(named) ?? convertPositionalImage(rest)
     case 'youtube':
     case 'vimeo':
-      return isId ? `<${filmPlaces[name] ?? ''}${id}>` : undefined
+      return isId ? `<${videoUrlPrefixes[name] ?? ''}${id}>` : undefined
     case 'instagram':
       return isId ? `<https://www.instagram.com/p/${id}/>` : undefined
     case 'gist': {
@@ -35,7 +35,9 @@ export function knownTagText(name: string, rest: string, canBeBlock: boolean): s
     }
     case 'include':
     case 'include_cached':
-      return included(named) ?? shownByInclude(first ?? '', named) ?? film(named)
+      return (
+        convertImageArguments(named) ?? convertInclude(first ?? '', named) ?? convertMediaTag(named)
+      )
     case 'ref':
     case 'relref':
     case 'link':
@@ -46,15 +48,17 @@ export function knownTagText(name: string, rest: string, canBeBlock: boolean): s
     default:
       return canBeBlock
         ? undefined
-        : (included(named) ?? film(named, first) ?? unnamedPicture(rest))
+        : (convertImageArguments(named) ??
+            convertMediaTag(named, first) ??
+            convertPositionalImage(rest))
   }
 }
 
 /** On dev.to: `embed https://a.example/b`, `github ann/oven`, `post ann/my-oven`. */
-function addressOfCard(name: string, rest: string): string | undefined {
-  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) return isPicture(rest) ? undefined : rest
-  const [, shown] = /\b(?:url|src)=["']?(https?:\/\/[^\s<>"']+)/.exec(rest) ?? []
-  if (shown !== undefined && /^(?:media|o?embed)$/.test(name)) return shown
+function findEmbedUrl(name: string, rest: string): string | undefined {
+  if (/^https?:\/\/[^\s<>"']+$/.test(rest)) return isImagePath(rest) ? undefined : rest
+  const [, url] = /\b(?:url|src)=["']?(https?:\/\/[^\s<>"']+)/.exec(rest) ?? []
+  if (url !== undefined && /^(?:media|o?embed)$/.test(name)) return url
   const host = { github: 'github.com', post: 'dev.to' }[name]
   return host !== undefined && /^[\w.-]+\/[\w.-]+$/.test(rest)
     ? `https://${host}/${rest}`
@@ -62,26 +66,26 @@ function addressOfCard(name: string, rest: string): string | undefined {
 }
 
 /** `"a.png", "A map"`, and `a.png --alt A map` of Jekyll Picture Tag. */
-export function unnamedPicture(rest: string): string | undefined {
-  const given = argumentValues(rest, /"([^"]*)"|'([^']*)'|([^\s"',]+)/g)
-  const at = given.findIndex(isPicture)
-  const next = given[at + 1] ?? ''
-  const [, stated] = / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
-  const alt = stated ?? (/^--|^\d+(?:px|%|em)?$/.test(next) ? '' : next)
-  return at < 0 ? undefined : `!${markdownLink(alt, given[at] ?? '')}`
+export function convertPositionalImage(rest: string): string | undefined {
+  const values = argumentValues(rest, /"([^"]*)"|'([^']*)'|([^\s"',]+)/g)
+  const at = values.findIndex(isImagePath)
+  const next = values[at + 1] ?? ''
+  const [, explicitAlt] =
+    / --alt (.+?)(?= --\w|$)/.exec(rest) ?? /\balt=["']?([^,"']+)/.exec(rest) ?? []
+  const alt = explicitAlt ?? (/^--|^\d+(?:px|%|em)?$/.test(next) ? '' : next)
+  return at < 0 ? undefined : `!${markdownLink(alt, values[at] ?? '')}`
 }
 
 /** Converts any tag that refers to YouTube, Vimeo, or an audio or video file. */
-function film(named: ReadonlyMap<string, string>, first = ''): string | undefined {
-  const address = named.get('url') ?? named.get('src') ?? first
-  const player = [address, ...named.values()].map(playerTag).find((tag) => tag !== undefined)
+function convertMediaTag(named: ReadonlyMap<string, string>, first = ''): string | undefined {
+  const url = named.get('url') ?? named.get('src') ?? first
+  const player = [url, ...named.values()].map(playerTag).find((tag) => tag !== undefined)
   if (player !== undefined) return player
-  const [, id] =
-    /^https:\/\/www\.youtube(?:-nocookie)?\.com\/embed\/([\w-]{1,40})/.exec(address) ?? []
+  const [, id] = /^https:\/\/www\.youtube(?:-nocookie)?\.com\/embed\/([\w-]{1,40})/.exec(url) ?? []
   if (id !== undefined) return `<https://www.youtube.com/watch?v=${id}>`
-  const isFilm =
+  const isVideo =
     /^https:\/\/(?:www\.youtube\.com\/watch|youtu\.be\/|(?:player\.)?vimeo\.com\/)[^\s<>]+$/
-  return isFilm.test(address) ? `<${address}>` : undefined
+  return isVideo.test(url) ? `<${url}>` : undefined
 }
 
 /** The file for a link; Jekyll's paths begin at the site's root. */
@@ -97,9 +101,9 @@ function fileTarget(name: string, path: string | undefined): string | undefined 
 const previewName = /poster|preview|thumb|placeholder|icon|^link$|^href$|^alt$|^title$|^caption$/
 
 /** The images among a tag's arguments: the one under a conventional name, else all of them. */
-function included(named: ReadonlyMap<string, string>): string | undefined {
+function convertImageArguments(named: ReadonlyMap<string, string>): string | undefined {
   const images = [...named].filter(
-    ([name, value]) => isPicture(value.replace(/[?#].*/s, '')) && !previewName.test(name),
+    ([name, value]) => isImagePath(value.replace(/[?#].*/s, '')) && !previewName.test(name),
   )
   const main = ['src', 'image_path', 'image', 'url', 'file', 'path', 'filename'].flatMap((usual) =>
     images.filter(([name]) => name === usual),
@@ -125,20 +129,20 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
     )
   // A caption that contains Markdown goes below the image.
   const isPlain = !/\]\(|[*_`<]/.test(caption)
-  const picture = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
+  const image = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
   const link = named.get('link')
-  const shown = link === undefined ? picture : `[${picture}](<${link.replace(/[<>\n]/g, '')}>)`
-  return isPlain ? shown : `${shown}\n\n*${caption}*`
+  const rendered = link === undefined ? image : `[${image}](<${link.replace(/[<>\n]/g, '')}>)`
+  return isPlain ? rendered : `${rendered}\n\n*${caption}*`
 }
 
 /** Returns the values of those named arguments that are present. */
-export function namedIn(rest: string, ...names: readonly string[]): readonly string[] {
-  const { named } = argumentsOf(rest)
+export function pickArguments(rest: string, ...names: readonly string[]): readonly string[] {
+  const { named } = parseArguments(rest)
   return names.flatMap((name) => named.get(name) ?? [])
 }
 
 /** Reads `"a b" id=x title='y'`: the first argument without a name, and all named ones. */
-export function argumentsOf(rest: string): {
+export function parseArguments(rest: string): {
   first: string | undefined
   named: Map<string, string>
 } {

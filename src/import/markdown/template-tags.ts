@@ -20,10 +20,15 @@ import { templateNotes, type Note } from '../text/notes.ts'
 import { fencedRanges, isInside, codeRanges, type Range } from '../text/fences.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { blockNames } from '../html/html-tree.ts'
-import { destinationsOf } from '../text/links.ts'
+import { findDestinations } from '../text/links.ts'
 import { LiquidScope, type LiquidValues } from './liquid.ts'
-import { argumentsOf, knownTagText, namedIn, unnamedPicture } from './tag-content.ts'
-import { boxLine, codeHead, quotation } from './theme-tags.ts'
+import {
+  parseArguments,
+  knownTagText,
+  pickArguments,
+  convertPositionalImage,
+} from './tag-content.ts'
+import { calloutOpening, parseCodeHeader, quotation } from './theme-tags.ts'
 
 interface Tag {
   readonly start: number
@@ -41,7 +46,7 @@ export const anyTag: RegExp =
   /(?<!\{)\{\{[<%](?!\/\*)((?:(?!\{\{[<%])[^]){1,2000}?)[>%]\}\}|\{%((?:[^{}%]|%(?!\})){1,1000})%\}|\{\{([^{}]{1,1000})\}\}/g
 // Escaped tags are displayed, not executed: `{{</* youtube x */>}}` in Hugo, `{{/* youtube(id="x") */}}` in Zola and
 // `{{{< youtube x >}}}` in Quarto.
-const shownTag =
+const escapedTag =
   /(\{\{[<%]|\{%|\{\{(?=\/\*\s*\w+\())\/\*\s*((?:(?!\/\*)[^]){1,2000}?)\s*\*\/([<>%]?\}\}|%\})/g
 
 /** Control structures: whether their content was shown is not known. */
@@ -52,7 +57,7 @@ const quotes = /^(?:blockquote|quote|pullquote|centerquote|cq)$/
 const openMax = 32
 
 /** An open quotation, with its converted content so far. */
-interface Open {
+interface OpenQuotation {
   readonly tag: Tag
   readonly parts: string[]
 }
@@ -86,23 +91,23 @@ interface Conversion extends TemplateOptions {
 const closing = /^(?:\/|end)(?=.)/
 
 /** @param notes - receives unsupported tags. */
-export function withoutTemplateTags(
+export function convertTemplateTags(
   text: string,
   notes: Note[],
   options: TemplateOptions = {},
 ): string {
   if (!/\{[{%]/.test(text)) return text
-  return withoutTags(text, notes, options)
+  return replaceTags(text, notes, options)
     .replace(tab, (_, title = '') => (title === '' ? '' : `**${title}**\n`))
-    .replace(shownTag, '$1 $2 $3')
+    .replace(escapedTag, '$1 $2 $3')
     .replace(/\{(\{\{<[^{}\n]{1,500}>\}\})\}/g, '$1')
 }
 
 /** Hexo themes put the title of a tab or timeline entry in a comment. */
 const tab = /^[ \t]*<!-- (?:end(?:tab|timeline)|(?:tab|timeline)\b *([^\n@]*?)(?:@[^\n]*?)?) *-->/gm
 
-function withoutTags(text: string, notes: Note[], options: TemplateOptions): string {
-  const tags = tagsOf(text)
+function replaceTags(text: string, notes: Note[], options: TemplateOptions): string {
+  const tags = parseTags(text)
   const closingNames = tags.map(({ name }) => name).filter((name) => closing.test(name))
   const closed = new Set(closingNames.map((name) => name.replace(closing, '')))
   const htmlBlocks = findHtmlBlocks(text)
@@ -116,13 +121,13 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
     boxes: [],
     captions: new Map(),
   }
-  const whole: string[] = []
-  const open: Open[] = []
-  const parts = (): string[] => open.at(-1)?.parts ?? whole
+  const output: string[] = []
+  const open: OpenQuotation[] = []
+  const parts = (): string[] => open.at(-1)?.parts ?? output
   let at = 0
   /** Copies the text up to `start`, then writes `replacement` instead of the range. */
-  const replace = (start: number, end: number, words: string): void => {
-    parts().push(text.slice(at, start), words)
+  const replace = (start: number, end: number, replacement: string): void => {
+    parts().push(text.slice(at, start), replacement)
     at = end
   }
   let code: Tag | undefined
@@ -133,7 +138,7 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
       // The code may contain a fence, so the closing tag also counts inside one.
       if (name === code.name || name.replace(closing, '') !== code.name) continue
       const isRaw = code.name === 'raw'
-      replace(code.start, end, isRaw ? text.slice(code.end, start) : fenced(code, text, tag))
+      replace(code.start, end, isRaw ? text.slice(code.end, start) : toCodeBlock(code, text, tag))
       code = undefined
     } else if (tag.isInCode && !(options.isLiquid === true && name === 'raw')) {
       continue
@@ -148,17 +153,17 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
       const { name: kind, rest } = quoted.tag
       // Zola names its arguments.
       const author = rest.startsWith('(')
-        ? namedIn(rest, 'author', 'by', 'source', 'cite').join(', ')
+        ? pickArguments(rest, 'author', 'by', 'source', 'cite').join(', ')
         : rest
       parts().push(quotation(kind, author, quoted.parts.join('')))
     } else {
-      const shown = replacementOf(tag, conversion)
-      if (shown === undefined) continue
+      const rendered = convertTag(tag, conversion)
+      if (rendered === undefined) continue
       const before = text.slice(at, start)
       const isIndented = conversion.captions.size > 0 && /\n(?: {4}|\t)[ \t]*$/.test(before)
-      if (markdownSyntax.test(shown) && (isIndented || isInside(htmlBlocks, start)))
-        replace(at + before.trimEnd().length, ...asOwnBlock(shown, text, end))
-      else replace(start, end, shown)
+      if (markdownSyntax.test(rendered) && (isIndented || isInside(htmlBlocks, start)))
+        replace(at + before.trimEnd().length, ...asOwnBlock(rendered, text, end))
+      else replace(start, end, rendered)
     }
   }
   parts().push(text.slice(at))
@@ -166,7 +171,7 @@ function withoutTags(text: string, notes: Note[], options: TemplateOptions): str
   for (let last = open.pop(); last !== undefined; last = open.pop()) {
     parts().push(text.slice(last.tag.start, last.tag.end), ...last.parts)
   }
-  return whole.join('')
+  return output.join('')
 }
 
 const markdownSyntax = /^\s*(?:!?\[[^]*\]\(|<https?:|\*\*)/
@@ -210,25 +215,26 @@ function evaluateOutput(
 }
 
 /** Returns the replacement for a tag, or undefined to leave it unchanged. */
-function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
+function convertTag(tag: Tag, conversion: Conversion): string | undefined {
   const { text, notes, closed, isLiquid = false, hasTags = isLiquid, hasBoxes = false } = conversion
   const { name, start } = tag
   if (name === '') return evaluateOutput(tag, conversion)
-  const box = hasBoxes ? boxOf(tag, conversion) : undefined
+  const box = hasBoxes ? convertCalloutTag(tag, conversion) : undefined
   if (box !== undefined) return box
-  const words = knownTagText(name, tag.rest, tag.canBeBlock && closed.has(name))
+  const replacement = knownTagText(name, tag.rest, tag.canBeBlock && closed.has(name))
   const isInUrl = /(?:\]\(|\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, start - 7), start))
-  if (isInUrl && words !== undefined)
-    return destinationsOf(words)[0]?.target ?? words.replace(/^<|>$/g, '')
+  if (isInUrl && replacement !== undefined)
+    return findDestinations(replacement)[0]?.target ?? replacement.replace(/^<|>$/g, '')
   // The tag encloses the image's caption.
-  if (words?.startsWith('![') === true && closed.has(name)) return `${words}\n\n`
-  if (words !== undefined) return hasCaption.test(words) ? onOwnLines(tag, words, text) : words
+  if (replacement?.startsWith('![') === true && closed.has(name)) return `${replacement}\n\n`
+  if (replacement !== undefined)
+    return hasCaption.test(replacement) ? onOwnLines(tag, replacement, text) : replacement
   const param =
     name === 'param'
       ? conversion.liquid.evaluate(tag.rest.replace(/["']/g, '').toLowerCase())
       : undefined
   if (param !== undefined) return param
-  const title = titleOfBox(tag, conversion)
+  const title = convertWrapperTag(tag, conversion)
   if (title !== undefined) {
     noteOnce(tag, 'unsupported wrapper tags', ': its content was kept', notes)
     return title
@@ -236,11 +242,11 @@ function replacementOf(tag: Tag, conversion: Conversion): string | undefined {
   noteOnce(tag, templateNotes.unknownTags, '', notes)
   const isShortcode = text.startsWith('{{<', start) || text.startsWith('{{%', start)
   if (!hasTags && !isShortcode) return undefined
-  return apart(text, tag, sentencesIn(tag)) || hidden(text, tag, isLiquid)
+  return padWithSpaces(text, tag, extractSentences(tag)) || hideTag(text, tag, isLiquid)
 }
 
 /** Returns the title of an unknown wrapper, or undefined if the tag is not one. */
-function titleOfBox(tag: Tag, { closed, captions }: Conversion): string | undefined {
+function convertWrapperTag(tag: Tag, { closed, captions }: Conversion): string | undefined {
   const { name, rest } = tag
   const plain = name.replace(closing, '')
   if (!closed.has(plain) || control.test(plain)) return undefined
@@ -250,63 +256,72 @@ function titleOfBox(tag: Tag, { closed, captions }: Conversion): string | undefi
     return caption ? `\n\n${caption}\n\n` : ''
   }
   const open = captions.get(name) ?? []
-  open.push(namedIn(rest, 'caption').join(''))
+  open.push(pickArguments(rest, 'caption').join(''))
   captions.set(name, open)
-  const [stated] = namedIn(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
+  const [explicit] = pickArguments(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
   const title =
-    stated ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? argumentsOf(rest).first : '') ?? ''
-  const image = title === '' ? unnamedPicture(rest) : undefined
-  const heading = title || sentencesIn(tag)
+    explicit ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? parseArguments(rest).first : '') ?? ''
+  const image = title === '' ? convertPositionalImage(rest) : undefined
+  const heading = title || extractSentences(tag)
   return image ?? (heading && `**${heading}**\n\n`)
 }
 
 /** Converts the opening or closing tag of a callout or button. */
-function boxOf(
+function convertCalloutTag(
   { name, rest, start, end }: Tag,
   { text, closed, boxes: open }: Conversion,
 ): string | undefined {
   const plain = name.replace(closing, '')
   const isBegin = name === plain && closed.has(name)
-  const [address] =
-    isBegin && /^(?:button|btn)$/.test(name) ? namedIn(rest, 'href', 'url', 'link', 'relref') : []
-  if (address !== undefined) {
-    open.push({ name, end: `](<${address.replace(/[<>\n]/g, '')}>)` })
+  const [url] =
+    isBegin && /^(?:button|btn)$/.test(name)
+      ? pickArguments(rest, 'href', 'url', 'link', 'relref')
+      : []
+  if (url !== undefined) {
+    open.push({ name, end: `](<${url.replace(/[<>\n]/g, '')}>)` })
     return '['
   }
-  const line = isBegin ? boxLine(name, rest) : undefined
+  const line = isBegin ? calloutOpening(name, rest) : undefined
   if (line !== undefined) open.push({ name, end: ':::' })
   else if (name === plain || open.at(-1)?.name !== plain) return undefined
-  const shown = line ?? open.pop()?.end ?? ''
-  if (!shown.startsWith(':::')) return shown
-  const isBegun = /(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, start - 100), start))
-  const isEnded = /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 100))
-  return `${isBegun ? '' : '\n'}${shown}${isEnded ? '' : '\n'}`
+  const rendered = line ?? open.pop()?.end ?? ''
+  if (!rendered.startsWith(':::')) return rendered
+  const startsLine = /(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, start - 100), start))
+  const endsLine = /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 100))
+  return `${startsLine ? '' : '\n'}${rendered}${endsLine ? '' : '\n'}`
 }
 
-function tagsOf(text: string): readonly Tag[] {
+function parseTags(text: string): readonly Tag[] {
   const fences = fencedRanges(text)
   const code = codeRanges(text)
   /** Zola's open blocks: `{% end %}` closes the last one. */
   const open: string[] = []
   return [...text.matchAll(anyTag)].map((found) => {
-    const [whole, short, liquid, output] = found
+    const [fullMatch, short, liquid, output] = found
     const inner = (short ?? liquid ?? output ?? '')
       .replace(/^-|[-/]$/g, '')
       .trim()
       .replace(/^\/\s+/, '/')
     const named = /^(\/?[\w.-]+)/.exec(inner)?.[1] ?? ''
     // `{{ … }}` is text unless it calls something known.
-    const stated = output === undefined ? named : outputName(inner, named)
-    const isEnd = liquid !== undefined && stated === 'end'
+    const explicit = output === undefined ? named : outputName(inner, named)
+    const isEnd = liquid !== undefined && explicit === 'end'
     const name = isEnd
       ? `end${(isInside(code, found.index) ? undefined : open.pop()) ?? ''}`
-      : stated
+      : explicit
     const isBlock = /^(?:\/|end)?(?:highlight|codeblock)$/.test(name)
     const isInCode = isInside(isBlock ? fences : code, found.index)
     const rest = output === undefined ? inner.slice(named.length).trim() : inner
     const canBeBlock = liquid !== undefined || /^(?:highlight|mermaid|plantuml)$/.test(name)
     if (liquid !== undefined && isCall.test(inner) && !isInside(code, found.index)) open.push(name)
-    return { start: found.index, end: found.index + whole.length, name, rest, isInCode, canBeBlock }
+    return {
+      start: found.index,
+      end: found.index + fullMatch.length,
+      name,
+      rest,
+      isInCode,
+      canBeBlock,
+    }
   })
 }
 
@@ -319,37 +334,37 @@ function outputName(inner: string, named: string): string {
 }
 
 /** A sentence among the arguments was probably displayed: `{% aside "Not so fast" %}`. */
-function sentencesIn({ name, rest }: Tag): string {
+function extractSentences({ name, rest }: Tag): string {
   if (control.test(name) || /^(?:include\w*|assign|render|layout|import)$/.test(name)) return ''
   return [...rest.matchAll(/([=:]\s?)?"([^"]*)"/g)]
-    .flatMap(([, sign, stated = '']) => (sign === undefined ? [stated.trim()] : []))
-    .filter((stated) => /\p{L}\s+\S*\p{L}/u.test(stated))
+    .flatMap(([, char, explicit = '']) => (char === undefined ? [explicit.trim()] : []))
+    .filter((explicit) => /\p{L}\s+\S*\p{L}/u.test(explicit))
     .join(' ')
 }
 
 const hasCaption = /^\[?!\[[^]*(?: "[^\n]*"\)|\n)/
 
 /** A caption is rendered only if the image is in its own paragraph, which is not possible in a table. */
-function onOwnLines({ start, end }: Tag, words: string, text: string): string {
+function onOwnLines({ start, end }: Tag, replacement: string, text: string): string {
   const above = text.slice(Math.max(0, start - 500), start)
   const below = text.slice(end, end + 500)
-  if (/\|[^\n]*$/.test(above) || /^[^\n]*\|/.test(below)) return words
+  if (/\|[^\n]*$/.test(above) || /^[^\n]*\|/.test(below)) return replacement
   const [indent = ''] = /[ \t]*$/.exec(above) ?? []
-  const isBelowWords = /[^\s>}]\n[ \t]*$/.test(above)
-  const begin = /\S[ \t]*$/.test(above) ? '\n\n' : isBelowWords ? `\n${indent}` : ''
-  const isAboveWords = /^[ \t]*\n[ \t]*[^\s<{!]/.test(below)
-  return begin + words + (/^[ \t]*\S/.test(below) ? '\n\n' : isAboveWords ? '\n' : '')
+  const isBelowText = /[^\s>}]\n[ \t]*$/.test(above)
+  const begin = /\S[ \t]*$/.test(above) ? '\n\n' : isBelowText ? `\n${indent}` : ''
+  const isAboveText = /^[ \t]*\n[ \t]*[^\s<{!]/.test(below)
+  return begin + replacement + (/^[ \t]*\S/.test(below) ? '\n\n' : isAboveText ? '\n' : '')
 }
 
 /** Adds spaces between a tag's output and adjacent text, because the tag was a separate element. */
-function apart(text: string, { start, end }: Tag, words: string): string {
-  if (words === '') return ''
+function padWithSpaces(text: string, { start, end }: Tag, replacement: string): string {
+  if (replacement === '') return ''
   const before = /[\p{L}\p{N}\p{P}]/u.test(text.charAt(start - 1)) ? ' ' : ''
-  return `${before}${words}${/[\p{L}\p{N}]/u.test(text.charAt(end)) ? ' ' : ''}`
+  return `${before}${replacement}${/[\p{L}\p{N}]/u.test(text.charAt(end)) ? ' ' : ''}`
 }
 
 /** A tag alone on its line becomes an HTML comment, so that the author can find it. */
-function hidden(text: string, { start, end }: Tag, isLiquid: boolean): string {
+function hideTag(text: string, { start, end }: Tag, isLiquid: boolean): string {
   const [before = ''] = /[^\n]*$/.exec(text.slice(Math.max(0, start - 100), start)) ?? []
   // Keep tags in indented code, unless Liquid processed them.
   if (!isLiquid && /^(?: {4}|\t)/.test(before)) return text.slice(start, end)
@@ -357,15 +372,16 @@ function hidden(text: string, { start, end }: Tag, isLiquid: boolean): string {
   return isAlone ? `<!-- ${text.slice(start, end).replace(/-(?=-)/g, '- ')} -->` : ''
 }
 
-function fenced(open: Tag, text: string, close: Tag): string {
+function toCodeBlock(open: Tag, text: string, close: Tag): string {
   const code = text
     .slice(open.end, close.start)
     .replace(/\{%-?\s*(?:end)?raw\s*-?%\}/g, '')
     .replace(/^[ \t]*\n|\n[ \t]*$/g, '')
   if (/\bhl_inline\s*=\s*true/.test(open.rest)) return `\`\` ${code.trim()} \`\``
   if (/^(?:plantuml|mermaid)$/.test(open.name)) return codeBlock(code, open.name)
-  const highlighted = { caption: '', language: argumentsOf(open.rest).first ?? '' }
-  const { caption, language: named } = open.name === 'highlight' ? highlighted : codeHead(open.rest)
+  const highlighted = { caption: '', language: parseArguments(open.rest).first ?? '' }
+  const { caption, language: named } =
+    open.name === 'highlight' ? highlighted : parseCodeHeader(open.rest)
   const language = /^[\w+#.-]{1,40}$/.test(named) ? named : ''
   return `${caption === '' ? '' : `${caption}\n\n`}${codeBlock(code, language)}`
 }

@@ -11,37 +11,37 @@
  * Source: hexo.io/docs/tag-plugins, octopress.org/docs/blogging/plugins.
  */
 
-import { markdownLink, filmPlaces } from '../text/links.ts'
-import { isAlertName } from './note-boxes.ts'
+import { markdownLink, videoUrlPrefixes } from '../text/links.ts'
+import { isAlertName } from './callouts.ts'
 import { replaceOutside, codeRanges } from '../text/fences.ts'
 
-const picture = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico|tiff?)(?:[?#]\S*)?$/i
+const imageExtension = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico|tiff?)(?:[?#]\S*)?$/i
 
 /** @returns undefined if this is not a Hexo tag. */
-export function hexoWords(name: string, rest: string): string | undefined {
+export function convertHexoTag(name: string, rest: string): string | undefined {
   // Hexo tags have no named arguments.
   if (/^[\w-]+\s?=/.test(rest)) return undefined
-  const words = wordsIn(rest)
-  const [first = '', ...others] = words
+  const args = splitArguments(rest)
+  const [first = '', ...others] = args
   switch (name) {
     case 'asset_img':
     case 'img':
-      return image(words)
+      return image(args)
     case 'link': {
       // Jekyll has a tag of this name for files.
-      const plain = words.map((word) => word.replace(/,$/, ''))
+      const plain = args.map((word) => word.replace(/,$/, ''))
       const at = plain.findIndex((word) => /^https?:\/\/|^\//.test(word))
       return at < 1 ? undefined : markdownLink(plain.slice(0, at).join(' '), plain[at] ?? '')
     }
     case 'btn':
     case 'button': {
-      const [address = '', shown = ''] = rest
+      const [url = '', rendered = ''] = rest
         .split(',')
-        .map((each) => each.replace(/["']/g, '').trim())
-      return /^\S+$/.test(address) && shown !== '' ? markdownLink(shown, address) : undefined
+        .map((item) => item.replace(/["']/g, '').trim())
+      return /^\S+$/.test(url) && rendered !== '' ? markdownLink(rendered, url) : undefined
     }
     case 'label':
-      return /^(?:\w+ ?)?@(.+)$/.exec(rest)?.[1] ?? (words.slice(0, -1).join(' ') || first)
+      return /^(?:\w+ ?)?@(.+)$/.exec(rest)?.[1] ?? (args.slice(0, -1).join(' ') || first)
     case 'hideInline':
       return rest.split(',')[0]
     case 'checkbox':
@@ -50,7 +50,7 @@ export function hexoWords(name: string, rest: string): string | undefined {
     case 'kbd':
     case 'u':
     case 'del':
-      return first === '' ? undefined : `<${name}>${words.join(' ')}</${name}>`
+      return first === '' ? undefined : `<${name}>${args.join(' ')}</${name}>`
     case 'emp':
     case 'wavy':
     case 'psw':
@@ -68,11 +68,13 @@ export function hexoWords(name: string, rest: string): string | undefined {
     case 'post_path':
       return first === '' ? undefined : `${first}.md`
     case 'post_link': {
-      const shown = others.filter(
+      const rendered = others.filter(
         (word, at) => at < others.length - 1 || !/^(?:true|false)$/.test(word),
       )
       // Without a text, `file-links.ts` inserts the post's title.
-      return first === '' ? undefined : `[${shown.join(' ')}](${first.replaceAll(' ', '%20')}.md)`
+      return first === ''
+        ? undefined
+        : `[${rendered.join(' ')}](${first.replaceAll(' ', '%20')}.md)`
     }
     default:
       return undefined
@@ -80,20 +82,20 @@ export function hexoWords(name: string, rest: string): string | undefined {
 }
 
 /** Arguments: classes, file, size, title. */
-function image(words: readonly string[]): string | undefined {
-  const named = words.findIndex((word) => picture.test(word))
-  const at = named < 0 ? words.findIndex((word) => word.includes('/')) : named
-  const source = words[at]
+function image(args: readonly string[]): string | undefined {
+  const named = args.findIndex((word) => imageExtension.test(word))
+  const at = named < 0 ? args.findIndex((word) => word.includes('/')) : named
+  const source = args[at]
   if (source === undefined) return undefined
-  const title = words.slice(at + 1)
+  const title = args.slice(at + 1)
   while (/^\d+(?:px|%|em|auto)?$|^auto$/.test(title[0] ?? '')) title.shift()
   return `!${markdownLink(title.join(' '), source)}`
 }
 
 /** Splits `a "b c" 'd "e" "f"'`; the last form is Octopress's title with alternative text. */
-function wordsIn(rest: string): readonly string[] {
-  const words = argumentValues(rest, /"([^"]*)"|'([^']*)'|(\S+)/g)
-  return words.map((word) => /^"?([^"]*?)"?\s+"[^"]*"$/.exec(word)?.[1] ?? word)
+function splitArguments(rest: string): readonly string[] {
+  const args = argumentValues(rest, /"([^"]*)"|'([^']*)'|(\S+)/g)
+  return args.map((word) => /^"?([^"]*?)"?\s+"[^"]*"$/.exec(word)?.[1] ?? word)
 }
 
 /** @param pattern - has a group for each way of quoting. */
@@ -101,29 +103,32 @@ export const argumentValues = (rest: string, pattern: RegExp): readonly string[]
   Array.from(rest.matchAll(pattern), ([, double, single, plain]) => double ?? single ?? plain ?? '')
 
 /** Reads the caption and language of a code block. */
-export function codeHead(rest: string): { readonly caption: string; readonly language: string } {
+export function parseCodeHeader(rest: string): {
+  readonly caption: string
+  readonly language: string
+} {
   const options =
     /\b(?:lang|line_number|line_threshold|highlight|first_line|mark|wrap|start|linenos|range|title):\S*/g
   const language = /\blang:([\w+#.-]{1,40})/.exec(rest)?.[1] ?? ''
-  const [, title = '', address, linked = ''] =
+  const [, title = '', url, linked = ''] =
     /^(\S.*?)(?:\s(https?:\/\/\S+|\/\S+)(\s.*)?)?$/.exec(
       rest.replace(options, ' ').replace(/\s+/g, ' ').trim(),
     ) ?? []
-  const link = address === undefined ? '' : `[${linked.trim() || 'link'}](<${address}>)`
-  const shown = [title === '' ? '' : `*${title}*`, link].filter((part) => part !== '')
-  return { caption: shown.join(' '), language }
+  const link = url === undefined ? '' : `[${linked.trim() || 'link'}](<${url}>)`
+  const rendered = [title === '' ? '' : `*${title}*`, link].filter((part) => part !== '')
+  return { caption: rendered.join(' '), language }
 }
 
 export function quotation(name: string, rest: string, content: string): string {
   const text = content.trim()
-  const [, who = '', address, titled = ''] =
+  const [, who = '', url, titled = ''] =
     /^(.*?)(?:\s*(https?:\/\/\S+)((?:\s+[^]*)?))?$/.exec(rest.trim()) ?? []
   const [author = '', ...source] = who.split(',').map((part) => part.trim())
   const isQuoted = /^(?:block)?quote$/.test(name)
-  const linked = address === undefined ? '' : `[${titled.trim() || address}](<${address}>)`
+  const linked = url === undefined ? '' : `[${titled.trim() || url}](<${url}>)`
   const parts = [author && `**${author}**`, source.join(', '), linked].filter((part) => part !== '')
-  const whole = isQuoted && parts.length > 0 ? `${text}\n\n— ${parts.join(', ')}` : text
-  return `\n${whole.replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
+  const quote = isQuoted && parts.length > 0 ? `${text}\n\n— ${parts.join(', ')}` : text
+  return `\n${quote.replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
 }
 
 /*
@@ -134,38 +139,39 @@ export function quotation(name: string, rest: string, content: string): string {
  *     {% fold info @The answer %}                                               ──▶  ::: details The answer
  */
 
-const boxes = /^(?:note|notice|admonition|callout|alert|hint|tip|info|warning|danger|important)$/i
-const folds = /^(?:details|fold|folding|expand|collapse|spoiler|hidetoggle)$/i
+const calloutNames =
+  /^(?:note|notice|admonition|callout|alert|hint|tip|info|warning|danger|important)$/i
+const collapsibleNames = /^(?:details|fold|folding|expand|collapse|spoiler|hidetoggle)$/i
 const named = /\b(type|level|title|summary|text)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"']+))/g
 
 /** @returns undefined if the tag is not a callout. */
-export function boxLine(name: string, rest: string): string | undefined {
-  const isFold = folds.test(name)
-  if (!isFold && !boxes.test(name)) return undefined
-  const given = new Map(
+export function calloutOpening(name: string, rest: string): string | undefined {
+  const isFold = collapsibleNames.test(name)
+  if (!isFold && !calloutNames.test(name)) return undefined
+  const options = new Map(
     Array.from(rest.matchAll(named), (found) => [found[1], found[2] ?? found[3] ?? found[4]]),
   )
   const others = rest.replace(named, '').trim()
   const [first = ''] = others.replace(/["']/g, '').split(/\s+/, 1)
-  const stated = given.get('title') ?? given.get('summary') ?? given.get('text')
-  if (isFold) return `::: details ${stated ?? foldTitle(others)}`.trimEnd()
-  const kind = [given.get('type'), given.get('level'), first, name]
-    .map((each) => (each ?? '').toLowerCase())
+  const title = options.get('title') ?? options.get('summary') ?? options.get('text')
+  if (isFold) return `::: details ${title ?? foldTitle(others)}`.trimEnd()
+  const kind = [options.get('type'), options.get('level'), first, name]
+    .map((item) => (item ?? '').toLowerCase())
     .find(isAlertName)
   const quoted = argumentValues(others, /"([^"]+)"|'([^']+)'/g).find(
-    (each) => !isAlertName(each.toLowerCase()) && !/^fa\w? /.test(each),
+    (item) => !isAlertName(item.toLowerCase()) && !/^fa\w? /.test(item),
   )
-  return `::: ${kind ?? 'note'} ${stated ?? quoted ?? ''}`.trimEnd()
+  return `::: ${kind ?? 'note'} ${title ?? quoted ?? ''}`.trimEnd()
 }
 
-const looks = /^(?:\s*(?:open|blue|cyan|green|yellow|red|orange|purple|gray)\b)+$/i
+const styleKeywords = /^(?:\s*(?:open|blue|cyan|green|yellow|red|orange|purple|gray)\b)+$/i
 
 /** `info @The answer`, `"The answer"`, `The answer,blue,white`, `blue open, The answer`. */
-function foldTitle(words: string): string {
-  const [, quoted] = /^["']([^"']+)["']/.exec(words) ?? []
-  const [, behindSign] = /@\s*(.*)$/.exec(words) ?? []
-  const parts = words.split(',').map((part) => part.trim())
-  return quoted ?? behindSign ?? parts.find((part) => !looks.test(part)) ?? ''
+function foldTitle(args: string): string {
+  const [, quoted] = /^["']([^"']+)["']/.exec(args) ?? []
+  const [, afterAt] = /@\s*(.*)$/.exec(args) ?? []
+  const parts = args.split(',').map((part) => part.trim())
+  return quoted ?? afterAt ?? parts.find((part) => !styleKeywords.test(part)) ?? ''
 }
 
 /*
@@ -177,19 +183,19 @@ function foldTitle(words: string): string {
  */
 
 /** @param file - such as `alerts/tip.html`. @returns undefined for an unknown include. */
-export function shownByInclude(
+export function convertInclude(
   file: string,
   named: ReadonlyMap<string, string>,
 ): string | undefined {
   const name = file.toLowerCase().replace(/^.*\/|\.\w+$/g, '')
   const [service = ''] = /^(?:youtube|vimeo)/.exec(named.get('provider') ?? name) ?? []
-  const place = filmPlaces[service]
+  const urlPrefix = videoUrlPrefixes[service]
   const id = named.get('id') ?? ''
-  if (place !== undefined && /^[\w-]{1,40}$/.test(id)) return `<${place}${id}>`
+  if (urlPrefix !== undefined && /^[\w-]{1,40}$/.test(id)) return `<${urlPrefix}${id}>`
   const parts = ['content', 'text', 'url', 'message'].map((key) => named.get(key) ?? '')
-  const address = parts.find((each) => /^https?:\/\/[^\s<>]+$/.test(each))
-  if (address !== undefined && (place !== undefined || name === 'video')) return `<${address}>`
-  return isAlertName(name) ? parts.find((each) => each !== '') : undefined
+  const url = parts.find((item) => /^https?:\/\/[^\s<>]+$/.test(item))
+  if (url !== undefined && (urlPrefix !== undefined || name === 'video')) return `<${url}>`
+  return isAlertName(name) ? parts.find((item) => item !== '') : undefined
 }
 
 /*
@@ -204,22 +210,22 @@ const youtubeShortcode =
   /^[ \t]*\[youtube[ =\]]"?(?:https?:\/\/[^\s[\]]{0,200}?(?:[?&;]v=|\/v\/|\.be\/|\/embed\/))?([\w-]{11})(?![\w-])[^[\]\n]{0,200}(?:\]|\[\/youtube\])[ \t]*$/gm
 const captionShortcode = /\[caption\s([^[\]]{1,4000})\]|\[\/caption\]/g
 
-export function withoutLeftShortcodes(text: string, isHtml: boolean): string {
+export function convertLeftoverShortcodes(text: string, isHtml: boolean): string {
   if (!/\[(?:youtube|\/caption)/.test(text)) return text
-  const films = replaceOutside(text, codeRanges(text), youtubeShortcode, ([, id]) => {
-    const address = `https://www.youtube.com/watch?v=${id}`
-    return isHtml ? `<p>${address}</p>` : address
+  const withVideos = replaceOutside(text, codeRanges(text), youtubeShortcode, ([, id]) => {
+    const url = `https://www.youtube.com/watch?v=${id}`
+    return isHtml ? `<p>${url}</p>` : url
   })
-  if (!films.includes('[/caption]')) return films
-  let words: string | undefined
-  return replaceOutside(films, codeRanges(films), captionShortcode, ([, attributes]) => {
+  if (!withVideos.includes('[/caption]')) return withVideos
+  let caption: string | undefined
+  return replaceOutside(withVideos, codeRanges(withVideos), captionShortcode, ([, attributes]) => {
     if (attributes === undefined) {
-      const shown = words
-      words = undefined
-      return shown
+      const rendered = caption
+      caption = undefined
+      return rendered
     }
-    const [, own] = /\bcaption="([^"]*)"/.exec(attributes) ?? []
-    words = own === undefined ? '' : ` ${own}`
+    const [, captionAttribute] = /\bcaption="([^"]*)"/.exec(attributes) ?? []
+    caption = captionAttribute === undefined ? '' : ` ${captionAttribute}`
     return ''
   })
 }

@@ -10,37 +10,39 @@
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { markdownSource } from './markdown-source.ts'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
-import { folderOfTexts } from '../source/source-folder.ts'
-import { wholeText } from '../source/decode-text.ts'
-import { listOf, objectOf, stringOf } from '../text/json-values.ts'
+import { createMemoryFolder } from '../source/source-folder.ts'
+import { readExportText } from '../source/decode-text.ts'
+import { asArray, asObject, asString } from '../text/json-values.ts'
 
 export async function openWriteFreely(path: string): Promise<ImportSource> {
-  const whole = objectOf(parsedJson(await wholeText(path)))
-  const drafts = listOf(whole['posts']).map((post) => textOfPost(objectOf(post), 'draft'))
-  const posts = listOf(whole['collections']).flatMap((each) => {
-    const { alias, posts: own, public: isPublic } = objectOf(each)
+  const data = asObject(parsedJson(await readExportText(path)))
+  const drafts = asArray(data['posts']).map((post) => toMarkdownFile(asObject(post), 'draft'))
+  const posts = asArray(data['collections']).flatMap((item) => {
+    const { alias, posts: collectionPosts, public: isPublic } = asObject(item)
     // A blog that is not public may be for its author alone.
     const status = isPublic === true ? 'published' : 'private'
-    return listOf(own).map((post) => textOfPost(objectOf(post), status, `${stringOf(alias)}/`))
+    return asArray(collectionPosts).map((post) =>
+      toMarkdownFile(asObject(post), status, `${asString(alias)}/`),
+    )
   })
   const texts = new Map([...drafts, ...posts])
   if (texts.size === 0) throw new SourceError(`${path} is a write.as export with no posts`)
-  return markdownSource(folderOfTexts(texts))
+  return markdownSource(createMemoryFolder(texts))
 }
 
-function textOfPost(
+function toMarkdownFile(
   post: JsonObject,
   status: string,
   folder = '',
 ): readonly [name: string, text: string] {
-  const stated = (name: string): string => stringOf(post[name])
+  const field = (name: string): string => asString(post[name])
   const head = {
-    title: stated('title'),
-    slug: stated('slug'),
-    date: stated('created'),
-    updated: stated('updated'),
-    tags: listOf(post['tags']).map(stringOf),
+    title: field('title'),
+    slug: field('slug'),
+    date: field('created'),
+    updated: field('updated'),
+    tags: asArray(post['tags']).map(asString),
     status,
   }
-  return [`${folder}${stated('id')}.md`, `---json\n${JSON.stringify(head)}\n---\n${stated('body')}`]
+  return [`${folder}${field('id')}.md`, `---json\n${JSON.stringify(head)}\n---\n${field('body')}`]
 }

@@ -10,10 +10,10 @@ import { stat } from 'node:fs/promises'
 import { limits } from '../../kernel/limits.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { decoderOf, notUtf8 } from '../source/decode-text.ts'
-import { firstBytes, progressOf } from '../source/xml-files.ts'
+import { detectDecoder, describeEncodingError } from '../source/decode-text.ts'
+import { firstBytes, trackProgress } from '../source/xml-files.ts'
 import type { XmlPart } from '../source/xml-records.ts'
-import { clockDate, withPlainBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
+import { fromLocalTime, escapeBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 
@@ -23,29 +23,34 @@ const charsMax = limits.wxrItemCharsMax + limits.wxrCommentsCharsMax
 /** @throws SourceError if the file cannot be decoded. */
 export async function openMovableType(path: string, options: FormatOptions): Promise<ImportSource> {
   const beginning = await firstBytes(path)
-  const marked = decoderOf(beginning).encoding
-  const encoding = marked === 'utf-8' ? (options.encoding ?? marked) : marked
+  const detected = detectDecoder(beginning).encoding
+  const encoding = detected === 'utf-8' ? (options.encoding ?? detected) : detected
   const text = new TextDecoder(encoding).decode(beginning, { stream: true })
-  const foreign = text.match(/[^\x00-\x7f]/g) ?? []
+  const nonAscii = text.match(/[^\x00-\x7f]/g) ?? []
   // A few corrupt characters are tolerated here and reported per post.
-  if (foreign.filter((sign) => sign === '\uFFFD').length > foreign.length / 2) {
-    const fault = notUtf8(beginning)
+  if (nonAscii.filter((char) => char === '\uFFFD').length > nonAscii.length / 2) {
+    const fault = describeEncodingError(beginning)
     throw new SourceError(`${path}: ${fault.reason}`, fault)
   }
   // Text in other languages may contain a few kana too.
   const isJapanese = (text.match(/[\u3041-\u30ff]/g)?.length ?? 0) > text.length / 50
   const read: ReadRecords = ({ timeZone = 'UTC' }, listener) =>
-    records(path, encoding, timeZone === 'UTC' && isJapanese ? 'Asia/Tokyo' : timeZone, listener)
+    readRecords(
+      path,
+      encoding,
+      timeZone === 'UTC' && isJapanese ? 'Asia/Tokyo' : timeZone,
+      listener,
+    )
   return openOldBlog(path, read, options)
 }
 
-async function* records(
+async function* readRecords(
   path: string,
   encoding: string,
   zone: string,
   listener: SourceListener | undefined,
 ): AsyncGenerator<XmlPart<OldRecord>> {
-  const progress = progressOf([{ byteLength: (await stat(path)).size }], listener)
+  const progress = trackProgress([{ byteLength: (await stat(path)).size }], listener)
   const decoder = new TextDecoder(encoding)
   let lines: string[] = []
   let chars = 0
@@ -55,7 +60,7 @@ async function* records(
     if (chars > charsMax) {
       const title = lines.find((line) => line.startsWith('TITLE:'))?.slice(6) ?? ''
       yield { kind: 'broken', name: title.trim(), reason: 'the entry is too long' }
-    } else if (!isEmpty) yield postOf(entryParts(lines), zone)
+    } else if (!isEmpty) yield toOldPost(entryParts(lines), zone)
     lines = []
     chars = 0
   }
@@ -64,9 +69,9 @@ async function* records(
     const read = rest + decoder.decode(part, { stream: true })
     // A carriage return at the end may belong to the next line feed.
     const end = read.endsWith('\r') ? read.length - 1 : read.length
-    const found = read.slice(0, end).split(/\r\n?|\n/)
-    rest = (found.pop() ?? '') + read.slice(end)
-    for (const line of found) {
+    const newLines = read.slice(0, end).split(/\r\n?|\n/)
+    rest = (newLines.pop() ?? '') + read.slice(end)
+    for (const line of newLines) {
       if (/^-{8}\s*$/.test(line)) yield* entry()
       else {
         chars += line.length + 1
@@ -81,65 +86,66 @@ async function* records(
 
 const statuses: Readonly<Record<string, OldStatus>> = { draft: 'draft', future: 'scheduled' }
 
-function postOf(parts: readonly EntryPart[], zone: string): OldRecord {
+function toOldPost(parts: readonly EntryPart[], zone: string): OldRecord {
   const [head] = parts
-  const of = (part: EntryPart | undefined, name: string): string =>
+  const field = (part: EntryPart | undefined, name: string): string =>
     part?.values.get(name)?.[0] ?? ''
   const partText = (name: string): string => parts.find((part) => part.name === name)?.text ?? ''
   /** Unless this is `0` or Markdown, newlines create paragraphs, as in WordPress. */
-  const markup = of(head, 'CONVERT BREAKS')
+  const markup = field(head, 'CONVERT BREAKS')
   const isMarkdown = markup.startsWith('markdown')
   const plain = (text: string): string =>
-    isMarkdown ? text : withPlainBrackets(markup === '0' ? withWordPressBreaks(text) : text)
-  const basename = of(head, 'BASENAME').replace(/^\/+|\/+$/g, '')
-  const written = dateIn(of(head, 'DATE'))
+    isMarkdown ? text : escapeBrackets(markup === '0' ? withWordPressBreaks(text) : text)
+  const basename = field(head, 'BASENAME').replace(/^\/+|\/+$/g, '')
+  const localTime = parseEntryDate(field(head, 'DATE'))
   const more = partText('EXTENDED BODY')
   // Hatena stores the path in BASENAME: `2020/08/10/001133` means `/entry/2020/08/10/001133`.
-  const address =
-    of(head, 'UNIQUE URL') ||
+  const url =
+    field(head, 'UNIQUE URL') ||
     (basename.includes('/') ? `https://hatenablog.com/entry/${basename}` : '')
-  const named = (name: string): readonly string[] => head?.values.get(name) ?? []
-  const tags = named('TAGS').flatMap((list) =>
+  const fieldValues = (name: string): readonly string[] => head?.values.get(name) ?? []
+  const tags = fieldValues('TAGS').flatMap((list) =>
     [...list.matchAll(/"([^"]*)"|([^,"]+)/g)].map(([, quoted, tag = '']) => (quoted ?? tag).trim()),
   )
-  const names = new Set([...named('PRIMARY CATEGORY'), ...named('CATEGORY'), ...tags])
+  const names = new Set([...fieldValues('PRIMARY CATEGORY'), ...fieldValues('CATEGORY'), ...tags])
   const post: OldPost = {
-    guid: address || basename || `${of(head, 'TITLE')} ${written ?? ''}`.trim(),
-    feedId: of(head, 'UNIQUE URL'),
-    address,
-    title: of(head, 'TITLE'),
+    guid: url || basename || `${field(head, 'TITLE')} ${localTime ?? ''}`.trim(),
+    feedId: field(head, 'UNIQUE URL'),
+    address: url,
+    title: field(head, 'TITLE'),
     text: plain(partText('BODY')) + (more === '' ? '' : `<!--more-->\n\n${plain(more)}`),
     isMarkdown,
     excerpt: partText('EXCERPT'),
-    author: of(head, 'AUTHOR'),
+    author: field(head, 'AUTHOR'),
     slug: /\p{L}/u.test(basename) ? (basename.split('/').at(-1) ?? '') : '',
-    status: statuses[of(head, 'STATUS').toLowerCase()] ?? 'published',
+    status: statuses[field(head, 'STATUS').toLowerCase()] ?? 'published',
     // 0 means never allowed, and 2 means closed.
-    areCommentsClosed: /^[02]$/.test(of(head, 'ALLOW COMMENTS')),
-    published: clockDate(written, zone),
+    areCommentsClosed: /^[02]$/.test(field(head, 'ALLOW COMMENTS')),
+    published: fromLocalTime(localTime, zone),
     terms: [...names].filter((name) => name !== '').map((name) => ({ name })),
     comments: parts
       .filter(({ name }) => name === 'COMMENT')
       .map((comment, index) => ({
         id: String(index + 1),
-        author: of(comment, 'AUTHOR'),
-        website: of(comment, 'URL'),
+        author: field(comment, 'AUTHOR'),
+        website: field(comment, 'URL'),
         text: comment.text,
         status: 'approved',
-        date: clockDate(dateIn(of(comment, 'DATE')), zone),
+        date: fromLocalTime(parseEntryDate(field(comment, 'DATE')), zone),
       })),
   }
   return { kind: 'post', post }
 }
 
 /** `01/31/2002 03:04:05 PM` → `2002-01-31T15:04:05`. */
-function dateIn(text: string): string | undefined {
-  const [, month, day, year, hours = '0', minutes = '00', seconds = '00', half = ''] =
+function parseEntryDate(text: string): string | undefined {
+  const [, month, day, year, hours = '0', minutes = '00', seconds = '00', meridiem = ''] =
     /^(\d\d)\/(\d\d)\/(\d{4})(?:\s+(\d\d?):(\d\d)(?::(\d\d))?\s*([AP]M)?)?/i.exec(text) ?? []
   if (month === undefined) return undefined
-  const hour = half === '' ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0)
-  const written = `${year}-${month}-${day}T${String(hour).padStart(2, '0')}:${minutes}:${seconds}`
-  return Number.isNaN(Date.parse(`${written}Z`)) ? undefined : written
+  const hour =
+    meridiem === '' ? Number(hours) : (Number(hours) % 12) + (/p/i.test(meridiem) ? 12 : 0)
+  const localTime = `${year}-${month}-${day}T${String(hour).padStart(2, '0')}:${minutes}:${seconds}`
+  return Number.isNaN(Date.parse(`${localTime}Z`)) ? undefined : localTime
 }
 
 /*
@@ -168,10 +174,10 @@ export interface EntryPart {
   readonly text: string
 }
 
-const named = /^([A-Z][A-Z ]*): ?(.*)$/
+const fieldLine = /^([A-Z][A-Z ]*): ?(.*)$/
 /** Any other word before a colon is the start of the comment's text. */
 const commentField = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET)$/
-const withValues = new Set(['', 'COMMENT', 'PING'])
+const partsWithFields = new Set(['', 'COMMENT', 'PING'])
 
 function entryParts(lines: readonly string[]): readonly EntryPart[] {
   const parts: string[][] = [[]]
@@ -186,8 +192,8 @@ function entryParts(lines: readonly string[]): readonly EntryPart[] {
       const inner = index === 0 ? part : part.slice(1)
       const values = new Map<string, string[]>()
       let at = 0
-      for (; withValues.has(name) && at < inner.length; at++) {
-        const [, key, value = ''] = named.exec(inner[at] ?? '') ?? []
+      for (; partsWithFields.has(name) && at < inner.length; at++) {
+        const [, key, value = ''] = fieldLine.exec(inner[at] ?? '') ?? []
         if (key === undefined || (name !== '' && !commentField.test(key))) break
         values.set(key, [...(values.get(key) ?? []), value.trim()])
       }

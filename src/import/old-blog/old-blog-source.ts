@@ -15,19 +15,26 @@ import {
 import { contentTypeOf, originalOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { plainLine } from '../html/html-tree.ts'
-import { plainHost, pathOf } from '../text/slugs.ts'
-import { filesOf, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
+import { htmlToLine } from '../html/html-tree.ts'
+import { normalizeHost, extractPath } from '../text/slugs.ts'
+import { createUploadFinder, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
 import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
-import { idAndSlugOf, PostPlan } from './post-plan.ts'
-import { readComments, isTag, leftOutAs, offsetOf, originOf, readPost } from './source-post.ts'
+import { deriveIdAndSlug, PostPlan } from './post-plan.ts'
+import {
+  readComments,
+  isTag,
+  getSkipReason,
+  getUtcOffset,
+  describePost,
+  readPost,
+} from './source-post.ts'
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
-import { TagAddresses } from '../text/plain-text.ts'
-import { zoneOfOffsets, type OffsetTime } from '../text/dates.ts'
+import { TagRedirects } from '../text/plain-text.ts'
+import { inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** Reads all records, from the first one on. Only the first pass has a listener. */
 export type ReadRecords = (
@@ -40,19 +47,19 @@ export async function openOldBlog(
   path: string,
   read: ReadRecords,
   options: FormatOptions,
-  ownUploads?: Uploads,
+  bundledUploads?: Uploads,
 ): Promise<ImportSource> {
-  const given = options.media === undefined ? ownUploads : undefined
-  const uploads = given ?? (await openUploads(path, options.media))
+  const bundled = options.media === undefined ? bundledUploads : undefined
+  const uploads = bundled ?? (await openUploads(path, options.media))
   return {
     readsIn: 'bytes',
     isFetching: options.fetched !== undefined,
-    close: async () => ownUploads?.close?.(),
+    close: async () => bundledUploads?.close?.(),
     plan: async (listener, blog) => {
       const plan = new PostPlan()
       plan.addSite(options.oldSite ?? '')
       const found = await firstPass(path, read(blog, listener), plan, listener, blog)
-      return { ...found, posts: () => posts(read(blog), plan, options, uploads, listener) }
+      return { ...found, posts: () => readPosts(read(blog), plan, options, uploads, listener) }
     },
   }
 }
@@ -70,24 +77,24 @@ async function firstPass(
    */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
-  const tags = new TagAddresses()
+  const tags = new TagRedirects()
   let isEmpty = true
   let number = 0
   let broken = 0
 
   const planPost = async (post: OldPost): Promise<void> => {
-    const reason = leftOutAs(post)
+    const reason = getSkipReason(post)
     if (reason !== undefined) {
       const count = post.comments?.length ?? 0
       const comments = count === 0 ? '' : ` (comments: ${count})`
-      listener.noted(originOf(post), { kind: reason, text: `not imported${comments}` })
+      listener.noted(describePost(post), { kind: reason, text: `not imported${comments}` })
       return
     }
     await plan.addPost(number++, post, blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
-      tags.add(slug, plainLine(name))
+      tags.add(slug, htmlToLine(name))
     }
-    const time = offsetOf(post)
+    const time = getUtcOffset(post)
     if (time === undefined) return
     offsets.set(`${new Date(time.ms).toISOString().slice(0, 7)} ${time.offsetMs}`, time)
   }
@@ -102,7 +109,7 @@ async function firstPass(
       plan.addFile(part.file)
       const text = `comments: ${part.file.commentsCount}`
       const kind = 'skipped: comments on attachment pages'
-      if (part.file.commentsCount > 0) listener.noted(originOf(part.file), { kind, text })
+      if (part.file.commentsCount > 0) listener.noted(describePost(part.file), { kind, text })
     } else if (part.kind === 'broken') {
       broken += 1
       listener.failed(part.name === '' ? 'an item' : `"${part.name.slice(0, 60)}"`, part.reason)
@@ -111,13 +118,13 @@ async function firstPass(
       listener.noted(path, fileFaults[part.fault])
     }
   }
-  for (const table of plan.unshownTables()) {
+  for (const table of plan.unusedTables()) {
     listener.noted(table, { kind: 'skipped: tables not used by any post', text: 'not imported' })
   }
   if (isEmpty) {
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
-  const timeZone = zoneOfOffsets([...offsets.values()])
+  const timeZone = inferTimeZone([...offsets.values()])
   return { total: number + broken, timeZone, tagAddresses: tags.found }
 }
 
@@ -127,15 +134,15 @@ const fileHosts =
 
 function isUpload(target: string, { hosts, site }: PostPlan): boolean {
   const host = parseUrl(target, parseUrl(site))?.host ?? ''
-  const isFile = contentTypeOf(pathOf(target)) !== undefined
+  const isFile = contentTypeOf(extractPath(target)) !== undefined
   return (
     /\/(?:uploads|files)\//.test(target) ||
     fileHosts.test(host) ||
-    (isFile && (hosts.has(plainHost(host)) || /^\/(?!\/)/.test(target)))
+    (isFile && (hosts.has(normalizeHost(host)) || /^\/(?!\/)/.test(target)))
   )
 }
 
-async function* posts(
+async function* readPosts(
   records: AsyncIterable<XmlPart<OldRecord>>,
   plan: PostPlan,
   options: FormatOptions,
@@ -150,10 +157,10 @@ async function* posts(
   }
   let number = 0
   for await (const part of records) {
-    if (part.kind !== 'post' || leftOutAs(part.post) !== undefined) continue
-    const names = plan.renamed.get(number++) ?? idAndSlugOf(part.post)
+    if (part.kind !== 'post' || getSkipReason(part.post) !== undefined) continue
+    const names = plan.renamed.get(number++) ?? deriveIdAndSlug(part.post)
     const inline = new InlineFiles()
-    const text = inline.takeFrom(part.post.text)
+    const text = inline.extract(part.post.text)
     const post = readPost({ ...part.post, text }, names, plan, options.html)
     const { comments = [], commentsLeftOut = 0, customFields = [], isMarkdown = false } = part.post
     if (commentsLeftOut > 0) {
@@ -169,7 +176,8 @@ async function* posts(
         fields: customFields,
         hosts: plan.hosts,
       },
-      resolveFiles: (there) => resolveFiles(post.body, filesOf(oldSite, post.body, there), inline),
+      resolveFiles: (storedBody) =>
+        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline),
       comments: (id) =>
         readComments(comments, { ...post, id }, (note) => listener.noted(post.origin, note)),
     }
@@ -179,18 +187,18 @@ async function* posts(
 /** A copy of the site's uploads folder. */
 export type Uploads = Pick<SourceFolder, 'find' | 'close'>
 
-const usualPlaces = ['wp-content/uploads', 'uploads']
+const defaultFolders = ['wp-content/uploads', 'uploads']
 
 /** @param mediaFolder - the value of `--media`. By default the usual folders next to the export are tried. */
 export async function openUploads(
   file: string,
-  given: string | undefined,
+  mediaFolder: string | undefined,
 ): Promise<Uploads | undefined> {
-  if (given !== undefined) return openSourceFolder(given)
-  for (const place of usualPlaces) {
-    const folder = join(dirname(file), place)
-    const facts = await stat(folder).catch(() => undefined)
-    if (facts?.isDirectory() === true) return openSourceFolder(folder)
+  if (mediaFolder !== undefined) return openSourceFolder(mediaFolder)
+  for (const name of defaultFolders) {
+    const folder = join(dirname(file), name)
+    const stats = await stat(folder).catch(() => undefined)
+    if (stats?.isDirectory() === true) return openSourceFolder(folder)
   }
   return undefined
 }
@@ -200,12 +208,15 @@ async function findUpload(
   uploads: Uploads,
   target: string,
 ): Promise<ImportedFile | 'too large' | undefined> {
-  const path = pathOf(target).replace(/^.*?(?:wp-content\/uploads|uploads|files|public)\//, '')
+  const path = extractPath(target).replace(/^.*?(?:wp-content\/uploads|uploads|files|public)\//, '')
   const contentType = contentTypeOf(path)
   if (contentType === undefined || path.split('/').includes('..')) return undefined
   // Fall back to the original if a resized image is missing.
   const found = (await uploads.find(path)) ?? (await uploads.find(originalOf(path)))
   if (found === undefined) return undefined
   if (found.byteLength > limits.mediaBytesMax) return 'too large'
-  return { ...(await importedFile(found, contentType)), formerly: [originalOf(pathOf(target))] }
+  return {
+    ...(await importedFile(found, contentType)),
+    formerly: [originalOf(extractPath(target))],
+  }
 }

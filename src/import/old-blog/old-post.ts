@@ -102,7 +102,7 @@ export interface OldPost {
 }
 
 /** An uploaded file, which has a page of its own in WordPress. */
-export interface OldFile extends Picture {
+export interface OldFile extends OldImage {
   readonly number: string
   readonly title: string
   /** HTML. */
@@ -135,8 +135,8 @@ export type OldRecord =
 export function withWordPressBreaks(html: string): string {
   return html
     .split(/(<pre\b[^]*?<\/pre>)/i)
-    .map((part, at) =>
-      at % 2 === 1
+    .map((part, format) =>
+      format % 2 === 1
         ? part
         : part.replace(/\s*\n\s*/g, ' ').replace(/(?:<br\s*\/?>\s*){2,}/gi, '\n\n'),
     )
@@ -144,30 +144,31 @@ export function withWordPressBreaks(html: string): string {
 }
 
 /** Escapes brackets in content from other platforms, so that they are not parsed as shortcodes. */
-export const withPlainBrackets = (html: string): string => html.replace(/\[/g, '&#91;')
+export const escapeBrackets = (html: string): string => html.replace(/\[/g, '&#91;')
 
 /** Adapts HTML from a platform that has neither shortcodes nor implicit paragraphs. */
-export const asWordPressHtml = (html: string): string =>
-  withPlainBrackets(withWordPressBreaks(html))
+export const asWordPressHtml = (html: string): string => escapeBrackets(withWordPressBreaks(html))
 
-const plain = (iso: string): string => iso.slice(0, 19).replace('T', ' ')
+const toSqlDate = (iso: string): string => iso.slice(0, 19).replace('T', ' ')
 
 /** @param localTime - such as `2013-03-11 16:00:00`, in `zone`. */
-export function clockDate(written: string | undefined, zone: string): OldDate {
-  const iso = written?.replace(' ', 'T')
+export function fromLocalTime(localTime: string | undefined, zone: string): OldDate {
+  const iso = localTime?.replace(' ', 'T')
   const moment = iso === undefined ? undefined : momentIn(zone, iso)
-  return iso === undefined || moment === undefined ? {} : { local: plain(iso), utc: plain(moment) }
+  return iso === undefined || moment === undefined
+    ? {}
+    : { local: toSqlDate(iso), utc: toSqlDate(moment) }
 }
 
 /** @param seconds - Unix time. @param zone - the site's time zone. */
-export function unixDate(seconds: string, zone: string): OldDate {
+export function fromUnixTime(seconds: string, zone: string): OldDate {
   const ms = Number(seconds) * 1_000
   if (seconds === '' || !(Math.abs(ms) < 8e15)) return {}
-  const at = (each: number): string => plain(new Date(each).toISOString())
-  return { local: at(wallMs(ms, zone)), utc: at(ms) }
+  const format = (time: number): string => toSqlDate(new Date(time).toISOString())
+  return { local: format(wallMs(ms, zone)), utc: format(ms) }
 }
 
-export interface Picture {
+export interface OldImage {
   readonly url: string
   readonly alt: string
   /** Plain text, possibly empty. */

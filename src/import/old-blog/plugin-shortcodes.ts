@@ -13,8 +13,8 @@
  */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { isPicture } from '../text/links.ts'
-import { attributesOf, galleryHtml, pictureHtml, type FindPictures } from './shortcodes.ts'
+import { isImagePath } from '../text/links.ts'
+import { parseAttributes, galleryHtml, imageTag, type FindImages } from './shortcodes.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
 export interface PluginShortcodes {
@@ -39,69 +39,81 @@ const closingTag = /\[\/([a-z][\w-]{1,40})\]/gi
 const namesMax = 20
 /** Longer content is not link text: the URL then belongs to a column or container. */
 const linkCharsMax = 200
-const titles = new Set(['title', 'heading', 'text', 'button_text', 'header'])
-const furtherWords = new Set(['subtitle', 'sub_title', 'subheading', 'caption', 'description'])
-const addresses = ['link', 'url', 'href', 'button_url', 'button_link', 'target_url', 'permalink']
-const pictureNames = [
+const titleAttributes = new Set(['title', 'heading', 'text', 'button_text', 'header'])
+const textAttributes = new Set(['subtitle', 'sub_title', 'subheading', 'caption', 'description'])
+const urlAttributes = [
+  'link',
+  'url',
+  'href',
+  'button_url',
+  'button_link',
+  'target_url',
+  'permalink',
+]
+const imageAttributes = [
   ...['image', 'images', 'img', 'photo', 'photos', 'src', 'image_url', 'ids', 'include'],
   ...['image_id', 'image_ids', 'gallery_ids', 'attachment_id', 'attachment_ids', 'attachments'],
 ]
-const speakers = ['cite', 'author', 'name', 'by', 'source', 'client_name', 'person']
+const authorAttributes = ['cite', 'author', 'name', 'by', 'source', 'client_name', 'person']
 /** The titles of these shortcodes are shown only in the editor. */
 const untitled = /form|slider|menu|map|gallery|mailchimp/i
 
-export function withoutPluginShortcodes(html: string, pictures: FindPictures): PluginShortcodes {
-  const meant = new Set([
+export function convertPluginShortcodes(html: string, findImages: FindImages): PluginShortcodes {
+  const shortcodeNames = new Set([
     // A gallery is still present at this point only if its images are missing.
     'gallery',
     ...[...html.matchAll(closingTag), ...html.matchAll(loneTag)].map(([, name = '']) => name),
   ])
-  const gone = new Set<string>()
+  const removedNames = new Set<string>()
   /** A shortcode has attributes or a closing tag. Attributes of an HTML link inside brackets do not count. */
-  const isMeant = (outer: string, name: string, rest: string): boolean =>
+  const isShortcode = (outer: string, name: string, rest: string): boolean =>
     outer === '' &&
-    (meant.has(name) || /^[^<]*\s[\w-]+=["'“”″]|^(?:\s+[\w-]+=[^\s"']+)+[\s/]*$/.test(rest))
+    (shortcodeNames.has(name) ||
+      /^[^<]*\s[\w-]+=["'“”″]|^(?:\s+[\w-]+=[^\s"']+)+[\s/]*$/.test(rest))
   const plain = html
-    .replace(rawHtml, (_whole, packed: string) => unpacked(packed))
+    .replace(rawHtml, (_match, encoded: string) => decodeRawHtml(encoded))
     .replace(bracketsInside, (value) => value.replace(/\[/g, '&#91;').replace(/\]/g, '&#93;'))
-  const shown = withMeaning(plain).replace(runOfTags, (run: string) => {
+  const rendered = convertLinksAndQuotes(plain).replace(runOfTags, (run: string) => {
     let removed = 0
-    const words = run.replace(
+    const content = run.replace(
       anyTag,
       (tag: string, outer: string, slash: string, name: string, rest: string) => {
-        if (!isMeant(outer, name, rest)) return tag
+        if (!isShortcode(outer, name, rest)) return tag
         removed += 1
-        if (gone.size < namesMax) gone.add(name)
-        return slash === '' ? shortcodeHtml(name, attributesOf(rest), pictures) : ''
+        if (removedNames.size < namesMax) removedNames.add(name)
+        return slash === '' ? shortcodeHtml(name, parseAttributes(rest), findImages) : ''
       },
     )
     if (removed === 0) return run
-    return removed > 1 || words.includes('<p>') ? `\n\n${words.trim()}\n\n` : words
+    return removed > 1 || content.includes('<p>') ? `\n\n${content.trim()}\n\n` : content
   })
-  return { html: shown, gone: [...gone] }
+  return { html: rendered, gone: [...removedNames] }
 }
 
-const withWords = /\[([a-z][\w-]{1,40})(\s[^[\]]{1,4000})\]/gi
+const tagWithAttributes = /\[([a-z][\w-]{1,40})(\s[^[\]]{1,4000})\]/gi
 
 /** Converts enclosing shortcodes that represent a link or a quotation. */
-function withMeaning(html: string): string {
+function convertLinksAndQuotes(html: string): string {
   const closed = new Set(Array.from(html.matchAll(closingTag), ([, name]) => name))
   return replaceEnclosed(
     html,
-    withWords,
+    tagWithAttributes,
     // Unclosed names share one terminator that never occurs, so it is searched for only once.
     ([, name = '']) => (closed.has(name) ? `[/${name}]` : '\u0000'),
     (inner, [, name = '', rest = '']) => {
-      const words = inner.trim()
-      const given = attributesOf(rest)
-      const speaker = speakers.map((each) => given.get(each) ?? '').find((each) => each !== '')
-      if (/quote|testimonial/i.test(name) && speaker !== undefined && !/\[\w/.test(words)) {
-        return `\n\n<blockquote>${words}\n\n<cite>${speaker}</cite></blockquote>\n\n`
+      const content = inner.trim()
+      const values = parseAttributes(rest)
+      const speaker = authorAttributes
+        .map((item) => values.get(item) ?? '')
+        .find((item) => item !== '')
+      if (/quote|testimonial/i.test(name) && speaker !== undefined && !/\[\w/.test(content)) {
+        return `\n\n<blockquote>${content}\n\n<cite>${speaker}</cite></blockquote>\n\n`
       }
-      const address = addressIn(addresses.map((each) => given.get(each) ?? ''))
-      const isLink = words !== '' && !/\[\w|\n\s*\n|<(?:a|p|div|h\d|ul|ol|table|img)\b/i.test(words)
-      if (address === undefined || !isLink || words.length > linkCharsMax) return undefined
-      return link(address, words)
+      const url = findUrl(urlAttributes.map((item) => values.get(item) ?? ''))
+      const isLink =
+        content !== '' && !/\[\w|\n\s*\n|<(?:a|p|div|h\d|ul|ol|table|img)\b/i.test(content)
+      if (url === undefined || !isLink || content.length > linkCharsMax) return undefined
+      return link(url, content)
     },
   )
 }
@@ -109,60 +121,60 @@ function withMeaning(html: string): string {
 function shortcodeHtml(
   name: string,
   attributes: ReadonlyMap<string, string>,
-  pictures: FindPictures,
+  findImages: FindImages,
 ): string {
-  const given = pictureNames.map((each) => attributes.get(each) ?? '')
-  const ids = given.find((each) => /^\d+(?:\s*,\s*\d+)*$/.test(each))?.split(/\s*,\s*/) ?? []
-  const url = given.find(isPicture)
+  const values = imageAttributes.map((item) => attributes.get(item) ?? '')
+  const ids = values.find((item) => /^\d+(?:\s*,\s*\d+)*$/.test(item))?.split(/\s*,\s*/) ?? []
+  const url = values.find(isImagePath)
   // NextGEN's image ids are not attachment ids.
-  const attached = ids.length > 0 && !name.startsWith('ngg') ? pictures({ ids }) : []
+  const attached = ids.length > 0 && !name.startsWith('ngg') ? findImages({ ids }) : []
   const images =
     url === undefined ? attached : [{ url, alt: attributes.get('alt') ?? '', caption: '' }]
   if (images.length > 1) return `\n\n${galleryHtml(images)}\n\n`
-  const parts = images.map((each) => pictureHtml(each))
+  const parts = images.map((item) => imageTag(item))
   if (untitled.test(name)) return paragraphs(parts)
-  const address = addressIn(addresses.map((each) => attributes.get(each) ?? ''))
+  const address = findUrl(urlAttributes.map((item) => attributes.get(item) ?? ''))
   for (const [key, value] of attributes) {
     // `title="true"` is a setting.
     if (!/[\p{L}\p{N}]/u.test(value) || /^(?:true|false|yes|no|on|off)$/i.test(value)) continue
-    if (furtherWords.has(key)) parts.push(value)
-    if (titles.has(key))
+    if (textAttributes.has(key)) parts.push(value)
+    if (titleAttributes.has(key))
       parts.push(address === undefined ? `<strong>${value}</strong>` : link(address, value))
   }
-  if (parts.length === 0) parts.push(playerOf(name, attributes, address))
+  if (parts.length === 0) parts.push(findEmbedUrl(name, attributes, address))
   return paragraphs(parts)
 }
 
 /** Returns a bare URL, which is rendered as an embed. */
-function playerOf(
+function findEmbedUrl(
   name: string,
   attributes: ReadonlyMap<string, string>,
-  address: string | undefined,
+  url: string | undefined,
 ): string {
   const [slides] = /^\d+/.exec(name === 'slideshare' ? (attributes.get('id') ?? '') : '') ?? []
   if (slides !== undefined) return `https://www.slideshare.net/slideshow/embed_code/${slides}`
-  return address !== undefined && /^https?:/.test(address) ? address : ''
+  return url !== undefined && /^https?:/.test(url) ? url : ''
 }
 
 /** Both arguments are already HTML. */
-const link = (address: string, words: string): string =>
-  `<a href="${address.replace(/"/g, '&quot;')}">${words}</a>`
+const link = (url: string, content: string): string =>
+  `<a href="${url.replace(/"/g, '&quot;')}">${content}</a>`
 
 const paragraphs = (parts: readonly string[]): string =>
   parts.map((part) => (part === '' ? '' : `<p>${part}</p>\n`)).join('')
 
 /** WPBakery writes `url:https%3A%2F%2Fa.example|title:Read|target:_blank`. */
-function addressIn(values: readonly string[]): string | undefined {
+function findUrl(values: readonly string[]): string | undefined {
   return values
     .map((value) => {
-      const packed = /(?:^|\|)url:([^|]*)/.exec(value)?.[1]
-      return packed === undefined ? value : decodeUri(packed)
+      const encoded = /(?:^|\|)url:([^|]*)/.exec(value)?.[1]
+      return encoded === undefined ? value : decodeUri(encoded)
     })
     .find((value) => /^(?:https?:\/|mailto:)?\/?[^\s/#]/i.test(value) && /[/:]/.test(value))
 }
 
 /** WPBakery URL-encodes raw HTML and then Base64-encodes it. */
-function unpacked(text: string): string {
+function decodeRawHtml(text: string): string {
   const html = decodeUri(Buffer.from(text, 'base64').toString())
   return `\n\n${html}\n\n`
 }

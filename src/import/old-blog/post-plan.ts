@@ -3,12 +3,19 @@
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ids.ts'
-import { cut } from '../text/plain-text.ts'
-import { plainHost, queryOf, pathOf, slugOfTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import { truncate } from '../text/plain-text.ts'
+import {
+  normalizeHost,
+  extractIdQuery,
+  extractPath,
+  slugFromTitle,
+  uniqueSlugs,
+  postPath,
+} from '../text/slugs.ts'
 import { slugify, slugOfName } from '../../../buckets/names.ts'
-import { plainLine } from '../html/html-tree.ts'
-import type { Picture, OldFile, OldPost, OldRecord } from './old-post.ts'
-import { tableKey, tablesIn } from './shortcodes.ts'
+import { htmlToLine } from '../html/html-tree.ts'
+import type { OldImage, OldFile, OldPost, OldRecord } from './old-post.ts'
+import { tableKey, findTableKeys } from './shortcodes.ts'
 import type { SourcePost } from '../source/import-source.ts'
 
 /** Captions of all attachments are kept in memory. */
@@ -29,39 +36,41 @@ export class PostPlan {
   /** Display names of authors without an account, keyed by term slug. */
   readonly guests: Map<string, string> = new Map()
   /** Keyed by attachment id. */
-  readonly pictures: Map<string, Picture> = new Map()
+  readonly pictures: Map<string, OldImage> = new Map()
   /** Ids of attachments, by the post that they belong to. */
-  readonly picturesOf: Map<string, string[]> = new Map()
+  readonly imagesByPost: Map<string, string[]> = new Map()
   /** Reusable blocks keyed by id, and tables keyed by `tableKey`. */
   readonly shared: Map<string, string> = new Map()
   /** Ids and slugs that differ from `deriveIdAndSlug`, keyed by the post's position in the source. */
   readonly renamed: Map<number, IdAndSlug> = new Map()
-  readonly #ownSlug = uniqueSlugs()
+  readonly #claimSlug = uniqueSlugs()
   readonly #ids = new Set<string>()
   #sharedChars = 0
-  readonly #tablesShown = new Set<string>()
+  readonly #usedTables = new Set<string>()
 
   addSite(address: string, isExact = false): void {
     const url = parseUrl(address)
     if (url === undefined || !/^https?:/i.test(address)) return
-    this.hosts.add(plainHost(url.host))
+    this.hosts.add(normalizeHost(url.host))
     if (this.site === '' || isExact) this.site = address
   }
 
   addAuthor({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
-    if (isGuest === true) this.guests.set(login, plainLine(name))
+    if (isGuest === true) this.guests.set(login, htmlToLine(name))
     else if (name !== '') this.authors.set(login, name)
   }
 
   addFile({ number, url, alt, caption, post, address }: OldFile): void {
     if (url === '') return
-    const [words, below] = [alt, caption].map((html) => cut(plainLine(html), captionCharsMax))
-    this.pictures.set(number, { url, alt: words ?? '', caption: below ?? '' })
-    const siblings = this.picturesOf.get(post)
-    if (siblings === undefined) this.picturesOf.set(post, [number])
+    const [altText, captionText] = [alt, caption].map((html) =>
+      truncate(htmlToLine(html), captionCharsMax),
+    )
+    this.pictures.set(number, { url, alt: altText ?? '', caption: captionText ?? '' })
+    const siblings = this.imagesByPost.get(post)
+    if (siblings === undefined) this.imagesByPost.set(post, [number])
     else siblings.push(number)
-    const place = queryOf(address) ?? pathOf(address)
-    if (place !== '') this.files.set(place, url)
+    const path = extractIdQuery(address) ?? extractPath(address)
+    if (path !== '') this.files.set(path, url)
   }
 
   /** Registers a reusable block or a table. */
@@ -71,29 +80,36 @@ export class PostPlan {
   }
 
   /** Returns the tables that no post uses. */
-  unshownTables(): readonly string[] {
+  unusedTables(): readonly string[] {
     const tables = [...this.shared.keys()].filter((key) => key.startsWith(tableKey('')))
-    return tables.filter((key) => !this.#tablesShown.has(key))
+    return tables.filter((key) => !this.#usedTables.has(key))
   }
 
   /** @param importedSlug - looks up the slug that the last import assigned. */
   async addPost(
-    place: number,
+    position: number,
     post: OldPost,
     importedSlug: (id: string) => Promise<string | undefined>,
   ): Promise<void> {
-    const stated = idAndSlugOf(post)
-    for (const key of tablesIn(post.text)) this.#tablesShown.add(key)
+    const derived = deriveIdAndSlug(post)
+    for (const key of findTableKeys(post.text)) this.#usedTables.add(key)
     // Plugins that duplicate posts copy the guid.
-    const id = this.#ids.has(stated.id)
-      ? derivedId('import', 'wxr', addressOf(post), ...factsOf(post), String(this.#ids.size))
-      : stated.id
+    const id = this.#ids.has(derived.id)
+      ? derivedId(
+          'import',
+          'wxr',
+          getSourceKey(post),
+          ...getFallbackKey(post),
+          String(this.#ids.size),
+        )
+      : derived.id
     this.#ids.add(id)
-    const wanted = statedSlug(post) || (await slugOfTitle(plainLine(post.title), id, importedSlug))
-    const slug = this.#ownSlug(wanted || id.toLowerCase())
-    if (id !== stated.id || slug !== stated.slug) this.renamed.set(place, { id, slug })
+    const wanted =
+      explicitSlug(post) || (await slugFromTitle(htmlToLine(post.title), id, importedSlug))
+    const slug = this.#claimSlug(wanted || id.toLowerCase())
+    if (id !== derived.id || slug !== derived.slug) this.renamed.set(position, { id, slug })
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
-    for (const alias of aliasesOf(post)) {
+    for (const alias of listAliases(post)) {
       if (!this.paths.has(alias)) this.paths.set(alias, path)
     }
   }
@@ -102,43 +118,43 @@ export class PostPlan {
 export type IdAndSlug = Pick<SourcePost, 'id' | 'slug'>
 
 /** Id and slug without regard to other posts. */
-export function idAndSlugOf(post: OldPost): IdAndSlug {
-  const address = addressOf(post)
-  const id = derivedId('import', 'wxr', ...(address === '' ? factsOf(post) : [address]))
-  return { id, slug: statedSlug(post) || slugify(plainLine(post.title)) || id.toLowerCase() }
+export function deriveIdAndSlug(post: OldPost): IdAndSlug {
+  const url = getSourceKey(post)
+  const id = derivedId('import', 'wxr', ...(url === '' ? getFallbackKey(post) : [url]))
+  return { id, slug: explicitSlug(post) || slugify(htmlToLine(post.title)) || id.toLowerCase() }
 }
 
-const addressOf = ({ guid, address }: OldPost): string => guid || address || ''
-const factsOf = ({ number = '', title, published }: OldPost): readonly string[] => [
+const getSourceKey = ({ guid, address: url }: OldPost): string => guid || url || ''
+const getFallbackKey = ({ number = '', title, published }: OldPost): readonly string[] => [
   number,
   title,
   published?.local ?? '',
 ]
 
 /** Squarespace exports a slug as `2023/4/5/name` or `name.html`. */
-const statedSlug = ({ slug = '' }: OldPost): string =>
-  slugOfName(pathOf(slug).replace(/^.*\/|\.html?$/g, ''))
+const explicitSlug = ({ slug = '' }: OldPost): string =>
+  slugOfName(extractPath(slug).replace(/^.*\/|\.html?$/g, ''))
 
 /** Lists a post's old URLs: its permalink, former slugs and `?p=` forms. */
-export function aliasesOf(post: OldPost): readonly string[] {
+export function listAliases(post: OldPost): readonly string[] {
   const { number = '', type, formerSlugs = [] } = post
   const aliases = new Set<string>()
   if (/^\d{1,12}$/.test(number)) {
     aliases.add(`?p=${number}`)
     if (type === 'page') aliases.add(`?page_id=${number}`)
   }
-  for (const address of [post.address, post.otherAddress, post.guid]) {
-    if (address === undefined) continue
-    const query = queryOf(address)
+  for (const url of [post.address, post.otherAddress, post.guid]) {
+    if (url === undefined) continue
+    const query = extractIdQuery(url)
     if (query !== undefined) aliases.add(query)
     // Squarespace writes `/blog/name`. A URL with a fragment is not an alias.
-    const isPlace = /^(?:https?:\/\/|\/)[^#]*$/i.test(address) && query === undefined
-    const path = isPlace ? pathOf(address) : ''
+    const isPath = /^(?:https?:\/\/|\/)[^#]*$/i.test(url) && query === undefined
+    const path = isPath ? extractPath(url) : ''
     if (path === '' || path.length > limits.aliasCharsMax || /(?:^|\/)\.{1,2}(?:\/|$)/.test(path))
       continue
     aliases.add(path)
     for (const old of formerSlugs) {
-      const slug = pathOf(old)
+      const slug = extractPath(old)
       if (slug !== '' && !slug.includes('/')) aliases.add(path.replace(/[^/]+$/, slug))
     }
   }

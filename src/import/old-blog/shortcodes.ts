@@ -6,20 +6,20 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { trimmedParts } from '../../kernel/text.ts'
-import { filmPlaces } from '../text/links.ts'
-import { quoted, tableHtml, escapeCode } from '../html/escape-html.ts'
-import { csvRows, separatorOf } from '../text/csv.ts'
-import type { Picture } from './old-post.ts'
+import { videoUrlPrefixes } from '../text/links.ts'
+import { escapeMinimal, tableHtml, escapeCode } from '../html/escape-html.ts'
+import { parseCsv, detectSeparator } from '../text/csv.ts'
+import type { OldImage } from './old-post.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
 /** Selects a gallery's images: by id, or else all attachments of `post`, which defaults to the current post. */
-export interface GalleryChoice {
+export interface GallerySelection {
   readonly ids: readonly string[]
   readonly post?: string | undefined
   readonly without?: readonly string[]
 }
 
-export type FindPictures = (choice: GalleryChoice) => readonly Picture[]
+export type FindImages = (choice: GallerySelection) => readonly OldImage[]
 
 /**
  * Their content is code. Source: the brushes of SyntaxHighlighter Evolved. CodeColorer puts its options and the language
@@ -38,15 +38,15 @@ const galleryShortcode =
 const playerShortcode = /\[(audio|video)(\s[^[\]]{0,4000})?\](?:\s{0,99}\[\/\1\])?/g
 const embedShortcode =
   /\[embed(?:\s[^[\]]{0,2000})?\]\s{0,99}(https?:\/\/[^\s[\]<]{1,2000})\s{0,99}\[\/embed\]/g
-const filmShortcode =
+const videoShortcode =
   /\[(?:youtube|vimeo|youtu|tweet|twitter|instagram|soundcloud|dailymotion|tiktok|gist|googlemaps)[ =]{1,9}["']?(https?:\/\/[^\s\]"']{1,2000})["']?[^[\]]{0,2000}\]/g
 /** A shortcode that contains only a video id. */
-const filmOfId =
+const videoIdShortcode =
   /\[(youtube|vimeo|dailymotion|wpvideo|videopress)\s{1,9}(?:(?:clip_)?id=)?["']?([\w-]{5,20})["']?(?:\s[^[\]]{0,2000})?\]/g
 const attributePattern = /([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s'"\]]+))/g
 
 /** Converts code shortcodes, before `autop` adds paragraphs. */
-export function codeShortcodes(text: string): string {
+export function convertCodeShortcodes(text: string): string {
   const closed = new Set(Array.from(text.matchAll(/\[\/(\w{1,40})\]/g), ([, name]) => name))
   return replaceEnclosed(
     text,
@@ -54,12 +54,12 @@ export function codeShortcodes(text: string): string {
     // `[[code]…[/code]]` is an escaped shortcode. Unclosed names share one terminator that never occurs.
     ([, outer = '', name = '']) =>
       closed.has(name) ? `[/${name}]${outer === '' ? '' : ']'}` : '\u0000',
-    (inner, [whole, outer = '', name = '', attributes = '']) => {
-      if (outer !== '') return `${whole.slice(1)}${inner}[/${name}]`
-      const given = attributesOf(attributes)
+    (inner, [fullMatch, outer = '', name = '', attributes = '']) => {
+      if (outer !== '') return `${fullMatch.slice(1)}${inner}[/${name}]`
+      const options = parseAttributes(attributes)
       const language =
-        given.get('language') ??
-        given.get('lang') ??
+        options.get('language') ??
+        options.get('lang') ??
         (/^(?:source)?code$|^source$|^highlight$|^crayon$|^codecolorer$|^cc[a-z]*$/i.test(name)
           ? ''
           : name.replace(/^cc[a-z]*_/i, ''))
@@ -76,60 +76,76 @@ export function codeShortcodes(text: string): string {
   )
 }
 
-export function shortcodesToHtml(text: string, pictures: FindPictures): string {
+export function shortcodesToHtml(text: string, images: FindImages): string {
   if (!text.includes('[') || text.length > limits.importTextCharsMax) return text
   return replaceEnclosed(text, captionShortcode, '[/$1]', captionHtml)
     .replace(embedShortcode, '\n\n$1\n\n')
-    .replace(galleryShortcode, (whole, attributes?: string) => {
-      const given = attributesOf(attributes ?? '')
+    .replace(galleryShortcode, (fullMatch, attributes?: string) => {
+      const options = parseAttributes(attributes ?? '')
       // `include` is the older name.
-      const shown = pictures({
-        ids: trimmedParts(given.get('ids') ?? given.get('include') ?? '', ','),
-        post: given.get('id'),
-        without: trimmedParts(given.get('exclude') ?? '', ','),
+      const selected = images({
+        ids: trimmedParts(options.get('ids') ?? options.get('include') ?? '', ','),
+        post: options.get('id'),
+        without: trimmedParts(options.get('exclude') ?? '', ','),
       })
-      return shown.length === 0 ? whole : `\n\n${galleryHtml(shown)}\n\n`
+      return selected.length === 0 ? fullMatch : `\n\n${galleryHtml(selected)}\n\n`
     })
     .replace(playerShortcode, playerHtml)
-    .replace(filmShortcode, '\n\n$1\n\n')
+    .replace(videoShortcode, '\n\n$1\n\n')
     .replace(
-      filmOfId,
-      (_whole, service: string, id: string) =>
-        `\n\n${filmPlaces[service] ?? 'https://videopress.com/v/'}${id}\n\n`,
+      videoIdShortcode,
+      (_match, service: string, id: string) =>
+        `\n\n${videoUrlPrefixes[service] ?? 'https://videopress.com/v/'}${id}\n\n`,
     )
 }
 
 function captionHtml(inner: string, [, , attributes = '']: RegExpExecArray): string {
-  const given = attributesOf(attributes)
-  const [, picture = '', words = ''] =
+  const options = parseAttributes(attributes)
+  const [, image = '', captionText = ''] =
     /^\s*((?:<a\b[^<>]*>\s*)?<img\b[^<>]*>(?:\s*<\/a>)?)([\s\S]*)$/i.exec(inner) ?? []
-  const caption = (given.get('caption') ?? words).trim()
-  if (picture === '') return inner
-  return `\n\n<figure>${picture}<figcaption>${caption}</figcaption></figure>\n\n`
+  const caption = (options.get('caption') ?? captionText).trim()
+  if (image === '') return inner
+  return `\n\n<figure>${image}<figcaption>${caption}</figcaption></figure>\n\n`
 }
 
-export function galleryHtml(pictures: readonly Picture[]): string {
-  const figures = pictures.map(({ caption, ...picture }) => {
-    const words = caption === '' ? '' : `<figcaption>${quoted(caption)}</figcaption>`
-    return `<figure>${pictureHtml(picture)}${words}</figure>`
+export function galleryHtml(images: readonly OldImage[]): string {
+  const figures = images.map(({ caption, ...image }) => {
+    const captionText = caption === '' ? '' : `<figcaption>${escapeMinimal(caption)}</figcaption>`
+    return `<figure>${imageTag(image)}${captionText}</figure>`
   })
   return `<figure class="gallery">${figures.join('')}</figure>`
 }
 
 /** `[audio src="…"]`, `[audio mp3="…"]`, `[audio https://…]`. */
-function playerHtml(whole: string, name: string, attributes = ''): string {
-  const given = attributesOf(attributes)
-  const named = ['src', 'mp3', 'm4a', 'ogg', 'wav', 'mp4', 'm4v', 'webm', 'ogv', 'mov', 'flv']
-  const source = named.map((each) => given.get(each)).find((each) => each !== undefined)
+function playerHtml(fullMatch: string, name: string, attributes = ''): string {
+  const options = parseAttributes(attributes)
+  const sourceAttributes = [
+    'src',
+    'mp3',
+    'm4a',
+    'ogg',
+    'wav',
+    'mp4',
+    'm4v',
+    'webm',
+    'ogv',
+    'mov',
+    'flv',
+  ]
+  const source = sourceAttributes
+    .map((item) => options.get(item))
+    .find((item) => item !== undefined)
   const url = source ?? /\shttps?:\/\/[^\s|"']+/.exec(attributes)?.[0].trim()
-  return url === undefined ? whole : `\n\n<${name} src="${quoted(url)}" controls></${name}>\n\n`
+  return url === undefined
+    ? fullMatch
+    : `\n\n<${name} src="${escapeMinimal(url)}" controls></${name}>\n\n`
 }
 
-export function pictureHtml({ url, alt }: Pick<Picture, 'url' | 'alt'>): string {
-  return `<img src="${quoted(url)}" alt="${quoted(alt)}" />`
+export function imageTag({ url, alt }: Pick<OldImage, 'url' | 'alt'>): string {
+  return `<img src="${escapeMinimal(url)}" alt="${escapeMinimal(alt)}" />`
 }
 
-export function attributesOf(text: string): ReadonlyMap<string, string> {
+export function parseAttributes(text: string): ReadonlyMap<string, string> {
   return new Map(
     [...text.matchAll(attributePattern)].map(([, name = '', a, b, c]) => [
       name.toLowerCase(),
@@ -150,22 +166,27 @@ export const tableKey = (id: string): string => `table ${id}`
 
 const tableShortcode = /\[table\s{1,9}id=["']?([\w-]{1,80})["']?(?:\s[^[\]]{0,2000})?\/?\]/g
 
-export const tablesIn = (text: string): readonly string[] =>
+export const findTableKeys = (text: string): readonly string[] =>
   Array.from(text.matchAll(tableShortcode), ([, id = '']) => tableKey(id))
 
 /** @param shared - by `tableKey`. */
 export function withTables(text: string, shared: ReadonlyMap<string, string>): string {
   if (!/\[(?:easy)?table\b/.test(text)) return text
-  const whole = text.replace(tableShortcode, (tag, id: string) => {
+  const expanded = text.replace(tableShortcode, (tag, id: string) => {
     const table = shared.get(tableKey(id))
     return table === undefined ? tag : `\n\n${table}\n\n`
   })
-  return replaceEnclosed(whole, /\[((?:easy)?table)(?:\s[^[\]]{0,2000})?\]/g, '[/$1]', (inner) => {
-    const cells = inner.replace(/<br\s*\/?>|<\/?p>/gi, '\n')
-    // Tables of other plugins have shortcodes or elements for their rows.
-    if (/\[\w|<t[dr]/i.test(cells) || !cells.includes('\n')) return undefined
-    return `\n\n${cellsHtml(csvRows(cells, separatorOf(cells.trim())), true)}\n\n`
-  })
+  return replaceEnclosed(
+    expanded,
+    /\[((?:easy)?table)(?:\s[^[\]]{0,2000})?\]/g,
+    '[/$1]',
+    (inner) => {
+      const cells = inner.replace(/<br\s*\/?>|<\/?p>/gi, '\n')
+      // Tables of other plugins have shortcodes or elements for their rows.
+      if (/\[\w|<t[dr]/i.test(cells) || !cells.includes('\n')) return undefined
+      return `\n\n${cellsHtml(parseCsv(cells, detectSeparator(cells.trim())), true)}\n\n`
+    },
+  )
 }
 
 /** Cells hold HTML. `#colspan#` and `#rowspan#` belong to the cell before or above. */
@@ -187,11 +208,11 @@ const shortcode = /(?<!\[)\[([a-z][\w-]{1,40})(?=[\s\]])/gi
 const namesForMembers =
   /member|restrict|private|protect|premium|paid|logged|subscri|paywall|^mepr|^s2if|(?<!show[-_]?)hide/i
 
-export const hasPartForMembers = (text: string): boolean =>
-  blocksForMembers.test(text) || (text.includes('[/') && hidesWords(text))
+export const hasMembersOnlySection = (text: string): boolean =>
+  blocksForMembers.test(text) || (text.includes('[/') && hasRestrictingShortcode(text))
 
-function hidesWords(content: string): boolean {
-  const html = codeShortcodes(escapeCode(content))
+function hasRestrictingShortcode(content: string): boolean {
+  const html = convertCodeShortcodes(escapeCode(content))
   const names = new Set([...html.matchAll(shortcode)].map(([, name = '']) => name))
   return [...names].some((name) => namesForMembers.test(name) && html.includes(`[/${name}]`))
 }

@@ -3,28 +3,28 @@
 import type { Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine, unique } from '../../kernel/text.ts'
-import { knownToFeeds } from '../source/import-source.ts'
+import { feedIdentity } from '../source/import-source.ts'
 import type { SourcePost, DateSource, SourceComment } from '../source/import-source.ts'
-import { draftNow, type Note } from '../text/notes.ts'
+import { noteDraft, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
-import { plainWords, plainLine } from '../html/html-tree.ts'
-import { bylineOf, cut, printable, postTitle, importTags } from '../text/plain-text.ts'
-import { withNewLinks, pathOf } from '../text/slugs.ts'
+import { stripInlineHtml, htmlToLine } from '../html/html-tree.ts'
+import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
+import { rewritePostLinks, extractPath } from '../text/slugs.ts'
 import type { OldDate, OldPost, OldStatus, OldTerm, OldComment } from './old-post.ts'
-import { aliasesOf, idAndSlugOf, type IdAndSlug, type PostPlan } from './post-plan.ts'
+import { listAliases, deriveIdAndSlug, type IdAndSlug, type PostPlan } from './post-plan.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import { autop } from '../html/autop.ts'
 import { commentAuthor, commentBody } from '../html/post-html.ts'
-import { hasPartForMembers } from './shortcodes.ts'
-import { plainWordsOf, readText } from './wordpress-text.ts'
+import { hasMembersOnlySection } from './shortcodes.ts'
+import { extractPlainText, convertWordPressBody } from './wordpress-text.ts'
 import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
-import { isPicture } from '../text/links.ts'
+import { isImagePath } from '../text/links.ts'
 
 /** @returns why the item is skipped, or undefined if it is imported. */
-export function leftOutAs(post: OldPost): string | undefined {
+export function getSkipReason(post: OldPost): string | undefined {
   const { type = 'post', status } = post
-  if (type !== 'post' && type !== 'page' && !isOwnText(post)) {
-    return `skipped: items that are not posts: ${cut(type, 40)}`
+  if (type !== 'post' && type !== 'page' && !isCustomContent(post)) {
+    return `skipped: items that are not posts: ${truncate(type, 40)}`
   }
   if (status === 'in the trash') return 'skipped: posts in the trash'
   return status === 'never written' ? 'skipped: auto-drafts' : undefined
@@ -34,9 +34,9 @@ export function leftOutAs(post: OldPost): string | undefined {
  * Whether an item of a custom post type, such as a recipe, is real content: it had a permalink and a person edited it.
  * Form submissions, orders and settings lack one or the other.
  */
-function isOwnText(post: OldPost): boolean {
-  const { type = '', status = 'other', address = '', terms = [], isEdited, text } = post
-  const hasName = !/^$|[?&;](?:post_type|p)=/.test(address)
+function isCustomContent(post: OldPost): boolean {
+  const { type = '', status = 'other', address: url = '', terms = [], isEdited, text } = post
+  const hasName = !/^$|[?&;](?:post_type|p)=/.test(url)
   return (
     (['draft', 'waiting for review', 'scheduled'].includes(status) ||
       (hasName && ['published', 'private'].includes(status))) &&
@@ -47,8 +47,8 @@ function isOwnText(post: OldPost): boolean {
 }
 
 /** Returns a label that identifies the post in the report. */
-export function originOf(post: Pick<OldPost, 'title' | 'number' | 'address'>): string {
-  const title = cut(oneLine(plainLine(post.title)), 60) || 'untitled'
+export function describePost(post: Pick<OldPost, 'title' | 'number' | 'address'>): string {
+  const title = truncate(oneLine(htmlToLine(post.title)), 60) || 'untitled'
   const id = post.number || (title === 'untitled' ? (post.address ?? '') : '')
   return id === '' ? `"${title}"` : `"${title}" (${id})`
 }
@@ -64,31 +64,31 @@ export function readPost(
   html: 'keep' | 'markdown',
 ): SourcePost {
   const notes: Note[] = []
-  const { number: own = '', text, author = '', isMarkdown = false } = post
-  const { body, teaser } = readText(
+  const { number: postNumber = '', text, author = '', isMarkdown = false } = post
+  const { body, teaser } = convertWordPressBody(
     text,
     {
       html,
       featured: plan.pictures.get(post.pictureNumber ?? ''),
       footnotes: post.footnotes ?? '',
-      pictures: ({ ids, post: of = own, without = [] }) =>
-        (ids.length > 0 || of === '' ? ids : (plan.picturesOf.get(of) ?? []))
-          .filter((each) => !without.includes(each))
-          .flatMap((each) => plan.pictures.get(each) ?? [])
-          .filter(({ url }) => isPicture(pathOf(url))),
+      pictures: ({ ids, post: parentNumber = postNumber, without = [] }) =>
+        (ids.length > 0 || parentNumber === '' ? ids : (plan.imagesByPost.get(parentNumber) ?? []))
+          .filter((item) => !without.includes(item))
+          .flatMap((item) => plan.pictures.get(item) ?? [])
+          .filter(({ url }) => isImagePath(extractPath(url))),
       shared: plan.shared,
       isMarkdown,
     },
     notes,
   )
-  const status = statusOf(post, notes)
-  const aliases = aliasesOf(post)
-  const excerpt = plainLine(printable(post.excerpt ?? '', []))
+  const status = resolveStatus(post, notes)
+  const aliases = listAliases(post)
+  const excerpt = htmlToLine(sanitizeText(post.excerpt ?? '', []))
   const byline =
-    bylineOfAll(post.authors ?? [], plan) ||
-    printable(plainWords(plan.authors.get(author) ?? author), [])
+    joinCoAuthors(post.authors ?? [], plan) ||
+    sanitizeText(stripInlineHtml(plan.authors.get(author) ?? author), [])
   const { customFields = [], enclosure = findEnclosure(customFields) } = post
-  const linked = withNewLinks(
+  const linked = rewritePostLinks(
     withExternalLink(body, customFields),
     plan,
     notes,
@@ -98,49 +98,49 @@ export function readPost(
   return {
     id,
     ...(!globalKey.test(key) && { localKey: key }),
-    origin: originOf(post),
-    title: postTitle(plainLine(post.title), notes, () => plainWordsOf(text)),
+    origin: describePost(post),
+    title: postTitle(htmlToLine(post.title), notes, () => extractPlainText(text)),
     body: withEnclosure(linked, enclosure),
-    summary: cut(excerpt || teaser, limits.summaryCharsMax),
-    ...tagsOf(post, notes),
+    summary: truncate(excerpt || teaser, limits.summaryCharsMax),
+    ...readTags(post, notes),
     slug,
     isSlugStated: (post.slug ?? '') !== '',
     status,
     kind: post.type === 'page' ? 'page' : 'post',
-    author: bylineOf(byline),
+    author: formatByline(byline),
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
-    ...dateOf(post, status, notes),
-    ...knownToFeeds(feedIdOf(post, id, plan.site), isoOf(post.changed)),
+    ...resolveDate(post, status, notes),
+    ...feedIdentity(buildFeedId(post, id, plan.site), toUtcOrLocal(post.changed)),
     aliases,
     notes,
   }
 }
 
 /** Returns the post's id in the old feeds, or an empty string if it is unknown. */
-function feedIdOf(post: OldPost, id: string, site: string): string {
+function buildFeedId(post: OldPost, id: string, site: string): string {
   const { guid = '' } = post
   // A guid without a scheme was generated by an importer, and a duplicated post has the original's guid.
-  const isOwn = /^[a-z][a-z\d+.-]*:/i.test(guid) && id === idAndSlugOf(post).id
-  const made = post.feedId ?? (isOwn ? guid : '')
-  if (site === '' && made.includes('{site}')) return ''
+  const isOwn = /^[a-z][a-z\d+.-]*:/i.test(guid) && id === deriveIdAndSlug(post).id
+  const template = post.feedId ?? (isOwn ? guid : '')
+  if (site === '' && template.includes('{site}')) return ''
   const feedId = oneLine(
-    made.replace(/&(?:amp|#0?38);/g, '&').replace('{site}', site.replace(/\/+$/, '')),
+    template.replace(/&(?:amp|#0?38);/g, '&').replace('{site}', site.replace(/\/+$/, '')),
   )
   return feedId.length > limits.urlCharsMax ? '' : feedId
 }
 
 /** Co-Authors Plus and PublishPress name the authors by login, or by a guest's name. */
-function bylineOfAll(authors: readonly OldTerm[], plan: PostPlan): string {
+function joinCoAuthors(authors: readonly OldTerm[], plan: PostPlan): string {
   const names = authors.map(({ name, slug = '' }) => {
     const known = plan.guests.get(slug) ?? plan.authors.get(name)
-    return oneLine(printable(plainLine(known ?? (name || slug)), []))
+    return oneLine(sanitizeText(htmlToLine(known ?? (name || slug)), []))
   })
   return unique(names).join(', ')
 }
 
 /** Report labels for the non-public statuses that become drafts. */
-const draftsNow: Readonly<Partial<Record<OldStatus, string>>> = {
+const draftReasons: Readonly<Partial<Record<OldStatus, string>>> = {
   scheduled: 'scheduled posts (their date is kept)',
   'cut off': 'posts truncated in the feed',
   private: 'private posts',
@@ -148,40 +148,45 @@ const draftsNow: Readonly<Partial<Record<OldStatus, string>>> = {
   'waiting for review': 'posts pending review',
 }
 
-function statusOf(post: OldPost, notes: Note[]): 'draft' | 'published' {
+function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
   const { status = 'published' } = post
-  const become = (what: string): 'draft' => draftNow(what, notes)
-  if (post.hasPassword === true) return become('password-protected posts')
+  const toDraft = (what: string): 'draft' => noteDraft(what, notes)
+  if (post.hasPassword === true) return toDraft('password-protected posts')
   if (status === 'published') {
-    return post.isForMembers === true || hasPartForMembers(post.text)
-      ? become('posts with members-only content')
+    return post.isForMembers === true || hasMembersOnlySection(post.text)
+      ? toDraft('posts with members-only content')
       : 'published'
   }
-  return status === 'draft' ? 'draft' : become(draftsNow[status] ?? 'posts with an unknown status')
+  return status === 'draft'
+    ? 'draft'
+    : toDraft(draftReasons[status] ?? 'posts with an unknown status')
 }
 
 /** Plugin taxonomies such as `product_cat` and `recipe-tags` also count as tags. */
 export const isTag = ({ taxonomy = '' }: OldTerm): boolean =>
   /^$|(?:^|[_-])(?:cats?|category|categories|tags?)$/.test(taxonomy)
 
-function tagsOf({ type = 'post', address = '', terms = [] }: OldPost, notes: Note[]): Tagged {
+function readTags(
+  { type = 'post', address: url = '', terms = [] }: OldPost,
+  notes: Note[],
+): Tagged {
   for (const term of terms) {
     if (isTag(term)) continue
-    const kind = `skipped: terms of other taxonomies: ${cut(term.taxonomy ?? '', 40)}`
-    notes.push({ kind, text: cut(term.name, 200) })
+    const kind = `skipped: terms of other taxonomies: ${truncate(term.taxonomy ?? '', 40)}`
+    notes.push({ kind, text: truncate(term.name, 200) })
   }
-  const names = terms.filter(isTag).map(({ name, slug = '' }) => plainLine(name || slug))
+  const names = terms.filter(isTag).map(({ name, slug = '' }) => htmlToLine(name || slug))
   if (type === 'post' || type === 'page') return importTags(names, notes)
-  const kind = `custom post types imported as posts: ${cut(type, 40)}`
+  const kind = `custom post types imported as posts: ${truncate(type, 40)}`
   notes.push({ kind, text: 'its plugin fields were not imported' })
   // Tag `/recipes/soup/` with `recipes`, to replace the post type's archive page.
-  return importTags([pathOf(address).split('/').at(-2) ?? type, ...names], notes)
+  return importTags([extractPath(url).split('/').at(-2) ?? type, ...names], notes)
 }
 
 /** The time of a post with the site's offset from UTC. */
-export function offsetOf({ published }: OldPost): OffsetTime | undefined {
-  const utc = isoIn(published?.utc, 'Z')
-  const local = isoIn(published?.local, 'Z')
+export function getUtcOffset({ published }: OldPost): OffsetTime | undefined {
+  const utc = parseToIso(published?.utc, 'Z')
+  const local = parseToIso(published?.local, 'Z')
   if (utc === undefined || local === undefined) return undefined
   const ms = Date.parse(utc)
   return { ms, offsetMs: Date.parse(local) - ms }
@@ -190,29 +195,29 @@ export function offsetOf({ published }: OldPost): OffsetTime | undefined {
 const noDate = new Date(0).toISOString()
 
 /** Without a date WordPress writes zeros, "-0001", or the first second of 1970. */
-function isoIn(text: string | undefined, zone: '' | 'Z'): string | undefined {
+function parseToIso(text: string | undefined, zone: '' | 'Z'): string | undefined {
   if (text === undefined || text === '' || /^0000|-0001/.test(text)) return undefined
   const iso = readDate(text + zone)?.iso
   return iso === undefined || iso < '0100' || iso === noDate ? undefined : iso
 }
 
 /** Returns the time in UTC, or undefined if only the local time is known. */
-export const utcOf = (date: OldDate | undefined): string | undefined =>
-  isoIn(date?.utc, 'Z') ?? isoIn(date?.zoned, '')
+export const toUtc = (date: OldDate | undefined): string | undefined =>
+  parseToIso(date?.utc, 'Z') ?? parseToIso(date?.zoned, '')
 
 /** Like `toUtc`, but falls back to reading the local time as UTC. */
-const isoOf = (date: OldDate | undefined): string | undefined =>
-  utcOf(date) ?? isoIn(date?.local, '')
+const toUtcOrLocal = (date: OldDate | undefined): string | undefined =>
+  toUtc(date) ?? parseToIso(date?.local, '')
 
-function dateOf(
+function resolveDate(
   { published }: OldPost,
   status: 'draft' | 'published',
   notes: Note[],
 ): { readonly publishedAt: string | null; readonly dateSource: DateSource } {
-  const stated = utcOf(published)
-  if (stated !== undefined) return { publishedAt: stated, dateSource: 'stated' }
+  const utc = toUtc(published)
+  if (utc !== undefined) return { publishedAt: utc, dateSource: 'stated' }
   if (status === 'draft') return { publishedAt: null, dateSource: 'none' }
-  const local = isoOf(published)
+  const local = toUtcOrLocal(published)
   const kind = local === undefined ? 'posts without a date' : 'dates without a time zone'
   const text =
     local === undefined ? 'the date was set to 1 January 1970' : `${local} was read as UTC`
@@ -226,16 +231,16 @@ export function* readComments(
   post: Pick<SourcePost, 'id' | 'publishedAt'>,
   note: (note: Note) => void,
 ): Generator<SourceComment, void, undefined> {
-  const kept = comments.filter((comment) => {
-    const kind = whyLeftOut(comment)
+  const accepted = comments.filter((comment) => {
+    const kind = getCommentSkipReason(comment)
     if (kind !== undefined) note({ kind, text: `comment ${comment.id ?? ''}` })
     return kind === undefined
   })
-  const parents = parentsOf(kept, note)
-  for (const comment of kept) {
+  const parents = resolveParents(accepted, note)
+  for (const comment of accepted) {
     const { id = '', author, email = '', website = '', date, status } = comment
     const notes: Note[] = []
-    const html = autop(printable(comment.text.trim(), notes))
+    const html = autop(sanitizeText(comment.text.trim(), notes))
     const body = commentBody(html, note)
     notes.forEach(note)
     if (body.trim() === '') {
@@ -244,32 +249,32 @@ export function* readComments(
     }
     const parent = parents.get(id)
     yield {
-      id: derivedOf(post.id, comment),
+      id: deriveCommentId(post.id, comment),
       parent: parent === undefined ? null : derivedId('import', 'wxr-comment', post.id, parent),
       ...commentAuthor(author.trim(), email.trim(), website.trim()),
       body,
       status,
-      createdAt: isoOf(date) ?? post.publishedAt ?? noDate,
+      createdAt: toUtcOrLocal(date) ?? post.publishedAt ?? noDate,
     }
   }
 }
 
-function derivedOf(postId: string, { id = '', author, date, text }: OldComment): string {
+function deriveCommentId(postId: string, { id = '', author, date, text }: OldComment): string {
   if (id !== '') return derivedId('import', 'wxr-comment', postId, id)
-  const facts = [author.trim(), date?.local ?? '', text.trim()]
-  return derivedId('import', 'wxr-comment', postId, '', ...facts)
+  const keyParts = [author.trim(), date?.local ?? '', text.trim()]
+  return derivedId('import', 'wxr-comment', postId, '', ...keyParts)
 }
 
-function whyLeftOut({ type = '', isInTrash }: OldComment): string | undefined {
+function getCommentSkipReason({ type = '', isInTrash }: OldComment): string | undefined {
   if (type === 'pingback' || type === 'trackback') return 'skipped: pingbacks and trackbacks'
   // Shop plugins store comments as reviews.
   if (!/^(?:|comment|review)$/.test(type))
-    return `skipped: unsupported comment types: ${cut(type, 40)}`
+    return `skipped: unsupported comment types: ${truncate(type, 40)}`
   return isInTrash === true ? 'skipped: comments in the trash' : undefined
 }
 
 /** Maps each comment id to its parent, dropping missing parents and cycles. */
-function parentsOf(
+function resolveParents(
   comments: readonly OldComment[],
   note: (note: Note) => void,
 ): ReadonlyMap<string, string> {
@@ -277,13 +282,13 @@ function parentsOf(
   const parents = new Map<string, string>()
   const top = new Map<string, string>()
   /** Finds the root of a comment's thread (union-find with path compression). */
-  const end = (id: string): string => {
+  const findRoot = (id: string): string => {
     let at = id
-    for (let above = top.get(at); above !== undefined; above = top.get(at)) at = above
-    for (let each = id; each !== at;) {
-      const above = top.get(each) ?? at
-      top.set(each, at)
-      each = above
+    for (let ancestor = top.get(at); ancestor !== undefined; ancestor = top.get(at)) at = ancestor
+    for (let item = id; item !== at;) {
+      const ancestor = top.get(item) ?? at
+      top.set(item, at)
+      item = ancestor
     }
     return at
   }
@@ -291,7 +296,7 @@ function parentsOf(
     if (parent === '' || parent === '0' || id === '' || parents.has(id)) continue
     if (!ids.has(parent)) {
       note({ kind: 'replies to comments that were not imported', text: `comment ${id}` })
-    } else if (end(parent) === id) {
+    } else if (findRoot(parent) === id) {
       note({ kind: 'circular replies', text: `comment ${id}` })
     } else {
       parents.set(id, parent)

@@ -2,28 +2,28 @@
 
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
-import { plainLine, wordsInJson } from '../html/html-tree.ts'
-import { escapeCode, quoted } from '../html/escape-html.ts'
-import { fromDialect } from '../text/dialects.ts'
-import { cut, printable } from '../text/plain-text.ts'
+import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import { escapeCode, escapeMinimal } from '../html/escape-html.ts'
+import { convertDialect } from '../text/dialects.ts'
+import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { parsedJson, type JsonObject } from '../../kernel/json.ts'
 import { replaceEnclosed, isInside, replaceOutside, type Range } from '../text/fences.ts'
-import { listOf, objectOf, stringOf } from '../text/json-values.ts'
-import { textOfHtml } from '../html/post-html.ts'
-import { withoutPluginShortcodes } from './plugin-shortcodes.ts'
-import { codeShortcodes, pictureHtml, shortcodesToHtml, withTables } from './shortcodes.ts'
-import type { FindPictures } from './shortcodes.ts'
-import type { Picture } from './old-post.ts'
+import { asArray, asObject, asString } from '../text/json-values.ts'
+import { convertPostHtml } from '../html/post-html.ts'
+import { convertPluginShortcodes } from './plugin-shortcodes.ts'
+import { convertCodeShortcodes, imageTag, shortcodesToHtml, withTables } from './shortcodes.ts'
+import type { FindImages } from './shortcodes.ts'
+import type { OldImage } from './old-post.ts'
 
-export interface TextOptions {
+export interface BodyOptions {
   readonly html: 'keep' | 'markdown'
   /** Inserted above the body unless the body already contains it. */
-  readonly featured: Picture | undefined
+  readonly featured: OldImage | undefined
   /** The block editor's footnotes as JSON, or an empty string. */
   readonly footnotes: string
-  readonly pictures: FindPictures
-  readonly shared: SharedTexts
+  readonly pictures: FindImages
+  readonly shared: SharedBlocks
   /** Whether the body is already Markdown, as in some other CMSs. */
   readonly isMarkdown: boolean
 }
@@ -31,29 +31,29 @@ export interface TextOptions {
 const moreMark = /<!--\s{0,99}more\b[^<>]{0,999}-->/i
 
 /** @returns the body, and as `teaser` the plain text before `<!--more-->`, if there is such a marker. */
-export function readText(
+export function convertWordPressBody(
   content: string,
-  options: TextOptions,
+  options: BodyOptions,
   notes: Note[],
 ): Record<'body' | 'teaser', string> {
   if (options.isMarkdown) {
-    const body = fromDialect(printable(content, notes).replace(moreMark, ''))
+    const body = convertDialect(sanitizeText(content, notes).replace(moreMark, ''))
     return { body: `${body.trim()}\n`, teaser: '' }
   }
-  const text = escapeCode(withShared(printable(content, notes), options.shared, notes))
+  const text = escapeCode(expandPatterns(sanitizeText(content, notes), options.shared, notes))
   const more = moreMark.exec(text)
-  const teaser = more === null ? '' : teaserOf(text.slice(0, more.index))
+  const teaser = more === null ? '' : buildTeaser(text.slice(0, more.index))
   const html =
     withFeatured(toHtml(text, options, notes), options.featured) +
     footnotesHtml(options.footnotes, notes)
-  return { body: textOfHtml(html, options.html, notes), teaser }
+  return { body: convertPostHtml(html, options.html, notes), teaser }
 }
 
 /** Plain HTML, without shortcodes and block comments, and with all paragraphs. */
-function toHtml(text: string, options: TextOptions, notes: Note[]): string {
-  const written = withTables(withFootnotes(codeShortcodes(text)), options.shared)
-  const known = shortcodesToHtml(written, options.pictures)
-  const { html, gone } = withoutPluginShortcodes(known, options.pictures)
+function toHtml(text: string, options: BodyOptions, notes: Note[]): string {
+  const expanded = withTables(withFootnotes(convertCodeShortcodes(text)), options.shared)
+  const known = shortcodesToHtml(expanded, options.pictures)
+  const { html, gone } = convertPluginShortcodes(known, options.pictures)
   if (gone.includes('gallery')) {
     const text = 'in Tools → Export, choose "All content" instead of "Posts"'
     notes.push({ kind: 'galleries whose images are not in the export', text })
@@ -65,7 +65,7 @@ function toHtml(text: string, options: TextOptions, notes: Note[]): string {
       text: others.map((name) => `[${name}]`).join(' '),
     })
   }
-  const bare = withoutMarks(unescapedShortcodes(html), notes)
+  const bare = stripBlockComments(unescapedShortcodes(html), notes)
     // A file block has a link, a preview and a button for the same file. Keep only the link.
     .replace(/<object\b[^<>]{0,4000}><\/object>(?=\s{0,99}<a\b)/gi, '')
     .replace(/(?<=<\/a>\s{0,99})<a\b[^<>]*>[^<]*<\/a>/gi, (link) =>
@@ -76,15 +76,15 @@ function toHtml(text: string, options: TextOptions, notes: Note[]): string {
       span.includes('wp-block-accordion-heading__toggle-icon') ? '' : span,
     )
     // Older cover blocks have their picture as a background.
-    .replace(/<div\b[^<>]{0,4000}>/gi, (tag) => tag + backgroundOf(tag))
+    .replace(/<div\b[^<>]{0,4000}>/gi, (tag) => tag + renderBackground(tag))
   // Block content needs this too, because a classic block has no paragraph tags.
-  const whole = autop(bare)
+  const paragraphs = autop(bare)
   // A URL alone in a paragraph is an embed. Markdown autolinks it, but HTML needs an explicit link.
   return options.html === 'markdown'
-    ? whole
-    : whole.replace(
+    ? paragraphs
+    : paragraphs.replace(
         /<p>\s{0,99}(https?:\/\/[^\s<]{1,2000})\s{0,99}<\/p>/g,
-        (_whole, url: string) => `<p><a href="${url.replace(/"/g, '&quot;')}">${url}</a></p>`,
+        (_match, url: string) => `<p><a href="${url.replace(/"/g, '&quot;')}">${url}</a></p>`,
       )
 }
 
@@ -92,24 +92,25 @@ function toHtml(text: string, options: TextOptions, notes: Note[]): string {
 const unescapedShortcodes = (html: string): string =>
   html.replace(/\[(\[\/?[a-z][^[\]]*\])\]/gi, '$1')
 
-function backgroundOf(tag: string): string {
+function renderBackground(tag: string): string {
   const [, url] = /wp-block-cover[\s\S]*background-image:\s*url\(["']?([^"')]+)/.exec(tag) ?? []
-  return url === undefined ? '' : `<p>${pictureHtml({ url, alt: '' })}</p>`
+  return url === undefined ? '' : `<p>${imageTag({ url, alt: '' })}</p>`
 }
 
-function withFeatured(html: string, featured: Picture | undefined): string {
+function withFeatured(html: string, featured: OldImage | undefined): string {
   if (featured === undefined) return html
   // The text may contain it in another size.
   const name = /([^/]+?)(?:-\d+x\d+)?\.\w+$/.exec(featured.url)?.[1]
   if (name !== undefined && html.includes(name)) return html
-  return `<p>${pictureHtml(featured)}</p>\n${html}`
+  return `<p>${imageTag(featured)}</p>\n${html}`
 }
 
-const teaserOf = (html: string): string => cut(plainWordsOf(html), limits.summaryCharsMax)
+const buildTeaser = (html: string): string =>
+  truncate(extractPlainText(html), limits.summaryCharsMax)
 
 /** Extracts the plain text, without shortcodes. */
-export const plainWordsOf = (html: string): string =>
-  plainLine(withoutMarks(html, []).replace(/\[[^[\]]*\]/g, ' '))
+export const extractPlainText = (html: string): string =>
+  htmlToLine(stripBlockComments(html, []).replace(/\[[^[\]]*\]/g, ' '))
 
 /** The shortcodes of Simple Footnotes, Modern Footnotes, Easy Footnotes, Footnotes Made Easy and others. */
 const shortcode =
@@ -117,7 +118,8 @@ const shortcode =
 /** MCI Footnotes uses double parentheses directly after a word. */
 const inBrackets = /(?<=[^\s(])\(\((?=[^()]{0,400}\s)((?:[^()]|\([^()]{0,400}\)){9,4000})\)\)/g
 /** The shortcodes that position the footnote list. */
-const place = /\[(?:footnotes?(?:_list)?|efn_reference|references|reference_container)\s{0,9}\/?\]/g
+const listShortcode =
+  /\[(?:footnotes?(?:_list)?|efn_reference|references|reference_container)\s{0,9}\/?\]/g
 
 /**
  * Converts the inline footnotes of plugins. The block editor stores its own separately.
@@ -127,24 +129,27 @@ const place = /\[(?:footnotes?(?:_list)?|efn_reference|references|reference_cont
  * @returns the body followed by its footnotes.
  */
 function withFootnotes(text: string): string {
-  const found: string[] = []
+  const footnotes: string[] = []
   const mark = (html: string): string => {
-    const id = `footnote-${found.length + 1}`
-    found.push(footnoteHtml(id, html.trim()))
-    return `<sup><a href="#${id}" id="${id}-link">${found.length}</a></sup>`
+    const id = `footnote-${footnotes.length + 1}`
+    footnotes.push(footnoteHtml(id, html.trim()))
+    return `<sup><a href="#${id}" id="${id}-link">${footnotes.length}</a></sup>`
   }
   if (!/\[\w*(?:ref|note|mfn|fn)|\(\(/.test(text)) return text
-  const code = codeIn(text)
+  const code = findCodeRanges(text)
   const withMarks = replaceEnclosed(text, shortcode, '[/$1]', (inner, { index }) =>
     isInside(code, index) ? undefined : mark(inner),
   )
-  const marked = replaceOutside(withMarks, codeIn(withMarks), inBrackets, ([, inner = '']) =>
-    mark(inner),
+  const marked = replaceOutside(
+    withMarks,
+    findCodeRanges(withMarks),
+    inBrackets,
+    ([, inner = '']) => mark(inner),
   )
-  return found.length === 0 ? text : marked.replace(place, '') + listHtml(found)
+  return footnotes.length === 0 ? text : marked.replace(listShortcode, '') + listHtml(footnotes)
 }
 
-function codeIn(html: string): readonly Range[] {
+function findCodeRanges(html: string): readonly Range[] {
   const ranges: Range[] = []
   replaceEnclosed(html, /<(pre|code)\b/g, '</$1>', (inner, { index }) => {
     ranges.push([index, index + inner.length])
@@ -156,11 +161,11 @@ function codeIn(html: string): readonly Range[] {
 /** @param json - the block editor's footnotes; empty where there are none. */
 function footnotesHtml(json: string, notes: Note[]): string {
   if (json === '' || json === '[]') return ''
-  const items = listOf(parsedJson(json)).flatMap((each) => {
-    const { id, content } = objectOf(each)
-    const isWhole =
+  const items = asArray(parsedJson(json)).flatMap((item) => {
+    const { id, content } = asObject(item)
+    const isValid =
       typeof id === 'string' && typeof content === 'string' && /^[\w-]{1,80}$/.test(id)
-    return isWhole ? [footnoteHtml(id, printable(content, notes))] : []
+    return isValid ? [footnoteHtml(id, sanitizeText(content, notes))] : []
   })
   if (items.length > 0) return listHtml(items)
   notes.push({ kind: 'unreadable footnotes', text: json.slice(0, 200) })
@@ -186,9 +191,9 @@ const listHtml = (items: readonly string[]): string => `\n<hr />\n<ol>${items.jo
  */
 
 /** Reusable blocks (synced patterns), keyed by post id. */
-export type SharedTexts = ReadonlyMap<string, string>
+export type SharedBlocks = ReadonlyMap<string, string>
 
-interface LoneBlock {
+interface VoidBlock {
   /** `block`, `latest-posts`, `acf/quote`. */
   readonly name: string
   readonly attributes: JsonObject
@@ -197,18 +202,18 @@ interface LoneBlock {
 /** Stops patterns that include themselves. */
 const sharedDepthMax = 5
 /** Blocks without visible content. */
-const silent = new Set(['more', 'nextpage', 'footnotes', 'spacer', 'separator'])
+const invisibleBlocks = new Set(['more', 'nextpage', 'footnotes', 'spacer', 'separator'])
 
 /** Inserts patterns. */
-function withShared(text: string, shared: SharedTexts, notes: Note[]): string {
+function expandPatterns(text: string, shared: SharedBlocks, notes: Note[]): string {
   if (!text.includes('wp:block ')) return text
   let missing = 0
   let chars = text.length
   const expand = (within: string, depth: number): string =>
     replaceEnclosed(within, /<!--/g, '-->', (inner) => {
-      const lone = loneOf(inner)
-      if (lone?.name !== 'block') return `<!--${inner}-->`
-      const found = shared.get(stringOf(lone.attributes['ref']))
+      const block = parseVoidBlock(inner)
+      if (block?.name !== 'block') return `<!--${inner}-->`
+      const found = shared.get(asString(block.attributes['ref']))
       chars += found?.length ?? 0
       if (found !== undefined && depth < sharedDepthMax && chars <= limits.wxrSharedCharsMax) {
         return expand(found, depth + 1)
@@ -216,38 +221,33 @@ function withShared(text: string, shared: SharedTexts, notes: Note[]): string {
       missing += 1
       return ''
     })
-  const whole = expand(text, 0)
+  const expanded = expand(text, 0)
   if (missing > 0) {
     const kind = 'synced patterns missing from the export'
     notes.push({ kind, text: `${missing} missing` })
   }
-  return whole
+  return expanded
 }
 
 /** Removes all block comments. @param notes - receives the blocks that only WordPress can render. */
-function withoutMarks(text: string, notes: Note[]): string {
-  const isOfBlocks = /<!--\s*wp:/.test(text)
-  const filled = new Set<string>()
+function stripBlockComments(text: string, notes: Note[]): string {
+  const hasBlocks = /<!--\s*wp:/.test(text)
+  const dynamic = new Set<string>()
   const plugins = new Set<string>()
-  const bare = replaceEnclosed(
-    isOfBlocks ? withoutEmptyCases(text) : text,
-    /<!--/g,
-    '-->',
-    (inner) => {
-      if (/^\s*nextpage\s*$/i.test(inner)) return '\n\n<hr />\n\n'
-      if (!isOfBlocks || !/^\s*\/?wp:/.test(inner)) return ''
-      const lone = loneOf(inner)
-      if (lone === undefined || silent.has(lone.name)) return '\n'
-      const shown = linkOf(lone)
-      if (shown !== undefined) return shown
-      const words = wordsInJson(lone.attributes['data'])
-      const names = words.length > 0 ? plugins : filled
-      if (names.size < 20) names.add(lone.name)
-      return words.map((each) => `\n<p>${quoted(each)}</p>\n`).join('') || '\n'
-    },
-  )
+  const bare = replaceEnclosed(hasBlocks ? stripNoResults(text) : text, /<!--/g, '-->', (inner) => {
+    if (/^\s*nextpage\s*$/i.test(inner)) return '\n\n<hr />\n\n'
+    if (!hasBlocks || !/^\s*\/?wp:/.test(inner)) return ''
+    const block = parseVoidBlock(inner)
+    if (block === undefined || invisibleBlocks.has(block.name)) return '\n'
+    const rendered = renderBlockLink(block)
+    if (rendered !== undefined) return rendered
+    const texts = extractJsonText(block.attributes['data'])
+    const names = texts.length > 0 ? plugins : dynamic
+    if (names.size < 20) names.add(block.name)
+    return texts.map((item) => `\n<p>${escapeMinimal(item)}</p>\n`).join('') || '\n'
+  })
   for (const [kind, names] of [
-    ['skipped: dynamic WordPress blocks', filled],
+    ['skipped: dynamic WordPress blocks', dynamic],
     ['plugin blocks reduced to their text', plugins],
   ] as const) {
     if (names.size > 0) notes.push({ kind, text: [...names].join(', ') })
@@ -256,7 +256,7 @@ function withoutMarks(text: string, notes: Note[]): string {
 }
 
 /** Removes the "no results" message of query blocks. */
-const withoutEmptyCases = (text: string): string =>
+const stripNoResults = (text: string): string =>
   replaceEnclosed(
     text,
     /<!--\s{0,9}wp:query-no-results\b/g,
@@ -264,16 +264,18 @@ const withoutEmptyCases = (text: string): string =>
     () => '',
   )
 
-function loneOf(inner: string): LoneBlock | undefined {
+function parseVoidBlock(inner: string): VoidBlock | undefined {
   const [, name, json = ''] = /^\s*wp:([a-z][\w/-]{0,80})(?:\s([\s\S]*))?\/\s*$/.exec(inner) ?? []
-  return name === undefined ? undefined : { name, attributes: objectOf(parsedJson(json)) }
+  return name === undefined ? undefined : { name, attributes: asObject(parsedJson(json)) }
 }
 
-function linkOf({ name, attributes }: LoneBlock): string | undefined {
-  const url = stringOf(attributes['url'])
+function renderBlockLink({ name, attributes }: VoidBlock): string | undefined {
+  const url = asString(attributes['url'])
   if (name === 'social-link' && url !== '') {
-    const service = stringOf(attributes['label']) || stringOf(attributes['service']) || url
-    return `<li><a href="${quoted(url)}">${quoted(service)}</a></li>`
+    const service = asString(attributes['label']) || asString(attributes['service']) || url
+    return `<li><a href="${escapeMinimal(url)}">${escapeMinimal(service)}</a></li>`
   }
-  return /(?:^|-)embed(?:\/|$)/.test(name) && url !== '' ? `\n\n${quoted(url)}\n\n` : undefined
+  return /(?:^|-)embed(?:\/|$)/.test(name) && url !== ''
+    ? `\n\n${escapeMinimal(url)}\n\n`
+    : undefined
 }

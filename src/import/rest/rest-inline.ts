@@ -17,10 +17,10 @@ export interface References {
 }
 
 /** Placeholders for the brackets of a footnote such as `[^1]`, until the HTML has been converted to Markdown. */
-export const noteBegins = '\uE010'
-export const noteEnds = '\uE011'
+export const footnoteStart = '\uE010'
+export const footnoteEnd = '\uE011'
 
-const marks = new RegExp(
+const inlineMarkup = new RegExp(
   [
     '``(?<code>(?:[^`]|`(?!`))+)``',
     ':(?<role>[a-z][\\w:.+-]{0,40}):`(?<content>[^`]+)`',
@@ -45,7 +45,7 @@ const elements: Readonly<Record<string, string>> = {
 export function inlineHtml(text: string, references: References): string {
   let html = ''
   let at = 0
-  for (const found of text.matchAll(marks)) {
+  for (const found of text.matchAll(inlineMarkup)) {
     html += escapeText(text.slice(at, found.index))
     html += markHtml(found.groups ?? {}, references) ?? escapeText(found[0])
     at = found.index + found[0].length
@@ -55,12 +55,12 @@ export function inlineHtml(text: string, references: References): string {
 
 /** @returns undefined for text that only looks like markup. */
 function markHtml(
-  found: Readonly<Record<string, string | undefined>>,
+  groups: Readonly<Record<string, string | undefined>>,
   references: References,
 ): string | undefined {
   const { code, role, content, phrase, link, note, name, strong, em, url, word, tail, escaped } =
-    found
-  const inner = (words: string): string => inlineHtml(words, references)
+    groups
+  const inner = (label: string): string => inlineHtml(label, references)
   if (code !== undefined) return `<code>${escapeText(code)}</code>`
   if (role !== undefined && content !== undefined) return roleHtml(role, content)
   if (phrase !== undefined) {
@@ -68,14 +68,15 @@ function markHtml(
       ? `<em>${escapeText(phrase)}</em>`
       : phraseLink(phrase, link, references)
   }
-  if (note !== undefined) return noteBegins + noteName(note, references.counter) + noteEnds
+  if (note !== undefined)
+    return footnoteStart + footnoteLabel(note, references.counter) + footnoteEnd
   if (name !== undefined) return references.replaced.get(name)
   if (strong !== undefined) return `<strong>${inner(strong)}</strong>`
   if (em !== undefined) return `<em>${inner(em)}</em>`
   if (url !== undefined) return linkHtml(url)
   if (word !== undefined) {
-    const isNameless = tail === '__'
-    const target = isNameless
+    const isAnonymous = tail === '__'
+    const target = isAnonymous
       ? references.nameless.shift()
       : references.links.get(word.toLowerCase())
     return target === undefined ? undefined : linkHtml(target, word)
@@ -84,7 +85,7 @@ function markHtml(
   return /\s/.test(escaped ?? '') ? '' : escapeText(escaped ?? '')
 }
 
-export function noteName(name: string, counter: { notes: number }): string {
+export function footnoteLabel(name: string, counter: { notes: number }): string {
   if (name !== '#' && name !== '*') return name.replace(/^#/, '')
   counter.notes += 1
   return `n${counter.notes}`
@@ -93,15 +94,15 @@ export function noteName(name: string, counter: { notes: number }): string {
 /** Converts `Text <https://a.example>`_, or a reference to a named target. */
 function phraseLink(content: string, mark: string, references: References): string {
   const phrase = content.replace(/\\(?:\s|(\S))/g, '$1')
-  const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(phrase) ?? []
-  const named = (words || phrase).replace(/\s+/g, ' ')
+  const [, label = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(phrase) ?? []
+  const named = (label || phrase).replace(/\s+/g, ' ')
   const isName = target.endsWith('_') && !/[/:]/.test(target)
   if (target !== '' && !isName) return linkHtml(target.replace(/\s+/g, ''), named)
-  const address =
+  const url =
     mark === '__' && !isName
       ? references.nameless.shift()
       : references.links.get((isName ? target.slice(0, -1) : named).toLowerCase())
-  return linkHtml(address ?? '', named)
+  return linkHtml(url ?? '', named)
 }
 
 function roleHtml(role: string, content: string): string {
@@ -109,7 +110,7 @@ function roleHtml(role: string, content: string): string {
   if (role === 'math') return escapeText(`$${content}$`)
   const element = elements[role]
   if (element !== undefined) return `<${element}>${escapeText(content)}</${element}>`
-  const [, words = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(content) ?? []
-  if (target !== '' && /^(?:doc|download|slug)$/.test(role)) return linkHtml(target, words)
-  return escapeText(words || content)
+  const [, label = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(content) ?? []
+  if (target !== '' && /^(?:doc|download|slug)$/.test(role)) return linkHtml(target, label)
+  return escapeText(label || content)
 }

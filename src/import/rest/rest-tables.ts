@@ -1,6 +1,6 @@
 /** Parses grid tables and simple tables into rows of cells. */
 
-export interface DrawnTable {
+export interface TextTable {
   readonly rows: readonly (readonly string[])[]
   readonly headRows: number
   /** The index of the line after the table. */
@@ -16,13 +16,13 @@ export interface DrawnTable {
  *
  * @returns undefined for other lines, and for a table with joined cells.
  */
-export function drawnTable(lines: readonly string[], from: number): DrawnTable | undefined {
+export function parseTextTable(lines: readonly string[], from: number): TextTable | undefined {
   const first = lines[from]?.trimEnd() ?? ''
   if (/^\+(?:-+\+)+$/.test(first)) return gridTable(lines, from, first)
   return /^=+(?: +=+)+$/.test(first) ? simpleTable(lines, from, first) : undefined
 }
 
-function gridTable(lines: readonly string[], from: number, first: string): DrawnTable | undefined {
+function gridTable(lines: readonly string[], from: number, first: string): TextTable | undefined {
   const borders = [...first.matchAll(/\+/g)].map(({ index }) => index)
   const rows: string[][] = []
   let open: string[] = []
@@ -45,11 +45,7 @@ function gridTable(lines: readonly string[], from: number, first: string): Drawn
   return open.length > 0 ? undefined : { rows, headRows, end: at }
 }
 
-function simpleTable(
-  lines: readonly string[],
-  from: number,
-  first: string,
-): DrawnTable | undefined {
+function simpleTable(lines: readonly string[], from: number, first: string): TextTable | undefined {
   const starts = [...first.matchAll(/=+/g)].map(({ index }) => index)
   const rows: string[][] = []
   let [headRows, closed] = [0, 0]

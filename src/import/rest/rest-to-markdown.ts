@@ -14,36 +14,36 @@
 
 import { imageHtml } from '../html/escape-html.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
-import { blocksHtml, boxBegins, boxEnds } from './rest-blocks.ts'
-import { inlineHtml, noteBegins, noteEnds, type References } from './rest-inline.ts'
+import { blocksHtml, alertStart, alertEnd } from './rest-blocks.ts'
+import { inlineHtml, footnoteStart, footnoteEnd, type References } from './rest-inline.ts'
 
 /** Detects directives and links, because Nikola stores reStructuredText in `.txt` files. */
-const telling =
+const restSyntax =
   /^\.\. (?:[\w:-]+::|_[^:\n]{1,200}:)(?: |$)|^__ \S|(?<!`)`[^`\n]{1,500}`__?(?![\w`])/m
 
 export const isRest = (path: string, text: string): boolean =>
-  /\.re?st$/i.test(path) || (/\.txt$/i.test(path) && telling.test(text))
+  /\.re?st$/i.test(path) || (/\.txt$/i.test(path) && restSyntax.test(text))
 
 /** Also consumes the blank line after the marker, so that the alert's text follows directly. */
-const boxMark = new RegExp(`${boxBegins}(\\w+)${boxEnds}(?:\\n[ >]*>[ \\t]*(?=\\n))?`, 'g')
+const alertMarker = new RegExp(`${alertStart}(\\w+)${alertEnd}(?:\\n[ >]*>[ \\t]*(?=\\n))?`, 'g')
 
 /** @param source - has LF line endings. */
-export function markdownOfRest(whole: string): string {
-  const { head, title, rest } = headOf(whole.replace(/\t/g, '        '))
+export function restToMarkdown(source: string): string {
+  const { head, title, rest } = extractMetadata(source.replace(/\t/g, '        '))
   const text = {
-    ...referencesIn(rest),
+    ...collectReferences(rest),
     ...{ levels: [], firstLevel: title === '' ? 1 : 2, depth: 0, definitions: { notes: 0 } },
   }
   const body = htmlToMarkdown(blocksHtml(rest.split('\n'), text))
-  const shown = (body ?? rest)
-    .replace(boxMark, '[!$1]')
-    .replaceAll(noteBegins, '[^')
-    .replaceAll(noteEnds, ']')
-  return head.length === 0 ? shown : `${head.join('\n')}\n\n${shown}`
+  const rendered = (body ?? rest)
+    .replace(alertMarker, '[!$1]')
+    .replaceAll(footnoteStart, '[^')
+    .replaceAll(footnoteEnd, ']')
+  return head.length === 0 ? rendered : `${head.join('\n')}\n\n${rendered}`
 }
 
 /** Nikola stores metadata in comments, and Pelican in a field list below the title. */
-function headOf(text: string): { head: readonly string[]; title: string; rest: string } {
+function extractMetadata(text: string): { head: readonly string[]; title: string; rest: string } {
   const [comments = ''] = /^\s*(?:\.\. [\w-]+:(?: [^\n]*)?\n)+/.exec(text) ?? []
   const isNikola = /^\s*\.\. (?:title|slug|date):/m.test(comments)
   if (isNikola) {
@@ -55,7 +55,7 @@ function headOf(text: string): { head: readonly string[]; title: string; rest: s
       text,
     )
   if (found === null) return { head: [], title: '', rest: text }
-  const [whole, , title = '', , fields = ''] = found
+  const [fullMatch, , title = '', , fields = ''] = found
   const lines = fields
     .replace(/\n[ ]+/g, ' ')
     .trim()
@@ -63,21 +63,21 @@ function headOf(text: string): { head: readonly string[]; title: string; rest: s
     .map((line) => line.replace(/^:([\w-]+):/, '$1:'))
   const plain = title.trim().replace(/``([^`]*)``/g, '$1')
   const head = /^:title:/im.test(fields) ? lines : [`Title: ${plain}`, ...lines]
-  return { head, title, rest: text.slice(whole.length) }
+  return { head, title, rest: text.slice(fullMatch.length) }
 }
 
-function referencesIn(text: string): References {
+function collectReferences(text: string): References {
   const links = new Map<string, string>()
   const nameless: string[] = []
   for (const [, name = '', value = ''] of text.matchAll(
     /^ *\.\. _(`[^`\n]+`|(?:[^:\n\\]|\\.|:(?! ))+):(?: +|\n +)(\S.*)$/gm,
   )) {
     const plain = name.replace(/[`\\]/g, '').toLowerCase()
-    const address = value.trim().replace(/\\(.)/g, '$1')
-    if (plain === '_') nameless.push(address)
-    else links.set(plain, address)
+    const url = value.trim().replace(/\\(.)/g, '$1')
+    if (plain === '_') nameless.push(url)
+    else links.set(plain, url)
   }
-  for (const [, address = ''] of text.matchAll(/^ *__ (\S+)$/gm)) nameless.push(address)
+  for (const [, url = ''] of text.matchAll(/^ *__ (\S+)$/gm)) nameless.push(url)
   const counter = { notes: 0 }
   const replaced = new Map<string, string>()
   const known = { links, nameless: [], replaced, counter }

@@ -34,15 +34,15 @@ import {
   type SourcePost,
   type ImportSource,
   type SourceListener,
-  type TextWithFiles,
-  type Undecoded,
+  type ResolvedBody,
+  type EncodingHint,
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
-import { lastImported, isAboutOnePost, ImportTarget } from './import-target.ts'
+import { lastImported, isItemError, ImportTarget } from './import-target.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
-export { logEntry } from './import-target.ts'
-export { undoImport, type Fate } from './undo-import.ts'
+export { createLogEntry } from './import-target.ts'
+export { undoImport, type UndoOutcome } from './undo-import.ts'
 
 export interface ImportCounts {
   readonly created: number
@@ -103,11 +103,11 @@ export interface ImportOptions {
 }
 
 /** The store batches concurrent saves into one disk write. A value of 64 is 3 % slower. */
-const postsAtOnce = 32
+const postConcurrency = 32
 /** Writing a listing costs time proportional to its length, so it is written once per batch. */
-const postsListedTogether = 500
+const listingBatchSize = 500
 /** A post's comment thread is written once per batch. */
-const commentsAtOnce = 500
+const commentBatchSize = 500
 /** Flags are reported because an export may set one on nearly every post without the author knowing. */
 const flagNotes: Readonly<Record<FlagName, Note>> = {
   commentsClosed: { kind: closedPosts, text: 'reopen them under “Comments” in the editor' },
@@ -116,7 +116,7 @@ const flagNotes: Readonly<Record<FlagName, Note>> = {
 }
 
 /** Builds a run's report and notifies its listener. */
-export class Tally implements SourceListener {
+export class ReportBuilder implements SourceListener {
   readonly #listener: ImportListener
   readonly #notes = new CountedNotes()
   readonly counts: { -readonly [Name in Exclude<keyof ImportReport, 'noted'>]: number } = {
@@ -141,7 +141,7 @@ export class Tally implements SourceListener {
     this.#listener.read(done, total)
   }
 
-  failed(origin: string, reason: string, more?: Undecoded & { readonly count?: number }): void {
+  failed(origin: string, reason: string, more?: EncodingHint & { readonly count?: number }): void {
     this.counts.failed += more?.count ?? 1
     this.#listener.failed(origin, reason, more)
     this.#listener.done(this.counts)
@@ -169,7 +169,7 @@ export class Tally implements SourceListener {
 
 /** @throws ImportStoppedError, or SourceError of the source. */
 export function importAll(source: ImportSource, options: ImportOptions): Promise<ImportReport> {
-  return new Run(options, options.isUpload === true ? undefined : source.folder).toEnd(source)
+  return new Run(options, options.isUpload === true ? undefined : source.folder).run(source)
 }
 
 class Run {
@@ -177,11 +177,11 @@ class Run {
   readonly #target: ImportTarget
   readonly #listener: ImportListener
   readonly #clock: Clock
-  readonly #tally: Tally
+  readonly #tally: ReportBuilder
   readonly #render: ImportOptions['render']
   #stoppedBy: StoreError | undefined
   /** The number of saved posts not yet added to the listings. */
-  #unlisted = 0
+  #unindexedCount = 0
   #listing: Promise<void> | undefined
   #isFetching = false
 
@@ -193,12 +193,12 @@ class Run {
     this.#listener = listener
     this.#clock = clock
     this.#render = render
-    this.#tally = new Tally(listener)
+    this.#tally = new ReportBuilder(listener)
     const isOver = (): boolean => this.#stoppedBy !== undefined
     this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isOver })
   }
 
-  async toEnd(source: ImportSource): Promise<ImportReport> {
+  async run(source: ImportSource): Promise<ImportReport> {
     // If the store is unreachable, the first save reports it.
     const settings = await this.#blog.settings().catch(ignoreStoreError)
     const plan = await source.plan(this.#tally, {
@@ -214,16 +214,16 @@ class Run {
     const guess = { isGuess: true }
     if (zone !== undefined)
       await this.#write((blog) => blog.changeSettings({ timeZone: zone }, ownNames.importer, guess))
-    await this.#leadToTags(plan.tagAddresses ?? new Map())
+    await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
     const posts = plan.posts()
     // All workers take posts from one generator.
-    await Promise.all(Array.from({ length: postsAtOnce }, () => this.#work(posts)))
+    await Promise.all(Array.from({ length: postConcurrency }, () => this.#work(posts)))
     await this.#listing
     if (this.#stoppedBy === undefined) {
       await this.#target.end()
       return this.#tally.report()
     }
-    await this.#list()
+    await this.#flushListings()
     throw this.#tally.stopped(plan.total, this.#stoppedBy)
   }
 
@@ -233,17 +233,17 @@ class Run {
     this.#stoppedBy ??= error
   }
 
-  async #write(ask: (blog: Blog) => Promise<unknown>): Promise<void> {
-    await this.#target.write(ask).catch(this.#stop)
+  async #write(operation: (blog: Blog) => Promise<unknown>): Promise<void> {
+    await this.#target.write(operation).catch(this.#stop)
   }
 
-  async #leadToTags(addresses: ReadonlyMap<string, string>): Promise<void> {
-    if (addresses.size > limits.tagAddressesMax) {
-      const text = `${addresses.size - limits.tagAddressesMax} of them will not redirect`
+  async #saveTagRedirects(redirects: ReadonlyMap<string, string>): Promise<void> {
+    if (redirects.size > limits.tagAddressesMax) {
+      const text = `${redirects.size - limits.tagAddressesMax} of them will not redirect`
       this.#tally.noted('tags', { kind: 'tag redirects beyond the limit', text })
     }
-    if (addresses.size === 0 || this.#stoppedBy !== undefined) return
-    await this.#write((blog) => blog.leadToTags(addresses))
+    if (redirects.size === 0 || this.#stoppedBy !== undefined) return
+    await this.#write((blog) => blog.leadToTags(redirects))
   }
 
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
@@ -252,34 +252,35 @@ class Run {
       try {
         await this.#importItem(item)
       } catch (error) {
-        if (!(error instanceof SourceError) && !isAboutOnePost(error)) {
+        if (!(error instanceof SourceError) && !isItemError(error)) {
           this.#stop(error)
           return
         }
-        this.#tally.failed(item.post.origin, reasonOf(error))
+        this.#tally.failed(item.post.origin, describeError(error))
       }
       this.#listener.done(this.#tally.counts)
-      this.#unlisted += 1
-      if (this.#unlisted >= postsListedTogether) this.#listing ??= this.#list()
-      while (this.#unlisted >= 2 * postsListedTogether) await (this.#listing ??= this.#list())
+      this.#unindexedCount += 1
+      if (this.#unindexedCount >= listingBatchSize) this.#listing ??= this.#flushListings()
+      while (this.#unindexedCount >= 2 * listingBatchSize)
+        await (this.#listing ??= this.#flushListings())
     }
   }
 
   /** Never rejects: a store error ends the run. */
-  async #list(): Promise<void> {
-    this.#unlisted = 0
+  async #flushListings(): Promise<void> {
+    this.#unindexedCount = 0
     await this.#write(({ posts }) => posts.listMany())
     this.#listing = undefined
   }
 
   async #importItem(item: SourceItem): Promise<void> {
     const { post } = item
-    const there = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
-    const resolved = await item.resolveFiles(there?.body)
-    const wanted = wantedOf(post, resolved.body)
+    const existing = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
+    const resolved = await item.resolveFiles(existing?.body)
+    const fields = toStoredFields(post, resolved.body)
     const stored = await this.#target.files(resolved.files)
     this.#tally.counts.files += stored
-    const { id, namesake, outcome, isConflict } = await this.#target.post(post, wanted)
+    const { id, namesake, outcome, isConflict } = await this.#target.post(post, fields)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Counted after its comments: a post that fails there counts as failed only.
@@ -294,7 +295,7 @@ class Run {
     if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1
     for (const note of [...post.notes, ...resolved.notes]) this.#tally.noted(post.origin, note)
     for (const flag of flagNames)
-      if (wanted[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
+      if (fields[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
     if (!isConflict) return
     this.#tally.counts.conflicts += 1
     const text = 'the same part was changed in both the blog and the source'
@@ -302,7 +303,7 @@ class Run {
   }
 
   /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */
-  async #check({ post, original }: SourceItem, resolved: TextWithFiles): Promise<readonly Note[]> {
+  async #check({ post, original }: SourceItem, resolved: ResolvedBody): Promise<readonly Note[]> {
     if (this.#render === undefined) return []
     try {
       const html = await this.#render(resolved.body)
@@ -334,15 +335,15 @@ class Run {
     }
     for await (const comment of comments) {
       batch.push(comment)
-      if (batch.length >= commentsAtOnce) await flush()
+      if (batch.length >= commentBatchSize) await flush()
     }
     if (batch.length > 0) await flush()
   }
 }
 
 /** Normalises the fields as the store does, so that they can be compared with the stored post. */
-function wantedOf(post: SourcePost, body: string): PostFields {
-  const revisedAt = revisedAtOf(post)
+function toStoredFields(post: SourcePost, body: string): PostFields {
+  const revisedAt = resolveRevisedAt(post)
   // Pages have no comments and cannot be pinned.
   const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
   const fields = { ...fieldsOf(post), ...pageFlags, body }
@@ -352,12 +353,12 @@ function wantedOf(post: SourcePost, body: string): PostFields {
 }
 
 /** The modification date defaults to the publication date. */
-function revisedAtOf({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
+function resolveRevisedAt({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
   if (status !== 'published' || publishedAt === null) return revisedAt
   return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt
 }
 
-function reasonOf(error: Error): string {
+function describeError(error: Error): string {
   return error instanceof InvalidInputError
     ? error.issues.map((issue) => `${issue.field}: ${issue.message}`).join('; ')
     : error.message

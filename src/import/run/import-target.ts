@@ -24,12 +24,12 @@ import type {
   PostView,
 } from '../../store/blog/blog.ts'
 import type { ImportedFile, SourcePost } from '../source/import-source.ts'
-import { destinationsOf, withDestinations } from '../text/links.ts'
+import { findDestinations, replaceDestinations } from '../text/links.ts'
 import { matchScore } from './post-identity.ts'
 
 const by = ownNames.importer
 /** The maximum number of unrelated posts that may share one key. */
-const namesakesMax = 1_000
+const collisionsMax = 1_000
 
 export interface SaveOutcome {
   readonly outcome: 'created' | 'updated' | 'unchanged'
@@ -55,9 +55,9 @@ interface TargetOptions {
 export class ImportTarget {
   readonly #blog: Blog
   readonly #isDryRun: boolean
-  readonly #retried: <T>(ask: () => Promise<T>) => Promise<T>
+  readonly #withRetry: <T>(operation: () => Promise<T>) => Promise<T>
   readonly #entry: LogEntry
-  readonly #inTurn = atATime(1)
+  readonly #serially = atATime(1)
   /** The files stored and redirects created in this run. Many posts may use the same file. */
   readonly #stored = new Set<string>()
   readonly #redirected = new Set<string>()
@@ -65,29 +65,29 @@ export class ImportTarget {
   readonly #known = new Set<string>()
   readonly #folder: string | undefined
   #earlierRuns: Promise<readonly LoggedImport[]> | undefined
-  #killed: Promise<boolean> | undefined
+  #interrupted: Promise<boolean> | undefined
   #begun: Promise<unknown> | undefined
 
   constructor(blog: Blog, clock: Clock, { name, folder, isDryRun, isOver }: TargetOptions) {
     this.#folder = folder
     this.#blog = blog
     this.#isDryRun = isDryRun
-    this.#retried = (ask) => retryWhileBusy(clock, ask, isOver)
-    this.#entry = logEntry(blog, clock, name, folder)
+    this.#withRetry = (operation) => retryWhileBusy(clock, operation, isOver)
+    this.#entry = createLogEntry(blog, clock, name, folder)
   }
 
   /** Performs a write with retries, unless this is a dry run. */
-  async write<T>(ask: (blog: Blog) => Promise<T>): Promise<T | undefined> {
-    return this.#isDryRun ? undefined : this.#retried(() => ask(this.#blog))
+  async write<T>(operation: (blog: Blog) => Promise<T>): Promise<T | undefined> {
+    return this.#isDryRun ? undefined : this.#withRetry(() => operation(this.#blog))
   }
 
   async storedPost(id: string): Promise<PostView | undefined> {
-    return (await this.#retried(() => this.#blog.walk.look([id]))).get(id)?.post
+    return (await this.#withRetry(() => this.#blog.walk.look([id]))).get(id)?.post
   }
 
   /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
   files(files: readonly ImportedFile[]): Promise<number> {
-    return this.#inTurn(async () => {
+    return this.#serially(async () => {
       const before = this.#stored.size
       for (const file of files) {
         const { hash, name, contentType, formerly = [] } = file
@@ -107,24 +107,24 @@ export class ImportTarget {
   /** @param wanted - the post's normalised fields. */
   async post(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
     let namesake: string | undefined
-    for (let number = 0; number < namesakesMax; number++) {
+    for (let number = 0; number < collisionsMax; number++) {
       const id = numberedId(post.id, number)
-      const there = this.#isDryRun
+      const existing = this.#isDryRun
         ? ((await this.storedPost(id)) ?? 'created')
         : await this.#create(id, wanted)
-      if (there === 'created') return { id, namesake, outcome: 'created', isConflict: false }
-      const done = await this.#update(post, wanted, there, number)
-      if (done === 'unrelated') {
-        namesake ??= there?.title
+      if (existing === 'created') return { id, namesake, outcome: 'created', isConflict: false }
+      const result = await this.#update(post, wanted, existing, number)
+      if (result === 'unrelated') {
+        namesake ??= existing?.title
         continue
       }
       if (this.#isDryRun) this.#known.add(id)
-      if (done.outcome === 'unchanged' && !this.#isDryRun && (await this.#wasOneKilled())) {
+      if (result.outcome === 'unchanged' && !this.#isDryRun && (await this.#hasInterruptedRun())) {
         await this.write(({ posts }) => posts.complete(id))
       }
-      return { ...done, id }
+      return { ...result, id }
     }
-    const message = `${namesakesMax} other posts were imported under this name: rename the file`
+    const message = `${collisionsMax} other posts were imported under this name: rename the file`
     throw new InvalidInputError([{ field: 'id', message }])
   }
 
@@ -133,7 +133,7 @@ export class ImportTarget {
     if (post.localKey === undefined) return true
     const score = await this.#score(post, last)
     if (score < 0) return false
-    for (let next = number + 1; next < namesakesMax; next++) {
+    for (let next = number + 1; next < collisionsMax; next++) {
       const id = numberedId(post.id, next)
       const other = (await this.storedPost(id)) && (await this.#lastImported(id))
       if (other === undefined) break
@@ -143,7 +143,7 @@ export class ImportTarget {
   }
 
   async #score(post: SourcePost, { fields, savedMs }: Imported): Promise<number> {
-    const runs = await (this.#earlierRuns ??= this.#retried(() => this.#blog.importLog.list()))
+    const runs = await (this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.list()))
     const run = runs.find(({ sinceMs, untilMs }) => sinceMs <= savedMs && savedMs <= untilMs)
     return matchScore(
       post,
@@ -153,7 +153,7 @@ export class ImportTarget {
   }
 
   #lastImported(id: string): Promise<Imported | undefined> {
-    return this.#retried(() => lastImported(this.#blog.posts, id))
+    return this.#withRetry(() => lastImported(this.#blog.posts, id))
   }
 
   /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
@@ -175,13 +175,13 @@ export class ImportTarget {
   }
 
   /** Whether an earlier run was killed. Reads the store once. */
-  #wasOneKilled(): Promise<boolean> {
-    return (this.#killed ??= this.#retried(() => this.#blog.importRuns.isOneOpen()))
+  #hasInterruptedRun(): Promise<boolean> {
+    return (this.#interrupted ??= this.#withRetry(() => this.#blog.importRuns.isOneOpen()))
   }
 
   /** Marks in the store that the run has begun, before its first write. */
   readonly #begin = async (): Promise<void> => {
-    await (this.#begun ??= this.#wasOneKilled()
+    await (this.#begun ??= this.#hasInterruptedRun()
       .then(() => this.write(({ importRuns }) => importRuns.begin()))
       .then(this.#entry.begin))
   }
@@ -190,26 +190,28 @@ export class ImportTarget {
   async #create(id: string, wanted: PostFields): Promise<PostView | 'created' | undefined> {
     try {
       const options = { id, by, isOneOfMany: true, beforeNew: this.#begin }
-      const { changed, post } = await this.#retried(() => this.#blog.posts.create(wanted, options))
+      const { changed, post } = await this.#withRetry(() =>
+        this.#blog.posts.create(wanted, options),
+      )
       // A response can be lost, and an older post may only be found on a retry.
-      const isOfRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
-      return isOfRun && (changed || isSame(wanted, post)) ? 'created' : post
+      const isFromThisRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
+      return isFromThisRun && (changed || isSame(wanted, post)) ? 'created' : post
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'BLOG_KEY_REUSED') throw error
-      return this.#retried(() => this.#blog.posts.read(id))
+      return this.#withRetry(() => this.#blog.posts.read(id))
     }
   }
 
   async #update(
     post: SourcePost,
     wanted: PostFields,
-    there: PostView | undefined,
+    existing: PostView | undefined,
     number: number,
   ): Promise<SaveOutcome | 'unrelated'> {
     const id = numberedId(post.id, number)
     const unchanged: SaveOutcome = { outcome: 'unchanged', isConflict: false }
     // The usual case of a repeated import needs no further read.
-    if (there?.isPending === false && isSame(keepGuesses(post, wanted, there), there))
+    if (existing?.isPending === false && isSame(keepGuesses(post, wanted, existing), existing))
       return unchanged
     const last = await this.#lastImported(id)
     const message = 'a post with this id exists but was not created by an import'
@@ -221,13 +223,13 @@ export class ImportTarget {
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
     if (this.#isDryRun) return { outcome, isConflict: false }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
-    const { feedId: _kept, revisedAt: _guessed, ...changes } = input
-    const revisedAt = there?.revision === last.revisionId ? post.revisedAt : undefined
+    const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
+    const revisedAt = existing?.revision === last.revisionId ? post.revisedAt : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
     const fields = { tagNames: [], ...flagsOf({}), ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
-    const how = { ifMatch: [last.revisionId], mode: 'replace', by } as const
-    const saved = await this.write(({ posts }) => posts.save(id, fields, how))
+    const options = { ifMatch: [last.revisionId], mode: 'replace', by } as const
+    const saved = await this.write(({ posts }) => posts.save(id, fields, options))
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
@@ -252,7 +254,12 @@ export interface LogEntry {
   end(): Promise<void>
 }
 
-export function logEntry({ importLog }: Blog, clock: Clock, name = '', folder?: string): LogEntry {
+export function createLogEntry(
+  { importLog }: Blog,
+  clock: Clock,
+  name = '',
+  folder?: string,
+): LogEntry {
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
@@ -279,26 +286,26 @@ function isSame(a: PostFields, b: PostFields): boolean {
  * copying changes), the site-wide default author, a slug's numeric suffix, and links to files that were stored earlier
  * but are missing now.
  */
-function keepGuesses(post: SourcePost, wanted: PostFields, there: PostFields): PostFields {
+function keepGuesses(post: SourcePost, wanted: PostFields, existing: PostFields): PostFields {
   const base = (slug: string): string => slug.replace(/-\d+$/, '')
-  const keepsSlug = !post.isSlugStated && base(wanted.slug) === base(there.slug)
+  const keepsSlug = !post.isSlugStated && base(wanted.slug) === base(existing.slug)
   return {
     ...wanted,
-    body: withFilesOf(there.body, wanted.body),
-    ...(post.isAuthorOfSite === true && there.author === '' ? { author: '' } : {}),
-    ...(post.dateSource === 'mtime' ? { publishedAt: there.publishedAt } : {}),
-    ...(keepsSlug ? { slug: there.slug } : {}),
+    body: reuseStoredMedia(existing.body, wanted.body),
+    ...(post.isAuthorOfSite === true && existing.author === '' ? { author: '' } : {}),
+    ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
+    ...(keepsSlug ? { slug: existing.slug } : {}),
   }
 }
 
 /**
  * Rewrites the links in `wanted` to the media URLs already used in `existing`, matching by content hash or file name.
  */
-function withFilesOf(there: string, wanted: string): string {
-  if (there === wanted || !there.includes('/media/')) return wanted
+function reuseStoredMedia(existing: string, wanted: string): string {
+  if (existing === wanted || !existing.includes('/media/')) return wanted
   const byDigits = new Map<string, string>()
   const byName = new Map<string, string>()
-  for (const { target } of destinationsOf(there)) {
+  for (const { target } of findDestinations(existing)) {
     const mark = markOf(target)
     if (mark === undefined) continue
     byDigits.set(digitsOf(mark), target)
@@ -308,10 +315,10 @@ function withFilesOf(there: string, wanted: string): string {
     const known = byName.get(name) ?? target
     byName.set(name, known === target ? target : '')
   }
-  return withDestinations(wanted, (target) => {
+  return replaceDestinations(wanted, (target) => {
     const mark = markOf(target)
-    const isElsewhere = mark === undefined && /^(?:https?:\/)?\/(?!media\/)/.test(target)
-    const name = isElsewhere ? nameInAddress(target) : undefined
+    const isExternal = mark === undefined && /^(?:https?:\/)?\/(?!media\/)/.test(target)
+    const name = isExternal ? nameInAddress(target) : undefined
     const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(digitsOf(mark))
     return file || undefined
   })
@@ -323,11 +330,11 @@ export interface Imported {
   readonly fields: PostFields
 }
 
-const revisionsAtOnce = 100
+const revisionPageSize = 100
 
 /** Finds the newest imported revision, skipping later edits by authors. @returns undefined if there is none. */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
-  for await (const { id: revisionId, by: saver, savedAt } of revisionsOf(posts, id)) {
+  for await (const { id: revisionId, by: saver, savedAt } of listRevisions(posts, id)) {
     if (saver !== by) continue
     const fields = await posts.revision(id, revisionId)
     return fields === undefined ? undefined : { revisionId, savedMs: Date.parse(savedAt), fields }
@@ -336,11 +343,11 @@ export async function lastImported(posts: Posts, id: string): Promise<Imported |
 }
 
 /** Yields a post's revisions, newest first. */
-export async function* revisionsOf(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
+export async function* listRevisions(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
   let cursor: string | null = ''
   while (cursor !== null) {
     const page: Awaited<ReturnType<Posts['revisions']>> = await posts.revisions(id, {
-      limit: revisionsAtOnce,
+      limit: revisionPageSize,
       cursor: cursor || undefined,
     })
     yield* page?.revisions ?? []
@@ -348,7 +355,7 @@ export async function* revisionsOf(posts: Posts, id: string): AsyncGenerator<Rev
   }
 }
 
-const codes: ReadonlySet<string> = new Set([
+const itemErrorCodes: ReadonlySet<string> = new Set([
   'BLOG_INVALID_INPUT',
   'BLOG_TOO_LARGE',
   'BLOG_UNREADABLE_VALUE',
@@ -356,6 +363,6 @@ const codes: ReadonlySet<string> = new Set([
 ])
 
 /** Whether the error affects only one post or record, so that the run can continue. */
-export function isAboutOnePost(error: unknown): error is StoreError {
-  return error instanceof StoreError && codes.has(error.code)
+export function isItemError(error: unknown): error is StoreError {
+  return error instanceof StoreError && itemErrorCodes.has(error.code)
 }

@@ -20,10 +20,10 @@ import { ownNames } from '../../kernel/own-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, ImportStep, LoggedImport, PostInput, PostStep } from '../../store/blog/blog.ts'
 import type { RevisionSummary, ImportUndoCounts } from '../../store/blog/blog.ts'
-import { revisionsOf } from './import-target.ts'
+import { listRevisions } from './import-target.ts'
 
 /** The outcome for one post. `changed` and `commented` are reasons for keeping it. */
-export type Fate = 'deleted' | 'restored' | 'changed' | 'commented'
+export type UndoOutcome = 'deleted' | 'restored' | 'changed' | 'commented'
 
 export interface UndoOptions {
   readonly blog: Blog
@@ -31,15 +31,18 @@ export interface UndoOptions {
   /** Classifies every post, but writes nothing. */
   readonly isDryRun: boolean
   /** Called for each imported post that differs from its state before the import. */
-  readonly onPost: (fate: Fate, post: { readonly id: string; readonly title: string }) => void
+  readonly onPost: (
+    fate: UndoOutcome,
+    post: { readonly id: string; readonly title: string },
+  ) => void
   readonly onProgress?: (done: number, total: number) => void
 }
 
 /** Posts in a batch are saved concurrently, and their listings are written together. */
-const postsAtOnce = 256
+const postBatchSize = 256
 /** How many new comments are checked for one that is not spam. A post with more is kept. */
-const commentsLookedAt = 100
-const commentsAtOnce = 1_000
+const newCommentsMax = 100
+const commentPageSize = 1_000
 
 /** @throws StoreError, possibly after partial progress. It is safe to retry. */
 export async function undoImport(
@@ -50,21 +53,21 @@ export async function undoImport(
   // Otherwise these saves would be attributed to an interrupted import.
   if (!isDryRun) await blog.importLog.close()
   const steps = await blog.importLog.steps(logged)
-  const copied = new Map<string, PostStep>()
+  const restored = new Map<string, PostStep>()
   for (const step of steps) {
     if (step.kind !== 'post') continue
-    copied.set(step.id, { ...step, before: copied.get(step.id)?.before ?? step.before })
+    restored.set(step.id, { ...step, before: restored.get(step.id)?.before ?? step.before })
   }
-  const ids = new Set(copied.keys())
+  const ids = new Set(restored.keys())
   for await (const page of blog.walk.changedSince(logged.sinceMs)) {
     for (const { id } of page) ids.add(id)
   }
   const newPosts = new Set<string>()
   let done = 0
-  for (const batch of batchesOf([...ids], postsAtOnce)) {
-    await eachBounded(batch, postsAtOnce, (id) =>
+  for (const batch of batchesOf([...ids], postBatchSize)) {
+    await eachBounded(batch, postBatchSize, (id) =>
       retryWhileBusy(clock, async () => {
-        const change = await changeOf(blog, logged, id, copied.get(id))
+        const change = await findChange(blog, logged, id, restored.get(id))
         if (change?.isNew === true) newPosts.add(id)
         if (change !== undefined) await undoPost(logged, change, options)
       }),
@@ -73,7 +76,7 @@ export async function undoImport(
     await blog.settle()
     options.onProgress?.((done += batch.length), ids.size)
   }
-  const others = await withoutAnswered(blog, logged, steps, newPosts)
+  const others = await excludeReplied(blog, logged, steps, newPosts)
   const rest = await blog.copies.takeBack(others.steps, isDryRun)
   await blog.settle()
   // While nodes are unreachable the index may miss posts, so the import stays in the log for a retry.
@@ -84,7 +87,7 @@ export async function undoImport(
 async function undoPost(logged: LoggedImport, change: Change, options: UndoOptions): Promise<void> {
   const { blog, isDryRun, onPost } = options
   const { id, title } = change
-  const plan = await planFor(blog, logged, change)
+  const plan = await planUndo(blog, logged, change)
   // An interrupted undo may have left the post in the listings.
   if (plan === 'done' && !isDryRun) await blog.posts.complete(id)
   if (plan === 'done') return
@@ -92,8 +95,8 @@ async function undoPost(logged: LoggedImport, change: Change, options: UndoOptio
   if (plan.save !== undefined && !isDryRun) {
     const { input, ifMatch } = plan.save
     const returnsTo = change.isCopy ? change.heads : undefined
-    const how = { ifMatch, returnsTo, mode: 'change', by: ownNames.importer } as const
-    const saved = await blog.posts.save(id, input, how)
+    const saveOptions = { ifMatch, returnsTo, mode: 'change', by: ownNames.importer } as const
+    const saved = await blog.posts.save(id, input, saveOptions)
     if (fate === 'deleted' && saved !== undefined && saved.post.status !== 'deleted')
       fate = 'changed'
   }
@@ -116,23 +119,23 @@ interface Change {
 }
 
 /** @returns undefined where the import has not written the post. */
-async function changeOf(
+async function findChange(
   blog: Blog,
   { sinceMs, untilMs }: LoggedImport,
   id: string,
   step: PostStep | undefined,
 ): Promise<Change | undefined> {
   let latest: RevisionSummary | undefined
-  const own: RevisionSummary[] = []
-  for await (const revision of revisionsOf(blog.posts, id)) {
+  const imported: RevisionSummary[] = []
+  for await (const revision of listRevisions(blog.posts, id)) {
     latest ??= revision
     const savedMs = Date.parse(revision.savedAt)
     if (revision.by !== ownNames.importer || savedMs > untilMs) continue
     if (savedMs < sinceMs) break
-    own.push(revision)
+    imported.push(revision)
   }
-  const heads = step?.before ?? own.at(-1)?.parents
-  const after = own[0] === undefined ? step?.after : [own[0].id]
+  const heads = step?.before ?? imported.at(-1)?.parents
+  const after = imported[0] === undefined ? step?.after : [imported[0].id]
   if (latest === undefined || heads === undefined || after === undefined) return undefined
   const before = heads.length === 0 ? undefined : await blog.copies.fieldsAt(id, heads)
   if (heads.length > 0 && before === undefined) {
@@ -144,12 +147,12 @@ async function changeOf(
 }
 
 interface Plan {
-  readonly fate: Fate
+  readonly fate: UndoOutcome
   readonly save?: { readonly input: PostInput; readonly ifMatch: readonly string[] }
 }
 
 /** @returns `done` if there is nothing left to undo. */
-async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promise<Plan | 'done'> {
+async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promise<Plan | 'done'> {
   const { id, latest, before, after, isNew } = change
   let ifMatch = after
   // Most posts have the one revision of their import, and need no further read.
@@ -157,17 +160,17 @@ async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promis
     const post = await blog.posts.read(id)
     if (post === undefined) return 'done'
     // The store changes a slug that is already taken.
-    const isOwnSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
-    const isLike = (fields: PostFields | undefined, isAnySlug: boolean): boolean =>
+    const isAutomaticSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
+    const matchesCurrent = (fields: PostFields | undefined, isAnySlug: boolean): boolean =>
       fields !== undefined &&
       isDeepStrictEqual(
         typedFieldsOf(isAnySlug ? { ...fields, slug: post.slug } : fields),
         typedFieldsOf(post),
       )
     const isDeleted = post.status === 'deleted'
-    if (isNew ? isDeleted : isLike(before, false)) return 'done'
-    if (!isLike(await blog.copies.fieldsAt(id, after), isOwnSlug)) {
-      return isDeleted || isLike(before, isOwnSlug) ? 'done' : { fate: 'changed' }
+    if (isNew ? isDeleted : matchesCurrent(before, false)) return 'done'
+    if (!matchesCurrent(await blog.copies.fieldsAt(id, after), isAutomaticSlug)) {
+      return isDeleted || matchesCurrent(before, isAutomaticSlug) ? 'done' : { fate: 'changed' }
     }
     ifMatch = post.revision.split('.')
   }
@@ -181,21 +184,23 @@ async function planFor(blog: Blog, logged: LoggedImport, change: Change): Promis
 }
 
 /** Excludes comments on newly created posts, which follow their post, and comments that have received a reply since. */
-async function withoutAnswered(
+async function excludeReplied(
   { comments }: Blog,
   { sinceMs }: LoggedImport,
   all: readonly ImportStep[],
   newPosts: ReadonlySet<string>,
 ): Promise<{ readonly steps: readonly ImportStep[]; readonly answered: number }> {
-  const postOf = (key: string): string => key.slice(0, key.indexOf('/'))
-  const steps = all.filter((step) => step.kind !== 'comment' || !newPosts.has(postOf(step.key)))
-  const posts = new Set(steps.flatMap((step) => (step.kind === 'comment' ? postOf(step.key) : [])))
+  const getPostId = (key: string): string => key.slice(0, key.indexOf('/'))
+  const steps = all.filter((step) => step.kind !== 'comment' || !newPosts.has(getPostId(step.key)))
+  const posts = new Set(
+    steps.flatMap((step) => (step.kind === 'comment' ? getPostId(step.key) : [])),
+  )
   const answered = new Set<string>()
   await eachBounded([...posts], limits.storeConcurrency, async (postId) => {
     const parents = new Map<string, string | null>()
     const toKeep = new Set<string | null | undefined>()
     for (let cursor: string | null | undefined; cursor !== null;) {
-      const page = await comments.ofPost(postId, { limit: commentsAtOnce, all: true, cursor })
+      const page = await comments.ofPost(postId, { limit: commentPageSize, all: true, cursor })
       for (const { id, parent, status, createdAt } of page.comments) {
         parents.set(id, parent)
         if (status !== 'spam' && Date.parse(createdAt) >= sinceMs) toKeep.add(parent)
@@ -215,6 +220,6 @@ async function withoutAnswered(
 async function hasCommentSince({ comments }: Blog, id: string, sinceMs: number): Promise<boolean> {
   const createdAt = new Date(sinceMs).toISOString()
   const cursor = comments.cursorAt({ id: '0'.repeat(26), createdAt })
-  const since = await comments.ofPost(id, { limit: commentsLookedAt, cursor, all: true })
+  const since = await comments.ofPost(id, { limit: newCommentsMax, cursor, all: true })
   return since.next !== null || since.comments.some(({ status }) => status !== 'spam')
 }

@@ -9,19 +9,25 @@
  */
 
 import { counted } from '../../kernel/text.ts'
-import { slugOfFile } from '../front-matter/addresses.ts'
-import { isTable, readHead, type HeadTable } from '../front-matter/head-values.ts'
-import { namesOf, textAt, listAt } from '../front-matter/names.ts'
+import { slugFromFile } from '../front-matter/post-paths.ts'
+import { isTable, parseMetadata, type MetadataTable } from '../front-matter/parse-metadata.ts'
+import { readNames, getString, getList } from '../front-matter/accessors.ts'
 import { slugOfName } from '../../../buckets/names.ts'
-import { firstOf, plainFolder, isTemplate, kindOf, leftOut } from './site.ts'
-import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
-import { replaceWhole, strftime } from './patterns.ts'
+import {
+  readFirstFile,
+  normalizeFolder,
+  isTemplate,
+  inferContentType,
+  skipReasons,
+} from './site.ts'
+import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { replaceAllOrFail, strftime } from './patterns.ts'
 
 const configFiles = [
   ...['eleventy.config.js', 'eleventy.config.mjs', 'eleventy.config.cjs', 'eleventy.config.ts'],
   '.eleventy.js',
 ]
-const dataEndings = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
+const dataExtensions = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
 /** Tags that only define collections for templates. */
 const collections = /^(?:all|nav|posts?|pages?)$/i
 /** Template folders. Other folders starting with `_`, such as `_posts`, hold ordinary content. */
@@ -31,20 +37,20 @@ const postTag = /^(?:posts?|blog|articles?)$/i
 interface Eleventy {
   /** The input folder: empty, or with a trailing slash. */
   readonly input: string
-  readonly data: ReadonlyMap<string, HeadTable>
+  readonly data: ReadonlyMap<string, MetadataTable>
   readonly ignored: readonly string[]
   readonly hasFolders: boolean
 }
 
 export async function openEleventy(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await firstOf(folder, configFiles)
+  const found = await readFirstFile(folder, configFiles)
   if (found === undefined) return undefined
   const { path: origin, text: config } = found
   const setting = /\b(?:input\s*:|setInputDirectory\()\s*["'`]([\w./-]+)["'`]/
   // If the configuration computes the input folder, assume it is the one that contains `_includes`.
   const layout = folder.files.find(({ path }) => /(?:^|\/)_includes\//.test(path))?.path
   const guessed = /\binput\s*:/.test(config) ? layout?.replace(/_includes\/.*/, '') : undefined
-  const input = plainFolder(setting.exec(config)?.[1] ?? guessed)
+  const input = normalizeFolder(setting.exec(config)?.[1] ?? guessed)
   const data = await readDataFiles(folder)
   const ignored = (await folder.readData('.eleventyignore')) ?? ''
   const eleventy: Eleventy = {
@@ -59,80 +65,81 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
       text: `detected an Eleventy site with ${counted(data.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
-    place: (text) => placeText(eleventy, text),
+    place: (text) => classifyFile(eleventy, text),
   }
 }
 
 /** Reads the data files that apply to existing content, skipping invalid ones. */
-async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, HeadTable>> {
-  const data = new Map<string, HeadTable>()
-  const wanted = new Set(folder.files.flatMap(({ path }) => dataPathsOf(path)))
+async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, MetadataTable>> {
+  const data = new Map<string, MetadataTable>()
+  const wanted = new Set(folder.files.flatMap(({ path }) => listDataPaths(path)))
   for (const path of wanted) {
     if (!folder.dataFiles.has(path)) continue
     const text = (await folder.readData(path)) ?? ''
-    const read = path.endsWith('.json') ? readHead(text, 'JSON') : undefined
-    if (read === undefined || read.kind === 'head') data.set(path, read?.head ?? literalsIn(text))
+    const read = path.endsWith('.json') ? parseMetadata(text, 'JSON') : undefined
+    if (read === undefined || read.kind === 'head')
+      data.set(path, read?.head ?? extractLiterals(text))
   }
   return data
 }
 
 /** Extracts the literal visibility settings from a JavaScript data file. */
-function literalsIn(program: string): HeadTable {
+function extractLiterals(script: string): MetadataTable {
   const setting =
     /\b(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
   return new Map(
-    [...program.matchAll(setting)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
+    [...script.matchAll(setting)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
   )
 }
 
 /** Lists a post's data files, outermost first. Later ones override earlier ones. */
-function dataPathsOf(path: string): readonly string[] {
+function listDataPaths(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
   const stems = parts.map((name, depth) => `${parts.slice(0, depth + 1).join('/')}/${name}`)
   return [...stems, path.replace(/\.\w+$/, '')].flatMap((stem) =>
-    dataEndings.map((ending) => stem + ending),
+    dataExtensions.map((extension) => stem + extension),
   )
 }
 
-function placeText(eleventy: Eleventy, text: SiteText): ClassifiedText | string {
+function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | string {
   const { input, data, ignored, hasFolders } = eleventy
   const path = text.path.slice(input.length)
   const folders = path.split('/').slice(0, -1)
   const isOutside =
     !text.path.startsWith(input) ||
     folders.some((folder) => templates.test(folder)) ||
-    ignored.some((each) => each !== '' && (text.path === each || text.path.startsWith(`${each}/`)))
+    ignored.some((item) => item !== '' && (text.path === item || text.path.startsWith(`${item}/`)))
   // A top-level file without front matter is probably a README.
-  if (isOutside || (folders.length === 0 && text.head === undefined)) return leftOut.outside
-  if (/^404\.\w+$/.test(path)) return leftOut.errors
-  const own: HeadTable = text.head ?? new Map()
-  const cascade = [...dataPathsOf(text.path).flatMap((each) => data.get(each) ?? []), own]
-  const all = cascade.reduce((below, above) => merged(below, above))
-  const tags = namesOf(all.get('tags')).flatMap((tag) => tag.split(','))
+  if (isOutside || (folders.length === 0 && text.head === undefined)) return skipReasons.outside
+  if (/^404\.\w+$/.test(path)) return skipReasons.errors
+  const declared: MetadataTable = text.head ?? new Map()
+  const cascade = [...listDataPaths(text.path).flatMap((item) => data.get(item) ?? []), declared]
+  const all = cascade.reduce((base, override) => deepMerge(base, override))
+  const tags = readNames(all.get('tags')).flatMap((tag) => tag.split(','))
   const head = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
-  if (isTemplate(path, text.body)) return leftOut.templates
+  if (isTemplate(path, text.body)) return skipReasons.templates
   const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
-  if (isList || text.body.trim() === '') return leftOut.lists
-  const isOfPosts = tags.some((tag) => postTag.test(tag.trim()))
+  if (isList || text.body.trim() === '') return skipReasons.lists
+  const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
   return {
     head,
-    kind: isOfPosts ? 'post' : kindOf(folders, path, head, { hasFolders }),
+    kind: hasPostTag ? 'post' : inferContentType(folders, path, head, { hasFolders }),
     path,
-    address: (facts) => addressOf(path, head, facts),
+    address: (permalinkValues) => buildOldUrl(path, head, permalinkValues),
   }
 }
 
 /** Concatenates lists and merges tables recursively. */
-function merged(below: HeadTable, above: HeadTable): HeadTable {
-  const all = new Map(below)
-  for (const [name, value] of above) {
-    const old = below.get(name)
-    if (isTable(old) && isTable(value)) all.set(name, merged(old, value))
+function deepMerge(base: MetadataTable, override: MetadataTable): MetadataTable {
+  const all = new Map(base)
+  for (const [name, value] of override) {
+    const old = base.get(name)
+    if (isTable(old) && isTable(value)) all.set(name, deepMerge(old, value))
     else
       all.set(
         name,
         Array.isArray(old) && Array.isArray(value)
-          ? [...listAt(below, name), ...listAt(above, name)]
+          ? [...getList(base, name), ...getList(override, name)]
           : value,
       )
   }
@@ -140,20 +147,28 @@ function merged(below: HeadTable, above: HeadTable): HeadTable {
 }
 
 /** `permalink` is a template; only the usual expressions are evaluated. */
-function addressOf(path: string, head: HeadTable, facts: AddressFacts): string | undefined {
-  const stated = textAt(head, 'permalink')
+function buildOldUrl(
+  path: string,
+  head: MetadataTable,
+  permalinkValues: PermalinkValues,
+): string | undefined {
+  const permalink = getString(head, 'permalink')
   const stem = path.replace(/\.\w+$/, '').replace(/(?:^|\/)index$/, '')
-  const fileSlug = slugOfFile(path)
-  if (stated === undefined) return `${stem.split('/').slice(0, -1).join('/')}/${fileSlug}/`
-  if (/^false$/i.test(stated) || stated.includes('{%')) return undefined
-  const texts = new Map(
-    Object.entries({ 'page.fileSlug': fileSlug, 'page.filePathStem': stem, title: facts.title }),
+  const fileSlug = slugFromFile(path)
+  if (permalink === undefined) return `${stem.split('/').slice(0, -1).join('/')}/${fileSlug}/`
+  if (/^false$/i.test(permalink) || permalink.includes('{%')) return undefined
+  const variables = new Map(
+    Object.entries({
+      'page.fileSlug': fileSlug,
+      'page.filePathStem': stem,
+      title: permalinkValues.title,
+    }),
   )
-  return replaceWhole(stated, /\{\{([^{}]{1,200})\}\}/g, ([, expression = '']) => {
+  return replaceAllOrFail(permalink, /\{\{([^{}]{1,200})\}\}/g, ([, expression = '']) => {
     const [name = '', filter = ''] = expression.split('|').map((part) => part.trim())
     const [, format] = /^date\s*:?\s*\(?["']([^"']+)["']\)?$/.exec(filter) ?? []
-    if (format !== undefined) return strftime(format, facts.written)
-    const text = texts.get(name) ?? textAt(head, name.toLowerCase())
+    if (format !== undefined) return strftime(format, permalinkValues.written)
+    const text = variables.get(name) ?? getString(head, name.toLowerCase())
     if (text === undefined || filter === '') return text
     return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugOfName(text) : undefined
   })

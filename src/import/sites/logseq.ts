@@ -6,10 +6,10 @@
  * Source: docs.logseq.com (Publishing, Properties); graphs that people have published.
  */
 
-import type { FrontMatter, HeadTable } from '../front-matter/head-values.ts'
-import { withReason } from '../front-matter/publication.ts'
-import { leftOut, type Site, type SiteFolder } from './site.ts'
-import { isYes } from '../front-matter/names.ts'
+import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import { skipReasons, type Site, type SiteFolder } from './site.ts'
+import { isTrue } from '../front-matter/accessors.ts'
 
 const config = 'logseq/config.edn'
 
@@ -17,8 +17,8 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
   const settings = await folder.readData(config)
   if (settings === undefined) return undefined
   const areAllPublic = /^[^;\n]*:publishing\/all-pages-public\?\s+true\b/m.test(settings)
-  const isShown = (head: HeadTable): boolean => areAllPublic || isYes(head.get('public'))
-  const blocks = await namedBlocks(folder, isShown)
+  const isPublic = (head: MetadataTable): boolean => areAllPublic || isTrue(head.get('public'))
+  const blocks = await indexBlocks(folder, isPublic)
   return {
     seen: {
       origin: config,
@@ -30,30 +30,33 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
     dialect: { hasHardBreaks: true, hasHighlights: true },
     readHead: (text, path) => readPage(text, path, blocks),
     place: ({ path, head = new Map(), body }) => {
-      const [, place, name = ''] = /^(pages|journals)\/(.+)$/.exec(path) ?? []
-      if (place === undefined) return leftOut.outside
-      if (!/[^\s-]/.test(body)) return leftOut.lists
+      const [, section, name = ''] = /^(pages|journals)\/(.+)$/.exec(path) ?? []
+      if (section === undefined) return skipReasons.outside
+      if (!/[^\s-]/.test(body)) return skipReasons.lists
       return {
-        head: withReason(head, isShown(head) ? undefined : 'it is not marked "public:: true"'),
+        head: markUnpublished(
+          head,
+          isPublic(head) ? undefined : 'it is not marked "public:: true"',
+        ),
         kind: 'post',
-        path: place === 'journals' ? name.replaceAll('_', '-') : name.replaceAll('___', ' '),
+        path: section === 'journals' ? name.replaceAll('_', '-') : name.replaceAll('___', ' '),
       }
     },
   }
 }
 
-const named = /^[ \t]*- (.*)\n(?:[ \t]+[\w.-]+:: .*\n)*?[ \t]+id:: ([\da-f-]{36})/gm
+const blockWithId = /^[ \t]*- (.*)\n(?:[ \t]+[\w.-]+:: .*\n)*?[ \t]+id:: ([\da-f-]{36})/gm
 
 /** Collects the blocks that `((680fb9ee-…))` references can embed, excluding those on private pages. */
-async function namedBlocks(
+async function indexBlocks(
   { files, readData }: SiteFolder,
-  isShown: (head: HeadTable) => boolean,
+  isPublic: (head: MetadataTable) => boolean,
 ): Promise<ReadonlyMap<string, string>> {
   const blocks = new Map<string, string>()
   for (const { path } of files) {
-    const { head, body } = withProperties((await readData(path)) ?? '')
-    if (!isShown(head)) continue
-    for (const [, words = '', id = ''] of body.matchAll(named)) blocks.set(id, words)
+    const { head, body } = splitProperties((await readData(path)) ?? '')
+    if (!isPublic(head)) continue
+    for (const [, content = '', id = ''] of body.matchAll(blockWithId)) blocks.set(id, content)
   }
   return blocks
 }
@@ -66,7 +69,7 @@ const property = /^(?:- )?([\w-]+):: ?(.*)\n?/
 const blockProperty =
   /^[ \t]*(?:- )?(?:id|collapsed|heading|background-color|created-at|updated-at|ls-type|(?:card|hl|query|logseq)[\w.-]*):: .*\n?/gm
 
-function withProperties(text: string): { readonly head: HeadTable; readonly body: string } {
+function splitProperties(text: string): { readonly head: MetadataTable; readonly body: string } {
   const head = new Map<string, string>()
   let body = text
   for (;;) {
@@ -78,15 +81,15 @@ function withProperties(text: string): { readonly head: HeadTable; readonly body
 }
 
 function readPage(text: string, path: string, blocks: ReadonlyMap<string, string>): FrontMatter {
-  const { head, body } = withProperties(text)
+  const { head, body } = splitProperties(text)
   const [, day] = /^journals\/(\d{4}_\d\d_\d\d)\./.exec(path) ?? []
   const titled = day === undefined ? head : new Map([['title', day.replaceAll('_', '-')], ...head])
-  const shown = body
+  const rendered = body
     .replace(blockProperty, '')
     .replace(
       reference,
-      (whole, embedded?: string, words?: string, id?: string) =>
-        words ?? blocks.get(embedded ?? id ?? '') ?? whole,
+      (fullMatch, embedded?: string, content?: string, id?: string) =>
+        content ?? blocks.get(embedded ?? id ?? '') ?? fullMatch,
     )
-  return { kind: 'head', head: titled, body: shown }
+  return { kind: 'head', head: titled, body: rendered }
 }

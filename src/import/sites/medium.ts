@@ -6,27 +6,27 @@
  * Source: microformats.org/wiki/h-entry; exports that people have published.
  */
 
-import { withReason } from '../front-matter/publication.ts'
-import { plainLine } from '../html/html-tree.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import { htmlToLine } from '../html/html-tree.ts'
 import type { Site, SiteFolder } from './site.ts'
-import { headWith } from '../front-matter/names.ts'
+import { createMetadata } from '../front-matter/accessors.ts'
 
-const named = /(?:^|\/)posts\/(?:\d{4}-\d\d-\d\d|draft)_[^/]*-[\da-f]{8,12}\.html$/
+const postFile = /(?:^|\/)posts\/(?:\d{4}-\d\d-\d\d|draft)_[^/]*-[\da-f]{8,12}\.html$/
 const titleInText = /<h\d[^>]*\bgraf--title\b[^>]*>([^]*?)<\/h\d>/
 const id = /-([\da-f]{8,12})(?=\.html$)/
 /**
  * Matches `https://medium.com/@ann/two-ba9876543210`, the same on a custom domain, and
  * `https://medium.com/p/ba9876543210`.
  */
-const linkToText = /(\shref=")https?:\/\/[^"/]+\/[^"?#]*?([\da-f]{8,12})(?:[?#][^"]*)?(?=")/g
+const postLink = /(\shref=")https?:\/\/[^"/]+\/[^"?#]*?([\da-f]{8,12})(?:[?#][^"]*)?(?=")/g
 
 export function openMedium({ files }: SiteFolder): Site | undefined {
-  const found = files.find(({ path }) => named.test(path))
+  const found = files.find(({ path }) => postFile.test(path))
   if (found === undefined) return undefined
   const pathsById = new Map(files.map(({ path }) => [id.exec(path)?.[1], path]))
   // Point links at the exported files, which are later resolved to posts.
-  const linked = (html: string): string =>
-    html.replace(linkToText, (link, before: string, text: string) => {
+  const rewriteLinks = (html: string): string =>
+    html.replace(postLink, (link, before: string, text: string) => {
       const path = pathsById.get(text)
       return path === undefined ? link : `${before}/${path.replace(/html$/, 'md')}`
     })
@@ -37,23 +37,27 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
         html,
       )?.[1]
       if (body === undefined) return undefined
-      const stated = (pattern: RegExp): string => plainLine(pattern.exec(html)?.[1] ?? '')
-      const name = stated(/<h1 class="p-name">([^]*?)<\/h1>/)
-      const head = headWith({
+      const extract = (pattern: RegExp): string => htmlToLine(pattern.exec(html)?.[1] ?? '')
+      const name = extract(/<h1 class="p-name">([^]*?)<\/h1>/)
+      const head = createMetadata({
         // Prefer the title in the body, because `p-name` may be shortened.
-        title: stated(titleInText) || name,
-        summary: stated(/class="p-summary">([^]*?)<\/section>/),
-        author: stated(/class="p-author[^"]*">([^]*?)<\/a>/),
-        date: stated(/class="dt-published" datetime="([^"]*)"/),
+        title: extract(titleInText) || name,
+        summary: extract(/class="p-summary">([^]*?)<\/section>/),
+        author: extract(/class="p-author[^"]*">([^]*?)<\/a>/),
+        date: extract(/class="dt-published" datetime="([^"]*)"/),
         tags: Array.from(html.matchAll(/class="p-tag">([^<]*)</g), ([, tag = '']) => tag),
-        aliases: stated(/<a href="([^"]*)" class="p-canonical"/),
-        guid: named.test(path) ? `https://medium.com/p/${id.exec(path)?.[1] ?? ''}` : '',
+        aliases: extract(/<a href="([^"]*)" class="p-canonical"/),
+        guid: postFile.test(path) ? `https://medium.com/p/${id.exec(path)?.[1] ?? ''}` : '',
         draft: String(/(?:^|\/)draft_[^/]*$/.test(path)),
       })
       const reason = isResponse(html, name, body)
         ? 'it appears to be a response to another post'
         : undefined
-      return { kind: 'head', head: withReason(head, reason), body: linked(withoutFrame(body)) }
+      return {
+        kind: 'head',
+        head: markUnpublished(head, reason),
+        body: rewriteLinks(cleanBody(body)),
+      }
     },
     place: ({ path, head = new Map() }) => ({
       head,
@@ -67,11 +71,11 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
 const isResponse = (html: string, name: string, body: string): boolean =>
   !titleInText.test(html) &&
   !/class="p-(?:summary|tag)"/.test(html) &&
-  plainLine(body).startsWith(name.replace(/…$/, '').slice(0, 12).trim())
+  htmlToLine(body).startsWith(name.replace(/…$/, '').slice(0, 12).trim())
 
 /** Removes the leading divider and the title, and merges adjacent code blocks. */
-function withoutFrame(body: string): string {
-  return withWholeCode(
+function cleanBody(body: string): string {
+  return mergeCodeBlocks(
     body
       .replace(/<div class="section-divider">\s*<hr class="section-divider">\s*<\/div>/, '')
       .replace(titleInText, ''),
@@ -81,9 +85,9 @@ function withoutFrame(body: string): string {
 const betweenCode = /<\/pre><pre\b[^>]*\bgraf-after--pre\b[^>]*>/
 
 /** Medium splits code into blocks at blank lines, or at every line if it was entered line by line. */
-function withWholeCode(html: string): string {
+function mergeCodeBlocks(html: string): string {
   const parts = html.split(betweenCode)
-  let made = ''
+  let output = ''
   let start = 0
   for (const [at, part] of parts.entries()) {
     const end = at === 0 ? -1 : part.indexOf('</pre>')
@@ -93,8 +97,8 @@ function withWholeCode(html: string): string {
     const blocks = [first.slice(first.lastIndexOf('<pre')), ...inner, part.slice(0, end)]
     const lines = blocks.filter((block) => !/<br[^>]*>(?!$|<br)|\n./.test(block))
     const gap = lines.length * 2 > blocks.length ? '\n' : '\n\n'
-    made += [first, ...inner, ''].join(gap)
+    output += [first, ...inner, ''].join(gap)
     start = at
   }
-  return made + parts.slice(start).join('\n\n')
+  return output + parts.slice(start).join('\n\n')
 }

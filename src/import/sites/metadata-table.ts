@@ -5,11 +5,11 @@
  */
 
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import type { HeadTable } from '../front-matter/head-values.ts'
-import { headWith, withDefaults } from '../front-matter/names.ts'
-import { withReason } from '../front-matter/publication.ts'
-import { isTableName, withoutEnding } from '../source/text-names.ts'
-import { csvRows, separatorOf } from '../text/csv.ts'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { createMetadata, withDefaults } from '../front-matter/accessors.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import { isCsvName, stripExtension } from '../source/file-names.ts'
+import { parseCsv, detectSeparator } from '../text/csv.ts'
 import type { Site, SiteFolder } from './site.ts'
 
 type TableRow = ReadonlyMap<string, string>
@@ -20,10 +20,10 @@ const fileColumns = ['slug', 'file', 'filename', 'path', 'id']
 /** It shares its line with the first paragraph, which Markdown would then treat as HTML. */
 const editorMarker = /^\s*<!-- buttondown-editor-mode: \w+ -->/
 
-const baseName = (path: string): string => withoutEnding(path).replace(/^.*\//, '')
+const baseName = (path: string): string => stripExtension(path).replace(/^.*\//, '')
 
 export async function openMetadataTable(folder: SiteFolder): Promise<Site | undefined> {
-  for (const path of [...folder.dataFiles].filter(isTableName).sort().slice(0, inspectedMax)) {
+  for (const path of [...folder.dataFiles].filter(isCsvName).sort().slice(0, inspectedMax)) {
     const rows = rowsByFile((await folder.readData(path)) ?? '')
     if (folder.files.some((file) => rows.has(baseName(file.path))))
       return tableSite({ origin: path, text: 'titles and dates are read from this table' }, rows)
@@ -38,7 +38,7 @@ export async function openMetadataTable(folder: SiteFolder): Promise<Site | unde
 }
 
 function rowsByFile(csv: string): ReadonlyMap<string, TableRow> {
-  const [header = [], ...rows] = csvRows(csv, separatorOf(csv))
+  const [header = [], ...rows] = parseCsv(csv, detectSeparator(csv))
   const columns = header.map((name) => name.toLowerCase().replace(/[-_ ]/g, ''))
   if (!columns.includes('subject') && !columns.includes('title')) return new Map()
   return new Map(
@@ -49,14 +49,16 @@ function rowsByFile(csv: string): ReadonlyMap<string, TableRow> {
   )
 }
 
-function tableSite(seen: Site['seen'], rows: ReadonlyMap<string, TableRow>): Site {
+function tableSite(detection: Site['seen'], rows: ReadonlyMap<string, TableRow>): Site {
   return {
-    seen,
+    seen: detection,
     readHead(text, path) {
       const read = readFrontMatter(text.replace(editorMarker, ''))
       const row = rows.get(baseName(path))
       if (read.kind === 'broken' || (read.kind === 'head' && row === undefined)) return read
-      const listed = row ? rowToHead(row) : withReason(new Map(), 'no table lists it as published')
+      const listed = row
+        ? rowToHead(row)
+        : markUnpublished(new Map(), 'no table lists it as published')
       const head = read.kind === 'head' ? withDefaults(read.head, listed) : listed
       return { kind: 'head', head, body: read.body }
     },
@@ -64,9 +66,9 @@ function tableSite(seen: Site['seen'], rows: ReadonlyMap<string, TableRow>): Sit
   }
 }
 
-function rowToHead(row: TableRow): HeadTable {
+function rowToHead(row: TableRow): MetadataTable {
   const { subject = '', body: _body, path: _path, ...fields } = Object.fromEntries(row)
-  return withReason(headWith({ title: subject, ...fields }), whyUnpublished(row))
+  return markUnpublished(createMetadata({ title: subject, ...fields }), whyUnpublished(row))
 }
 
 function whyUnpublished(row: TableRow): string | undefined {

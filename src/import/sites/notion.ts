@@ -6,46 +6,46 @@
  * Source: notion.com/help/export-your-content; exports that people have published.
  */
 
-import { readProperties, readFrontMatter } from '../front-matter/front-matter.ts'
-import type { FrontMatter, HeadValue } from '../front-matter/head-values.ts'
-import { plainLine } from '../html/html-tree.ts'
+import { readNotionProperties, readFrontMatter } from '../front-matter/front-matter.ts'
+import type { FrontMatter, MetadataValue } from '../front-matter/parse-metadata.ts'
+import { htmlToLine } from '../html/html-tree.ts'
 import type { Site, SiteFolder } from './site.ts'
 
 const id = / [\da-f]{32}(?=\.(?:md|html)$|\/)/g
 
 /** A callout with Markdown content, which may start with a Notion icon. */
-const boxes = /^([ \t]*)<(\/?)aside>[ \t]*$/gm
+const calloutTag = /^([ \t]*)<(\/?)aside>[ \t]*$/gm
 const icon = /<img src="https:\/\/www\.notion\.so\/icons\/[^<>]*>\s*/g
 /** Links to pages other than subpages are exported as notion.so URLs. */
-const ownLink = /\]\(https:\/\/(?:www\.)?notion\.so\/[^\s()]*?([\da-f]{32})(?:\?[^\s()]*)?\)/g
+const notionLink = /\]\(https:\/\/(?:www\.)?notion\.so\/[^\s()]*?([\da-f]{32})(?:\?[^\s()]*)?\)/g
 
 export function openNotion({ files }: SiteFolder): Site | undefined {
-  const named = files.filter(({ path }) => / [\da-f]{32}\.(?:md|html)$/.test(path))
-  const [found] = named
+  const pages = files.filter(({ path }) => / [\da-f]{32}\.(?:md|html)$/.test(path))
+  const [found] = pages
   // A few Notion pages among other files do not make the folder a Notion export.
-  if (found === undefined || named.length < files.length / 2) return undefined
+  if (found === undefined || pages.length < files.length / 2) return undefined
   return {
     seen: { origin: found.path, text: 'detected a Notion export' },
     readHead: (text, path) => {
       if (path.endsWith('.html')) return readPage(text)
-      const shown = text
+      const rendered = text
         .replace(
-          boxes,
+          calloutTag,
           (_, indent: string, end: string) => `${indent}:::${end === '' ? ' note' : ''}`,
         )
         .replace(icon, '')
-        .replace(ownLink, (link, page: string) => {
-          const path = named.find((file) => file.path.includes(page))?.path
+        .replace(notionLink, (link, page: string) => {
+          const path = pages.find((file) => file.path.includes(page))?.path
           return path === undefined ? link : `](</${path}>)`
         })
-      return readProperties(shown) ?? readFrontMatter(shown)
+      return readNotionProperties(rendered) ?? readFrontMatter(rendered)
     },
     place: ({ path, head = new Map() }) => ({ head, kind: 'post', path: path.replace(id, '') }),
   }
 }
 
 /** Property names are user-defined, so these are mapped by type instead. */
-const names: Readonly<Record<string, string>> = {
+const fieldsByType: Readonly<Record<string, string>> = {
   created_time: 'created time',
   last_edited_time: 'last edited time',
   multi_select: 'tags',
@@ -59,19 +59,19 @@ function readPage(html: string): FrontMatter | undefined {
   const [, frame = '', text] =
     /^([^]*?)<div class="page-body">([^]*)<\/div>\s*<\/article>/.exec(html) ?? []
   if (text === undefined) return undefined
-  const title = plainLine(/<h1 class="page-title"[^>]*>([^]*?)<\/h1>/.exec(frame)?.[1] ?? '')
+  const title = htmlToLine(/<h1 class="page-title"[^>]*>([^]*?)<\/h1>/.exec(frame)?.[1] ?? '')
   const properties = [...frame.matchAll(property)].map(([, type = '', name = '', value = '']) => {
     const values = value
       .split(/(?<=<\/span>)(?=<span)/)
-      .map((each) => plainLine(each).replace(/^@/, ''))
+      .map((item) => htmlToLine(item).replace(/^@/, ''))
     return [
-      names[type] ?? plainLine(name).toLowerCase(),
+      fieldsByType[type] ?? htmlToLine(name).toLowerCase(),
       values.length === 1 ? (values[0] ?? '') : values,
     ] as const
   })
   const [, cover = ''] =
     /class="page-cover-image" src="(?!https:\/\/www\.notion\.so\/)([^"]*)"/.exec(frame) ?? []
-  const head = new Map<string, HeadValue>([['title', title], ['cover', cover], ...properties])
+  const head = new Map<string, MetadataValue>([['title', title], ['cover', cover], ...properties])
   const body = text
     // Notion exports each list item as a separate list.
     .replace(/<\/(ul|ol)>\s*<\1\b[^>]*class="(?:bulleted|numbered|to-do)-list"[^>]*>/g, '')

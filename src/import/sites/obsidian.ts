@@ -7,37 +7,40 @@
  */
 
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import type { HeadTable } from '../front-matter/head-values.ts'
-import { plainNames, withReason } from '../front-matter/publication.ts'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { normalizeKeys, markUnpublished } from '../front-matter/publication.ts'
 import { matchesOutsideCode } from '../text/fences.ts'
-import { withoutEnding } from '../source/text-names.ts'
-import { firstOf, leftOut } from './site.ts'
+import { stripExtension } from '../source/file-names.ts'
+import { readFirstFile, skipReasons } from './site.ts'
 import type { Site, SiteFolder, DataFile, OpenSite } from './site.ts'
-import { isYes } from '../front-matter/names.ts'
+import { isTrue } from '../front-matter/accessors.ts'
 
 const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
   (name) => `.obsidian/${name}.json`,
 )
 
 /** How many notes are sampled to recognise a subfolder of a vault. */
-const notesSeenMax = 200
+const sampledNotesMax = 200
 
 export const openVault: OpenSite = async (folder) =>
-  vaultOf(folder, await firstOf(folder, configFiles))
+  createVaultSite(folder, await readFirstFile(folder, configFiles))
 
 /** A subfolder of a vault has no configuration, so it is recognised by its wiki links. */
 export const openPartOfVault: OpenSite = async (folder) =>
-  vaultOf(folder, await linkingNote(folder))
+  createVaultSite(folder, await findNoteWithWikiLinks(folder))
 
 /** @param found - the file by which it was recognised. */
-async function vaultOf(folder: SiteFolder, found: DataFile | undefined): Promise<Site | undefined> {
+async function createVaultSite(
+  folder: SiteFolder,
+  found: DataFile | undefined,
+): Promise<Site | undefined> {
   if (found === undefined) return undefined
-  const isChosen = await hasPublicNotes(folder)
-  const forms = await formFolders(folder)
+  const isOptIn = await hasPublicNotes(folder)
+  const templateFolders = await findTemplateFolders(folder)
   return {
     seen: {
       origin: found.path,
-      text: isChosen
+      text: isOptIn
         ? 'detected an Obsidian vault: notes without "publish: true" become drafts'
         : 'detected an Obsidian vault: no note has "publish: true", so all were imported',
     },
@@ -47,47 +50,50 @@ async function vaultOf(folder: SiteFolder, found: DataFile | undefined): Promise
       hasHighlights: true,
     },
     place: ({ path, head = new Map() }) =>
-      forms.some((each) => path.startsWith(`${each}/`)) || isForm(head)
-        ? leftOut.forms
-        : { head: isChosen ? onlyIfChosen(head) : head, kind: 'post', path },
+      templateFolders.some((item) => path.startsWith(`${item}/`)) || isNoteTemplate(head)
+        ? skipReasons.forms
+        : { head: isOptIn ? requirePublishFlag(head) : head, kind: 'post', path },
   }
 }
 
 /** Templates contain placeholders such as `{{date}}` or `<% tp.date.now() %>`. */
-const isForm = (head: HeadTable): boolean =>
+const isNoteTemplate = (head: MetadataTable): boolean =>
   [...head.values()].some(
     (value) => typeof value === 'string' && /^(?:\{\{[^{}]*\}\}|<%.*%>)$/.test(value.trim()),
   )
 
 /** Lists the template folders configured for the core Templates plugin and for Templater. */
-async function formFolders({ readData }: SiteFolder): Promise<readonly string[]> {
+async function findTemplateFolders({ readData }: SiteFolder): Promise<readonly string[]> {
   const files = ['templates.json', 'plugins/templater-obsidian/data.json']
   const texts = await Promise.all(files.map((file) => readData(`.obsidian/${file}`)))
   const named = texts.flatMap(
     (text) => /"(?:folder|templates_folder)"\s*:\s*"([^"]+)"/.exec(text ?? '')?.[1] ?? [],
   )
-  return ['Templates', 'templates', '_templates', ...named.map((each) => each.replace(/\/+$/, ''))]
+  return ['Templates', 'templates', '_templates', ...named.map((item) => item.replace(/\/+$/, ''))]
 }
 
-async function linkingNote({ files, readData }: SiteFolder): Promise<DataFile | undefined> {
-  const names = new Set(files.map(({ path }) => withoutEnding(path.replace(/^.*\//, ''))))
-  for (const { path } of files.slice(0, notesSeenMax)) {
+async function findNoteWithWikiLinks({
+  files,
+  readData,
+}: SiteFolder): Promise<DataFile | undefined> {
+  const names = new Set(files.map(({ path }) => stripExtension(path.replace(/^.*\//, ''))))
+  for (const { path } of files.slice(0, sampledNotesMax)) {
     const text = (await readData(path)) ?? ''
     const links = matchesOutsideCode(text, /(!?)\[\[([^[\]|#\n]+)(?=[\]|#])/g)
-    if (links.some(([, sign, name = '']) => sign === '!' || names.has(name.trim())))
+    if (links.some(([, char, name = '']) => char === '!' || names.has(name.trim())))
       return { path, text: '' }
   }
   return undefined
 }
 
 /** Makes a note a draft unless it is marked as public. */
-export function onlyIfChosen(head: HeadTable): HeadTable {
-  return withReason(head, isPublicNote(head) ? undefined : 'it is not marked "publish: true"')
+export function requirePublishFlag(head: MetadataTable): MetadataTable {
+  return markUnpublished(head, isPublicNote(head) ? undefined : 'it is not marked "publish: true"')
 }
 
-function isPublicNote(head: HeadTable): boolean {
-  const plain = plainNames(head)
-  return ['publish', 'dgpublish', 'share'].some((name) => isYes(plain.get(name)))
+function isPublicNote(head: MetadataTable): boolean {
+  const plain = normalizeKeys(head)
+  return ['publish', 'dgpublish', 'share'].some((name) => isTrue(plain.get(name)))
 }
 
 async function hasPublicNotes({ files, readData }: SiteFolder): Promise<boolean> {

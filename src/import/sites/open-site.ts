@@ -16,19 +16,19 @@ import { openMetadataTable } from './metadata-table.ts'
 import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
 import { openNikola, openPelican } from './pelican.ts'
-import { leftOut, type Site, type SiteFolder, type OpenSite } from './site.ts'
-import { openDocusaurus, openOwnProgram, textFolders } from './text-folders.ts'
-import { openZola, languagesSeen, sectionSite } from './sections.ts'
+import { skipReasons, type Site, type SiteFolder, type OpenSite } from './site.ts'
+import { openDocusaurus, openCustomSite, simpleGenerators } from './simple-generators.ts'
+import { openZola, inferLanguages, sectionSite } from './sections.ts'
 import { openBludit, openLektor, openGrav, openKirby } from './page-folders.ts'
 
 /** @returns undefined for a plain folder of files. */
 export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
   const site =
     (await openConfigured(folder)) ??
-    (await openWithin(folder)) ??
+    (await openInSubfolders(folder)) ??
     (await openJekyll(folder)) ??
     openContentFolder(folder) ??
-    (await openOwnProgram(folder)) ??
+    (await openCustomSite(folder)) ??
     (await openPartOfVault(folder)) ??
     (await openMetadataTable(folder))
   // Every generator has a wiki link plugin with such a name.
@@ -41,7 +41,7 @@ const generators: readonly OpenSite[] = [
   ...[openAstro, openEleventy, openZola, openHugo, openPelican, openNikola, openDocusaurus],
   ...[openGrav, openKirby, openLektor, openBludit, openLogseq],
   (folder) => openJekyll(folder, 'with its configuration'),
-  ...[openVault, ...textFolders, openNotion, openMedium, openSubstack],
+  ...[openVault, ...simpleGenerators, openNotion, openMedium, openSubstack],
 ]
 
 async function openConfigured(folder: SiteFolder): Promise<Site | undefined> {
@@ -55,12 +55,12 @@ async function openConfigured(folder: SiteFolder): Promise<Site | undefined> {
 /** Subfolders are searched only if there are at most this many. */
 const foldersMax = 30
 
-async function openWithin(folder: SiteFolder): Promise<Site | undefined> {
+async function openInSubfolders(folder: SiteFolder): Promise<Site | undefined> {
   const names = new Set(folder.files.flatMap(({ path }) => /^[^/]+(?=\/)/.exec(path)?.[0] ?? []))
   if (names.size > foldersMax) return undefined
   const sites = new Map<string, Site>()
   for (const name of names) {
-    const site = await openConfigured(below(folder, `${name}/`))
+    const site = await openConfigured(subfolder(folder, `${name}/`))
     if (site !== undefined) sites.set(name, site)
   }
   const [first] = sites
@@ -71,17 +71,17 @@ async function openWithin(folder: SiteFolder): Promise<Site | undefined> {
     seen: { origin: `${name}/${seen.origin}`, text: seen.text },
     place: (text) => {
       const [, top = '', path = ''] = /^([^/]+)\/(.+)$/.exec(text.path) ?? []
-      const own = sites.get(top)
-      if (own !== undefined) return own.place({ ...text, path })
+      const subsite = sites.get(top)
+      if (subsite !== undefined) return subsite.place({ ...text, path })
       const { head } = text
       // A README beside the site's folder.
-      if (head === undefined && top === '') return leftOut.outside
+      if (head === undefined && top === '') return skipReasons.outside
       return { head: head ?? new Map(), kind: 'post', path: text.path }
     },
   }
 }
 
-function below(folder: SiteFolder, start: string): SiteFolder {
+function subfolder(folder: SiteFolder, start: string): SiteFolder {
   const inner = (path: string): readonly string[] =>
     path.startsWith(start) ? [path.slice(start.length)] : []
   return {
@@ -96,7 +96,7 @@ function below(folder: SiteFolder, start: string): SiteFolder {
 function openContentFolder({ files }: SiteFolder): Site | undefined {
   const paths = files.map(({ path }) => path)
   const section = paths.find((path) => /(?:^|\/)_index(?:\.[\w-]+)?\.md$/i.test(path))
-  const known = languagesSeen(paths)
+  const known = inferLanguages(paths)
   if (section === undefined && known.size === 0) return undefined
   return sectionSite(files, {
     seen: {

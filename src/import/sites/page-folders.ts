@@ -10,14 +10,20 @@
  */
 
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import { isTable, tableOf } from '../front-matter/head-values.ts'
-import type { HeadTable, FrontMatter, HeadValue } from '../front-matter/head-values.ts'
-import { namesOf, headWith, listAt, tableAt, textAt } from '../front-matter/names.ts'
-import { withReason } from '../front-matter/publication.ts'
-import { languageOf, type Languages } from './sections.ts'
-import { readConfig, kindOf, leftOut } from './site.ts'
-import type { ClassifiedText, Site, SiteFolder, SiteText } from './site.ts'
-import { destination } from '../html/escape-markdown.ts'
+import { isTable, toMetadataTable } from '../front-matter/parse-metadata.ts'
+import type { MetadataTable, FrontMatter, MetadataValue } from '../front-matter/parse-metadata.ts'
+import {
+  readNames,
+  createMetadata,
+  getList,
+  getTable,
+  getString,
+} from '../front-matter/accessors.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import { splitLanguage, type Languages } from './sections.ts'
+import { readConfig, inferContentType, skipReasons } from './site.ts'
+import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { formatDestination } from '../html/escape-markdown.ts'
 import { parsedJson } from '../../kernel/json.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
@@ -28,9 +34,9 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   if (found === undefined) return undefined
   const root = found.path.replace(/pages\/.*$/s, 'pages')
   const config = await readConfig(folder, [root.replace('pages', 'config/system.yaml')])
-  const stated = listAt(tableAt(config?.table, 'languages'), 'supported').flatMap(namesOf)
+  const configured = getList(getTable(config?.table, 'languages'), 'supported').flatMap(readNames)
   const seen = folder.files.flatMap(({ path }) => /\.([a-z]{2})\.md$/.exec(path)?.[1] ?? [])
-  const languages = stated.length === 0 ? seen : stated
+  const languages = configured.length === 0 ? seen : configured
   return {
     seen: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
     readHead: (text) => {
@@ -38,12 +44,15 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
       // Remove the summary delimiter.
       return { ...read, body: read.body.replace(/\n\s*\n===[ \t]*\n(?=\s*\n)/, '\n') }
     },
-    place: placeIn(root, languagesOf(languages), (head) => {
+    place: createClassifier(root, toLanguages(languages), (head) => {
       // In Grav, `visible` only affects menus.
-      const shown = [...head].filter(([name]) => name !== 'visible')
+      const rendered = [...head].filter(([name]) => name !== 'visible')
       // PHP reads 03-04-2017 as 3 April, and 03/04/2017 as 4 March.
-      const date = (textAt(head, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
-      return new Map([...shown, ...headWith({ taxonomies: head.get('taxonomy') ?? '', date })])
+      const date = (getString(head, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
+      return new Map([
+        ...rendered,
+        ...createMetadata({ taxonomies: head.get('taxonomy') ?? '', date }),
+      ])
     }),
   }
 }
@@ -62,33 +71,33 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
   const withNumbers = new Set(
     paths.flatMap((path) => /^(.+)\/\d+[-_][^/]+\/[^/]+$/.exec(path)?.[1] ?? []),
   )
-  const headOf = (head: HeadTable, path: string): HeadTable => {
+  const adaptMetadata = (head: MetadataTable, path: string): MetadataTable => {
     const [, above = '', name = ''] = /^(.+)\/([^/]+)\/[^/]+$/.exec(path) ?? []
     const isUnlisted = above !== 'content' && withNumbers.has(above) && !/^\d+[-_]/.test(name)
-    return withReason(head, isUnlisted ? 'its folder has no number' : undefined)
+    return markUnpublished(head, isUnlisted ? 'its folder has no number' : undefined)
   }
   return {
     seen: { origin, text: 'detected a Kirby site' },
     readHead: readKirbyFields,
-    place: placeIn('content', languagesOf([first ?? '', ...codes]), headOf),
+    place: createClassifier('content', toLanguages([first ?? '', ...codes]), adaptMetadata),
   }
 }
 
-const languagesOf = (codes: readonly string[]): Languages => ({
+const toLanguages = (codes: readonly string[]): Languages => ({
   known: new Set(codes.map((code) => code.toLowerCase()).filter((code) => code !== '')),
   first: (codes.find((code) => code !== '') ?? '').toLowerCase(),
 })
 
 const numbered = /^(?:(\d{4})(\d\d)(\d\d)(?:\d{4})?_|\d+[-_.])(?=\D)/
 
-function placeIn(
+function createClassifier(
   root: string,
   languages: Languages,
-  headOf: (head: HeadTable, path: string) => HeadTable,
-): (text: SiteText) => ClassifiedText | string {
+  adaptMetadata: (head: MetadataTable, path: string) => MetadataTable,
+): (text: SiteFile) => ClassifiedFile | string {
   return (text) => {
-    if (!text.path.startsWith(`${root}/`)) return leftOut.outside
-    const { path, language } = languageOf(text.path.slice(root.length + 1), languages)
+    if (!text.path.startsWith(`${root}/`)) return skipReasons.outside
+    const { path, language } = splitLanguage(text.path.slice(root.length + 1), languages)
     const datePrefix = (_: string, ...[year, month, day]: (string | undefined)[]): string =>
       year === undefined ? '' : `${year}-${month}-${day}-`
     const folders = path
@@ -98,15 +107,15 @@ function placeIn(
     const template = path.replace(/^.*\/|\.\w+$/g, '')
     const name = folders.pop()
     // A file such as `sea.png.txt` holds image metadata.
-    if (name === undefined || template.includes('.')) return leftOut.outside
-    if (/^_(?!drafts$)/.test(name)) return leftOut.parts
-    if (name === 'error') return leftOut.errors
-    if (text.body.trim() === '') return leftOut.lists
-    const head = headOf(text.head ?? new Map(), text.path)
+    if (name === undefined || template.includes('.')) return skipReasons.outside
+    if (/^_(?!drafts$)/.test(name)) return skipReasons.parts
+    if (name === 'error') return skipReasons.errors
+    if (text.body.trim() === '') return skipReasons.lists
+    const head = adaptMetadata(text.head ?? new Map(), text.path)
     const above = folders.filter((folder) => folder !== '_drafts')
     const isPost = above.length > 0 && /^(?:item|post|article|blog)/.test(template)
     const at = [...above, `${name}.md`].join('/')
-    const kind = isPost ? 'post' : kindOf(above, at, head)
+    const kind = isPost ? 'post' : inferContentType(above, at, head)
     return { head, kind, path: at, language, address: () => [...above, name].join('/') }
   }
 }
@@ -120,23 +129,23 @@ function placeIn(
  */
 
 /** Common names for the body field. */
-const textNames: readonly string[] = ['text', 'body', 'content', 'article']
+const bodyFields: readonly string[] = ['text', 'body', 'content', 'article']
 
 function readKirbyFields(text: string): FrontMatter {
-  const fields = fieldsOf(text, /\n----[ \t]*(?:\n|$)/)
+  const fields = parseFields(text, /\n----[ \t]*(?:\n|$)/)
   if (fields.length === 0) return { kind: 'none', body: text }
   const head = new Map(fields)
-  const name = textNames.find((each) => head.has(each)) ?? ''
+  const name = bodyFields.find((item) => head.has(item)) ?? ''
   const body = head.get(name)?.replace(/^\\----/gm, '----') ?? ''
   head.delete(name)
-  return { kind: 'head', head, body: withoutKirbyTags(body) }
+  return { kind: 'head', head, body: convertKirbyTags(body) }
 }
 
 type Field = readonly [name: string, value: string]
 
 /** @param separator - the delimiter between fields. */
-function fieldsOf(text: string, line: RegExp): readonly Field[] {
-  return text.split(line).flatMap((part): Field[] => {
+function parseFields(text: string, separator: RegExp): readonly Field[] {
+  return text.split(separator).flatMap((part): Field[] => {
     const [, name, value = ''] = /^\s*([\w-]+):([^]*)$/.exec(part) ?? []
     return name === undefined || value.trim() === '' ? [] : [[name.toLowerCase(), value.trim()]]
   })
@@ -147,25 +156,25 @@ const attributes =
   'text|alt|title|caption|class|linkclass|imgclass|link|rel|target|popup|width|height|lang|size|poster'
 const tag = new RegExp(`\\((${names}):\\s*((?:[^()]|\\([^()]*\\))*)\\)`, 'g')
 
-function withoutKirbyTags(text: string): string {
-  return text.replace(tag, (_whole, name: string, inner: string) => {
+function convertKirbyTags(text: string): string {
+  return text.replace(tag, (_match, name: string, inner: string) => {
     const [first = '', ...parts] = inner.split(new RegExp(`\\s(${attributes}):\\s*`))
-    const stated = (attribute: string): string => {
+    const getAttribute = (attribute: string): string => {
       const at = parts.indexOf(attribute)
       return at < 0 ? '' : (parts[at + 1] ?? '').trim()
     }
     const target = first.trim()
     if (name === 'image') {
-      const picture = `![${stated('alt') || stated('title')}](${destination(target)})`
-      const shown = /^\S+$/.test(stated('link'))
-        ? `[${picture}](${destination(stated('link'))})`
-        : picture
-      return stated('caption') === '' ? shown : `${shown}\n\n${stated('caption')}`
+      const image = `![${getAttribute('alt') || getAttribute('title')}](${formatDestination(target)})`
+      const rendered = /^\S+$/.test(getAttribute('link'))
+        ? `[${image}](${formatDestination(getAttribute('link'))})`
+        : image
+      return getAttribute('caption') === '' ? rendered : `${rendered}\n\n${getAttribute('caption')}`
     }
-    if (stated('text') === '' && (name !== 'link' || /^https?:/.test(target)))
+    if (getAttribute('text') === '' && (name !== 'link' || /^https?:/.test(target)))
       return name === 'email' || name === 'link' ? `<${target}>` : target
     const start = name === 'email' ? 'mailto:' : name === 'tel' ? 'tel:' : ''
-    return `[${stated('text') || target}](${destination(start + target)})`
+    return `[${getAttribute('text') || target}](${formatDestination(start + target)})`
   })
 }
 
@@ -191,27 +200,27 @@ export function openLektor(folder: SiteFolder): Site | undefined {
     dialect: { hasWholeBlocks: true },
     readHead: readLektorFields,
     place: ({ path, head = new Map(), body }) => {
-      const [, address, language] = textFile.exec(path) ?? []
-      if (address === undefined) return leftOut.outside
-      if (/^(?:error|404)\b/.test(address)) return leftOut.errors
-      if (body.trim() === '') return leftOut.lists
-      const folders = address.split('/').slice(0, -1)
-      const named = `${address}.md`
-      const kind = kindOf(folders, named, head)
-      return { head, kind, path: named, language, address: () => address }
+      const [, url, language] = textFile.exec(path) ?? []
+      if (url === undefined) return skipReasons.outside
+      if (/^(?:error|404)\b/.test(url)) return skipReasons.errors
+      if (body.trim() === '') return skipReasons.lists
+      const folders = url.split('/').slice(0, -1)
+      const named = `${url}.md`
+      const kind = inferContentType(folders, named, head)
+      return { head, kind, path: named, language, address: () => url }
     },
   }
 }
 
 /** Inside a value, a line of dashes is escaped with an extra dash. System fields start with `_`. */
 function readLektorFields(text: string): FrontMatter {
-  const fields = fieldsOf(text, /\n---[ \t]*(?:\n|$)/)
+  const fields = parseFields(text, /\n---[ \t]*(?:\n|$)/)
   const head = new Map(
     fields
-      .filter((field) => !isText(field))
+      .filter((field) => !isBodyField(field))
       .map(([name, value]) => [name.replace(/^_/, ''), fieldValue(name, value)]),
   )
-  const body = textsIn(fields).replace(/^-(?=---+[ \t]*$)/gm, '')
+  const body = joinBodyFields(fields).replace(/^-(?=---+[ \t]*$)/gm, '')
   return { kind: 'head', head, body }
 }
 
@@ -219,29 +228,31 @@ const headName =
   /^(?:_.*|title|summary|description|excerpt|abstract|authors?|tags|categories|.*(?:image|img|xml|rss|feed).*)$/
 
 /** Field names are site-specific, so any long field also counts as body text. */
-function isText([name, value]: Field): boolean {
+function isBodyField([name, value]: Field): boolean {
   const isLong = value.length > 150 || value.includes('\n')
-  return textNames.includes(name) || (isLong && !headName.test(name))
+  return bodyFields.includes(name) || (isLong && !headName.test(name))
 }
 
-function textsIn(fields: readonly Field[]): string {
+function joinBodyFields(fields: readonly Field[]): string {
   return fields
-    .filter(isText)
-    .map(([, value]) => (isOfBlocks(value) ? textsIn(blocksOf(value).flat()) : value))
+    .filter(isBodyField)
+    .map(([, value]) => (isFlow(value) ? joinBodyFields(parseFlowBlocks(value).flat()) : value))
     .join('\n\n')
 }
 
-function fieldValue(name: string, value: string): HeadValue {
-  if (isOfBlocks(value)) return blocksOf(value).flatMap(([first]) => first?.[1] ?? [])
+function fieldValue(name: string, value: string): MetadataValue {
+  if (isFlow(value)) return parseFlowBlocks(value).flatMap(([first]) => first?.[1] ?? [])
   return /^(?:tags|categories)$/.test(name) ? value.split(/\n(?:\s*- )?|^- /) : value
 }
 
 /** Whether a value consists of flow blocks. `#### A part` is just a heading. */
-const isOfBlocks = (value: string): boolean => /^#### [\w-]+ ####[ \t]*(?:\n|$)/.test(value)
+const isFlow = (value: string): boolean => /^#### [\w-]+ ####[ \t]*(?:\n|$)/.test(value)
 
 /** A flow block is a header such as `#### person ####`, followed by fields separated by `----`. */
-const blocksOf = (value: string): readonly (readonly Field[])[] =>
-  value.split(/^#### [\w-]+ ####[ \t]*$/m).map((block) => fieldsOf(block, /\n----[ \t]*(?:\n|$)/))
+const parseFlowBlocks = (value: string): readonly (readonly Field[])[] =>
+  value
+    .split(/^#### [\w-]+ ####[ \t]*$/m)
+    .map((block) => parseFields(block, /\n----[ \t]*(?:\n|$)/))
 
 /*
  * Bludit stores all page metadata in one file, and each body (Markdown or HTML) in a folder named after the page.
@@ -263,39 +274,39 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       readDatabase(folder, `${root}databases/${name}.php`),
     ),
   )
-  const keyOf = (path: string): string =>
+  const getPageKey = (path: string): string =>
     path.startsWith(`${root}pages/`) && path.endsWith('/index.txt')
       ? path.slice(root.length + 'pages/'.length, -'/index.txt'.length)
       : ''
   return {
     seen: { origin, text: 'detected a Bludit site' },
-    zone: textAt(site, 'timezone'),
+    zone: getString(site, 'timezone'),
     readHead: (text, path) => {
-      const page = tableAt(pages, keyOf(path).toLowerCase())
+      const page = getTable(pages, getPageKey(path).toLowerCase())
       if (page === undefined) return undefined
-      const nickname = textAt(tableAt(users, textAt(page, 'username') ?? ''), 'nickname')
-      const category = tableAt(categories, textAt(page, 'category') ?? '')
+      const nickname = getString(getTable(users, getString(page, 'username') ?? ''), 'nickname')
+      const category = getTable(categories, getString(page, 'category') ?? '')
       const tags = page.get('tags')
-      const head = headWith({
-        title: textAt(page, 'title') ?? '',
-        date: textAt(page, 'date') ?? '',
-        description: textAt(page, 'description') ?? '',
-        status: textAt(page, 'type') ?? '',
+      const head = createMetadata({
+        title: getString(page, 'title') ?? '',
+        date: getString(page, 'date') ?? '',
+        description: getString(page, 'description') ?? '',
+        status: getString(page, 'type') ?? '',
         author: nickname ?? '',
-        tags: isTable(tags) ? [...tags.values()].flatMap(namesOf) : '',
-        categories: textAt(category, 'name') ?? '',
-        cover: coverOf(page),
+        tags: isTable(tags) ? [...tags.values()].flatMap(readNames) : '',
+        categories: getString(category, 'name') ?? '',
+        cover: getCoverPath(page),
       })
       // Bludit's editor writes absolute image URLs.
       const body = text.replace(/(["(])https?:\/\/[^\s"()]*(?=\/bl-content\/uploads\/)/g, '$1')
       return { kind: 'head', head, body }
     },
     place: ({ path, head = new Map(), body }) => {
-      const key = keyOf(path)
-      const type = textAt(head, 'status')
+      const key = getPageKey(path)
+      const type = getString(head, 'status')
       // An `autosave` page is a temporary copy of a page being edited.
-      if (key === '' || type === undefined || type === 'autosave') return leftOut.outside
-      if (body.trim() === '') return leftOut.lists
+      if (key === '' || type === undefined || type === 'autosave') return skipReasons.outside
+      if (body.trim() === '') return skipReasons.lists
       const kind = type === 'static' ? 'page' : 'post'
       return { head, kind, path: `${key}.md`, address: () => key }
     },
@@ -303,14 +314,14 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
 }
 
 /** Reads the JSON that follows the PHP access guard on the first line. */
-async function readDatabase(folder: SiteFolder, path: string): Promise<HeadTable | undefined> {
+async function readDatabase(folder: SiteFolder, path: string): Promise<MetadataTable | undefined> {
   const text = (await folder.readData(path)) ?? ''
   const value = parsedJson(text.replace(/^<\?php[^\n]*\n/, ''))
-  return typeof value === 'object' && value !== null ? tableOf(value) : undefined
+  return typeof value === 'object' && value !== null ? toMetadataTable(value) : undefined
 }
 
-function coverOf(page: HeadTable): string {
-  const cover = textAt(page, 'coverimage') ?? ''
+function getCoverPath(page: MetadataTable): string {
+  const cover = getString(page, 'coverimage') ?? ''
   const isName = cover !== '' && !cover.includes('/')
-  return isName ? `/bl-content/uploads/pages/${textAt(page, 'uuid') ?? ''}/${cover}` : cover
+  return isName ? `/bl-content/uploads/pages/${getString(page, 'uuid') ?? ''}/${cover}` : cover
 }

@@ -7,27 +7,27 @@
 import { monthNames, weekdayNames } from '../../kernel/time-zone.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { Site } from './site.ts'
-import { editOf, edited } from '../text/fences.ts'
+import { toEdit, applyEdits } from '../text/fences.ts'
 
 /** @returns undefined where a part of the pattern has no value. */
 export function fillPattern(
   pattern: string,
   fill: (token: string, slice: string | undefined) => string | undefined,
 ): string | undefined {
-  const address = replaceWhole(pattern, /:([a-z_]+)(?:\[([^\]]*)\])?/g, ([, token = '', slice]) =>
+  const url = replaceAllOrFail(pattern, /:([a-z_]+)(?:\[([^\]]*)\])?/g, ([, token = '', slice]) =>
     fill(token, slice),
   )
-  return address?.replace(/\/{2,}/g, '/')
+  return url?.replace(/\/{2,}/g, '/')
 }
 
 /** Replaces every match with its value. @returns undefined if any match has no value. */
-export function replaceWhole(
+export function replaceAllOrFail(
   text: string,
   pattern: RegExp,
   fill: (found: RegExpExecArray) => string | undefined,
 ): string | undefined {
-  const edits = Array.from(text.matchAll(pattern), (found) => editOf(found, fill(found)))
-  return edits.some(([, , value]) => value === undefined) ? undefined : edited(text, edits)
+  const edits = Array.from(text.matchAll(pattern), (found) => toEdit(found, fill(found)))
+  return edits.some(([, , value]) => value === undefined) ? undefined : applyEdits(text, edits)
 }
 
 /** A part of a date, by the names that Hugo and Jekyll use. @param written - local time: `2013-03-11T16:00:00`. */
@@ -66,11 +66,11 @@ export function datePart(token: string, written: string | undefined): string | u
  * Whether an old URL works without a redirect, because the blog looks up unknown URLs by their last segment. URLs that
  * look like tag pages still need one.
  */
-export function isFoundBySlug(address: string, slug: string): boolean {
-  const path = address.replace(/^\/+|\/+$/g, '')
+export function isFoundBySlug(url: string, slug: string): boolean {
+  const path = url.replace(/^\/+|\/+$/g, '')
   const name = path.slice(path.lastIndexOf('/') + 1).replace(/\.html?$/i, '')
-  const isOfTags = /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?)\/[^/]+$/i.test(path)
-  return name.normalize('NFC').toLowerCase() === slug && !isOfTags
+  const isTags = /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?)\/[^/]+$/i.test(path)
+  return name.normalize('NFC').toLowerCase() === slug && !isTags
 }
 
 /** Formats a date by `%Y`, `%m`, `%d` and `%b`. @returns undefined for other directives, and without a date. */
@@ -81,7 +81,9 @@ export function strftime(format: string, written: string | undefined): string | 
     d: 'day',
     b: 'short_month',
   }
-  return replaceWhole(format, /%-?(.)/g, ([, sign = '']) => datePart(names[sign] ?? '', written))
+  return replaceAllOrFail(format, /%-?(.)/g, ([, char = '']) =>
+    datePart(names[char] ?? '', written),
+  )
 }
 
 /**
@@ -90,7 +92,7 @@ export function strftime(format: string, written: string | undefined): string | 
  * @param base - the site's URL, from its configuration.
  * @param isBare - omits `.html` and the trailing slash, as Jekyll does.
  */
-export function feedIdsBelow(
+export function createFeedIds(
   base: string | undefined,
   isBare: boolean = false,
 ): Pick<Site, 'feedIdAt'> {
@@ -99,10 +101,10 @@ export function feedIdsBelow(
   if (!/^https?:\/\/[^/]+\.[^/]+\//i.test(root) || /\/\/(?:www\.)?example\.\w+\//.test(root))
     return {}
   return {
-    feedIdAt: (address) => {
-      const path = address.replace(/^\/+|\/+$/g, '')
-      const shown = isBare ? path.replace(/\.html$/, '') : path.replace(/(?<!\.\w+)$/, '/')
-      return path === '' ? undefined : parseUrl(shown, root)?.href
+    feedIdAt: (url) => {
+      const path = url.replace(/^\/+|\/+$/g, '')
+      const feedPath = isBare ? path.replace(/\.html$/, '') : path.replace(/(?<!\.\w+)$/, '/')
+      return path === '' ? undefined : parseUrl(feedPath, root)?.href
     },
   }
 }
@@ -117,21 +119,21 @@ export function feedIdsBelow(
 /** The maximum number of patterns that brace expansion may produce. */
 const patternsMax = 50
 
-export function fits(pattern: string, path: string): boolean {
-  return unfolded(pattern).some((each) =>
-    isMatch(each.split('/'), path.split('/'), '**', (part, name) =>
+export function matchesGlob(pattern: string, path: string): boolean {
+  return expandBraces(pattern).some((item) =>
+    isMatch(item.split('/'), path.split('/'), '**', (part, name) =>
       isMatch(Array.from(part), Array.from(name), '*', (a, b) => a === '?' || a === b),
     ),
   )
 }
 
-function unfolded(pattern: string): readonly string[] {
+function expandBraces(pattern: string): readonly string[] {
   const done: string[] = []
   const open = [pattern]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const [braces, inner] = /\{([^{}]*)\}/.exec(next) ?? []
     if (braces === undefined || inner === undefined) done.push(next)
-    else for (const each of inner.split(',')) open.push(next.replace(braces, () => each))
+    else for (const item of inner.split(',')) open.push(next.replace(braces, () => item))
     if (done.length + open.length > patternsMax) return [pattern]
   }
   return done

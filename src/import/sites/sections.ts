@@ -5,17 +5,31 @@
 
 import { posix } from 'node:path'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import type { HeadTable } from '../front-matter/head-values.ts'
-import type { SourceFile } from '../source/text-names.ts'
-import { kindOf, leftOut, readConfig, pathBelow } from './site.ts'
-import type { AddressFacts, ClassifiedText, SeenSite, Site, SiteFolder, SiteText } from './site.ts'
-import { slugOfFile } from '../front-matter/addresses.ts'
-import { withDefaults, namesOf, isYes, listAt, tableAt, textAt } from '../front-matter/names.ts'
-import { withReason } from '../front-matter/publication.ts'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import type { SourceFile } from '../source/file-names.ts'
+import { inferContentType, skipReasons, readConfig, relativeTo } from './site.ts'
+import type {
+  PermalinkValues,
+  ClassifiedFile,
+  SiteDetection,
+  Site,
+  SiteFolder,
+  SiteFile,
+} from './site.ts'
+import { slugFromFile } from '../front-matter/post-paths.ts'
+import {
+  withDefaults,
+  readNames,
+  isTrue,
+  getList,
+  getTable,
+  getString,
+} from '../front-matter/accessors.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
 import { slugOfName } from '../../../buckets/names.ts'
-import { feedIdsBelow, fits } from './patterns.ts'
+import { createFeedIds, matchesGlob } from './patterns.ts'
 
-export interface TextRoot {
+export interface ContentRoot {
   /** Empty for the imported folder itself. */
   readonly folder: string
   /** The language of all its content. Undefined if it is set per file. */
@@ -25,7 +39,7 @@ export interface TextRoot {
 }
 
 /** `content/blog/2020/hello/index.md` is `hello` in the folders `blog`, `2020`. */
-export interface SectionPlace {
+export interface SectionLocation {
   readonly folders: readonly string[]
   /** File name without its ending; for `index.md` that of the folder. */
   readonly name: string
@@ -33,10 +47,10 @@ export interface SectionPlace {
 }
 
 export interface SectionOptions {
-  readonly seen: SeenSite
+  readonly seen: SiteDetection
   readonly zone?: string | undefined
   readonly author?: string | undefined
-  readonly roots: readonly TextRoot[]
+  readonly roots: readonly ContentRoot[]
   readonly languages: Languages
   readonly postFolders?: ReadonlySet<string>
   readonly areAllPosts?: boolean
@@ -45,79 +59,90 @@ export interface SectionOptions {
    *
    * @param path - relative to the content folder. @param file - relative to the imported folder.
    */
-  readonly inherited?: (path: string, language: string | undefined, file: string) => HeadTable
+  readonly inherited?: (path: string, language: string | undefined, file: string) => MetadataTable
   /** The old address, without a slash at its beginning. */
-  readonly address: (place: SectionPlace, facts: AddressFacts) => string | undefined
+  readonly address: (
+    location: SectionLocation,
+    permalinkValues: PermalinkValues,
+  ) => string | undefined
 }
 
 export function sectionSite(files: readonly SourceFile[], options: SectionOptions): Site {
-  const found = files.flatMap(({ path }) => placeIn(path, options) ?? [])
+  const found = files.flatMap(({ path }) => locateInRoots(path, options) ?? [])
   /** Leaf bundles: folders that form a single page, including any other files in them. */
   const leaves = new Set(
     found.flatMap(({ path }) =>
-      /^index\.\w+$/i.test(posix.basename(path)) ? [folderOf(path)] : [],
+      /^index\.\w+$/i.test(posix.basename(path)) ? [parentFolder(path)] : [],
     ),
   )
   const hasFolders = found.some(
     ({ path }) => !/^_?index\.\w+$/i.test(posix.basename(path)) && path.includes('/'),
   )
 
-  const place = (text: SiteText): ClassifiedText | string => {
-    const at = placeIn(text.path, options)
-    if (at === undefined) return leftOut.outside
+  const classify = (text: SiteFile): ClassifiedFile | string => {
+    const at = locateInRoots(text.path, options)
+    if (at === undefined) return skipReasons.outside
     const folders = at.path.split('/').slice(0, -1)
     const isIndex = /^index\.\w+$/i.test(posix.basename(at.path))
     const isSection = /^_index\.\w+$/i.test(posix.basename(at.path))
-    if (isSection && text.body.trim() === '') return leftOut.lists
-    const isPart = foldersAbove(at.path).some((folder) => folder !== '' && leaves.has(folder))
-    if (isPart && !isIndex) return leftOut.parts
+    if (isSection && text.body.trim() === '') return skipReasons.lists
+    const isPart = listAncestors(at.path).some((folder) => folder !== '' && leaves.has(folder))
+    if (isPart && !isIndex) return skipReasons.parts
     const name = isIndex ? (folders.pop() ?? 'home') : posix.basename(at.path).replace(/\.\w+$/, '')
     const { language } = at
-    const own: HeadTable = text.head ?? new Map()
-    const head = withDefaults(own, options.inherited?.(at.path, language, text.path) ?? new Map())
-    const usual =
+    const declared: MetadataTable = text.head ?? new Map()
+    const head = withDefaults(
+      declared,
+      options.inherited?.(at.path, language, text.path) ?? new Map(),
+    )
+    const defaultKind =
       options.areAllPosts === true
         ? 'post'
-        : kindOf(folders, at.path, head, { ...options, hasFolders })
-    const kind = isSection ? 'page' : usual
-    const isOfTemplate = own.has('layout') || own.has('template')
-    if (kind === 'page' && isOfTemplate && text.body.trim() === '') return leftOut.templates
+        : inferContentType(folders, at.path, head, { ...options, hasFolders })
+    const kind = isSection ? 'page' : defaultKind
+    const hasTemplate = declared.has('layout') || declared.has('template')
+    if (kind === 'page' && hasTemplate && text.body.trim() === '') return skipReasons.templates
     return {
       head,
       kind,
       path: isSection && folders.length === 0 ? 'home.md' : at.path,
       language,
-      address: (facts) =>
-        isSection ? folders.join('/') : options.address({ folders, name, language }, facts),
+      address: (permalinkValues) =>
+        isSection
+          ? folders.join('/')
+          : options.address({ folders, name, language }, permalinkValues),
     }
   }
-  return { seen: options.seen, zone: options.zone, author: options.author, place }
+  return { seen: options.seen, zone: options.zone, author: options.author, place: classify }
 }
 
 /** The innermost of nested roots counts. */
-function placeIn(path: string, { roots, languages }: SectionOptions): TextLanguage | undefined {
+function locateInRoots(
+  path: string,
+  { roots, languages }: SectionOptions,
+): LocalizedPath | undefined {
   const [root] = roots
-    .filter(({ folder }) => pathBelow(folder, path) !== undefined)
+    .filter(({ folder }) => relativeTo(folder, path) !== undefined)
     .sort((a, b) => b.folder.length - a.folder.length)
   if (root === undefined) return undefined
-  const inner = [root.within, pathBelow(root.folder, path)].filter(Boolean).join('/')
-  if (root.language === undefined) return languageOf(inner, languages)
+  const inner = [root.within, relativeTo(root.folder, path)].filter(Boolean).join('/')
+  if (root.language === undefined) return splitLanguage(inner, languages)
   const language = root.language === languages.first ? undefined : root.language
-  return { path: languageOf(inner, languages).path, language }
+  return { path: splitLanguage(inner, languages).path, language }
 }
 
 /** Front matter of each `_index.md`, by the folder's path in `root`. */
-export async function sectionHeads(
+export async function readSectionMetadata(
   { files, readData }: SiteFolder,
   root: string,
-): Promise<ReadonlyMap<string, HeadTable>> {
-  const heads = new Map<string, HeadTable>()
+): Promise<ReadonlyMap<string, MetadataTable>> {
+  const heads = new Map<string, MetadataTable>()
   const start = root === '' ? '' : `${root}/`
   for (const { path } of files) {
     if (!path.startsWith(start) || !/^_index(?:\.[\w-]+)?\.\w+$/i.test(posix.basename(path)))
       continue
     const read = readFrontMatter((await readData(path)) ?? '')
-    const folder = folderOf(path.slice(start.length))
+    const folder = parentFolder(path.slice(start.length))
     if (read.kind === 'head')
       heads.set(folder, withDefaults(heads.get(folder) ?? new Map(), read.head))
   }
@@ -125,19 +150,19 @@ export async function sectionHeads(
 }
 
 /** Lists a file's ancestor folders, starting with the root (`""`). */
-export function foldersAbove(path: string): readonly string[] {
+export function listAncestors(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
   return ['', ...parts.map((_, depth) => parts.slice(0, depth + 1).join('/'))]
 }
 
-function folderOf(path: string): string {
+function parentFolder(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')))
 }
 
 /* Translations are marked by a suffix (`hello.de.md`) or a folder (`de/hello.md`). */
 
 /** Codes may be long: `es-419`, `zh-hant-tw`, `english`. */
-const marked = /^(.+)\.([^./]{1,35})(\.\w{1,12})$/
+const languageSuffix = /^(.+)\.([^./]{1,35})(\.\w{1,12})$/
 
 export interface Languages {
   /** In lower case. */
@@ -147,25 +172,25 @@ export interface Languages {
 }
 
 /** A path without its language suffix or folder. `language` is undefined for the default language. */
-export type TextLanguage = { readonly path: string; readonly language: string | undefined }
+export type LocalizedPath = { readonly path: string; readonly language: string | undefined }
 
 /** @param path - relative to the content folder. */
-export function languageOf(path: string, { known, first }: Languages): TextLanguage {
-  const [, name = '', suffix = '', ending = ''] = marked.exec(path) ?? []
+export function splitLanguage(path: string, { known, first }: Languages): LocalizedPath {
+  const [, name = '', suffix = '', extension = ''] = languageSuffix.exec(path) ?? []
   const [, folder = '', rest = ''] = /^([^/]*)\/(.*)$/s.exec(path) ?? []
   const isSuffix = known.has(suffix.toLowerCase())
   const code = (isSuffix ? suffix : folder).toLowerCase()
   if (!known.has(code)) return { path, language: undefined }
-  return { path: isSuffix ? name + ending : rest, language: code === first ? undefined : code }
+  return { path: isSuffix ? name + extension : rest, language: code === first ? undefined : code }
 }
 
 /** Infers languages from the suffixes of files that also exist without a suffix. */
-export function languagesSeen(paths: readonly string[]): ReadonlySet<string> {
+export function inferLanguages(paths: readonly string[]): ReadonlySet<string> {
   const all = new Set(paths)
   const seen = new Set<string>()
   for (const path of paths) {
-    const [, name = '', code = '', ending = ''] = marked.exec(path) ?? []
-    if (all.has(name + ending) && isLanguage(code)) seen.add(code.toLowerCase())
+    const [, name = '', code = '', extension = ''] = languageSuffix.exec(path) ?? []
+    if (all.has(name + extension) && isLanguage(code)) seen.add(code.toLowerCase())
   }
   return seen
 }
@@ -188,30 +213,32 @@ function isLanguage(code: string): boolean {
 export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
   const config = await readConfig(folder, ['zola.toml', 'config.toml'])
   if (config?.table.has('base_url') !== true) return undefined
-  const first = (textAt(config.table, 'default_language') ?? 'en').toLowerCase()
-  const known = new Set([...(tableAt(config.table, 'languages')?.keys() ?? []), first])
-  const sections = await sectionHeads(folder, 'content')
-  const ignored = listAt(config.table, 'ignored_content').flatMap(namesOf)
+  const first = (getString(config.table, 'default_language') ?? 'en').toLowerCase()
+  const known = new Set([...(getTable(config.table, 'languages')?.keys() ?? []), first])
+  const sections = await readSectionMetadata(folder, 'content')
+  const ignored = getList(config.table, 'ignored_content').flatMap(readNames)
   const isHidden = (path: string): string | undefined => {
-    const draft = foldersAbove(path).find((each) => isYes(sections.get(each)?.get('draft')))
+    const draft = listAncestors(path).find((item) => isTrue(sections.get(item)?.get('draft')))
     if (draft !== undefined) return `its section ${draft} is a draft`
-    const pattern = ignored.find((each) => fits(each, path) || fits(`**/${each}`, path))
+    const pattern = ignored.find(
+      (item) => matchesGlob(item, path) || matchesGlob(`**/${item}`, path),
+    )
     return pattern === undefined ? undefined : `it matches ignored_content: ${pattern}`
   }
   const site = sectionSite(folder.files, {
-    inherited: (path) => withReason(new Map(), isHidden(path)),
+    inherited: (path) => markUnpublished(new Map(), isHidden(path)),
     seen: { origin: config.path, text: `detected a Zola site${config.problem}` },
-    author: nameIn(textAt(config.table, 'author') ?? ''),
+    author: parseAuthorName(getString(config.table, 'author') ?? ''),
     roots: [{ folder: 'content', language: undefined }],
     languages: { known, first },
     address: ({ folders, name, language }, { slug }) =>
-      [language ?? '', ...folders.map(slugOfName), slug || slugOfFile(`${name}.md`)].join('/'),
+      [language ?? '', ...folders.map(slugOfName), slug || slugFromFile(`${name}.md`)].join('/'),
   })
-  return { ...site, hasTags: true, ...feedIdsBelow(textAt(config.table, 'base_url')) }
+  return { ...site, hasTags: true, ...createFeedIds(getString(config.table, 'base_url')) }
 }
 
 /** Extracts the name from RSS's author format: `ann@example.org (Ann Bee)`. */
-function nameIn(author: string): string {
+function parseAuthorName(author: string): string {
   const [, name = author] = /^\S+@\S+\s+\((.+)\)$/.exec(author) ?? []
   return /^\S+@\S+$/.test(name) ? '' : name
 }

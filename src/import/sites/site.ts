@@ -9,35 +9,39 @@
  */
 
 import type { PostKind } from '../../../buckets/post-fields.ts'
-import { readHead, type FrontMatter, type HeadTable } from '../front-matter/head-values.ts'
+import {
+  parseMetadata,
+  type FrontMatter,
+  type MetadataTable,
+} from '../front-matter/parse-metadata.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
-import { dateOfPlace, statedDate } from '../front-matter/text-date.ts'
-import { isHtmlName } from '../source/text-names.ts'
+import { dateFromLocation, findDateField } from '../front-matter/post-date.ts'
+import { isHtmlName } from '../source/file-names.ts'
 
 /** A parsed content file. */
-export interface SiteText {
+export interface SiteFile {
   /** Relative to the imported folder. */
   readonly path: string
   /** Undefined if the file has no front matter. */
-  readonly head: HeadTable | undefined
+  readonly head: MetadataTable | undefined
   readonly body: string
 }
 
-export interface ClassifiedText {
+export interface ClassifiedFile {
   /** The front matter, merged with the site's defaults. */
-  readonly head: HeadTable
+  readonly head: MetadataTable
   readonly kind: PostKind
   /** The path for reading name and date: without the generator's folders and a language suffix. */
   readonly path: string
   /** Set where it is not the site's default language. */
   readonly language?: string | undefined
   /** The old address; absent or undefined where it cannot be derived. */
-  address?(facts: AddressFacts): string | undefined
+  address?(permalinkValues: PermalinkValues): string | undefined
 }
 
 /** The values that permalink patterns can use. */
-export interface AddressFacts {
+export interface PermalinkValues {
   readonly title: string
   /** The slug that front matter gives; may be empty. */
   readonly slug: string
@@ -45,7 +49,7 @@ export interface AddressFacts {
   readonly written: string | undefined
 }
 
-export interface SeenSite {
+export interface SiteDetection {
   /** The file that identified the generator. */
   readonly origin: string
   readonly text: string
@@ -53,11 +57,11 @@ export interface SeenSite {
 
 export interface Site {
   /** Which generator was recognised, for the report. */
-  readonly seen: SeenSite
+  readonly seen: SiteDetection
   /** Liquid tags are processed before Markdown, also within code. */
   readonly isLiquid?: boolean
   /** The configuration values available to templates, as in `{{ site.email }}`. */
-  readonly values?: HeadTable
+  readonly values?: MetadataTable
   /** Whether the generator processes `{% … %}` in content. */
   readonly hasTags?: boolean
   /** How the site's Markdown differs from CommonMark. */
@@ -75,9 +79,9 @@ export interface Site {
   /** The default author. */
   readonly author?: string | undefined
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
-  readonly feedIdAt?: (address: string, day: string) => string | undefined
+  readonly feedIdAt?: (url: string, day: string) => string | undefined
   /** @returns a skip reason if the file is neither a post nor a page. */
-  place(text: SiteText): ClassifiedText | string
+  place(text: SiteFile): ClassifiedFile | string
 }
 
 /** The subset of `SourceFolder` that site detection needs. */
@@ -99,25 +103,25 @@ export const isBlogFolder = (name: string): boolean => blogFolder.test(name)
  * @param folders - the file's ancestors. Like `path`, they are relative to the content folder.
  * @param site.postFolders - the configured post folders, in lower case.
  */
-export function kindOf(
+export function inferContentType(
   folders: readonly string[],
   path: string,
-  head: HeadTable,
+  head: MetadataTable,
   site: { readonly hasFolders: boolean; readonly postFolders?: ReadonlySet<string> } = {
     hasFolders: true,
   },
 ): PostKind {
-  const isOfDay = dateOfPlace(head, path) !== undefined
-  const isDated = isOfDay || statedDate(head) !== undefined
-  if (folders.length === 0) return isOfDay || (isDated && !site.hasFolders) ? 'post' : 'page'
-  const isOfBlog = folders.some(
+  const hasDateInPath = dateFromLocation(head, path) !== undefined
+  const isDated = hasDateInPath || findDateField(head) !== undefined
+  if (folders.length === 0) return hasDateInPath || (isDated && !site.hasFolders) ? 'post' : 'page'
+  const isInBlogFolder = folders.some(
     (folder) => blogFolder.test(folder) || site.postFolders?.has(folder.toLowerCase()) === true,
   )
-  return isOfBlog || isDated ? 'post' : 'page'
+  return isInBlogFolder || isDated ? 'post' : 'page'
 }
 
 /** Reasons for not importing a file, as counted in the report. */
-export const leftOut = {
+export const skipReasons = {
   headless: 'HTML or plain text files without front matter',
   copies: 'duplicates whose names differ only in Unicode normalisation',
   sources: 'source files whose rendered output is imported instead',
@@ -132,7 +136,7 @@ export const leftOut = {
 } as const
 
 /** Whether a file is a GitBook or mdBook table of contents, or a Docsify or wiki navigation file. */
-export function isContents(path: string, body: string): boolean {
+export function isNavigationFile(path: string, body: string): boolean {
   return (
     /(?:^|\/)_(?:sidebar|navbar|coverpage|footer)\.md$/i.test(path) ||
     (/(?:^|\/)SUMMARY\.md$/.test(path) &&
@@ -151,7 +155,7 @@ export function isTemplate(path: string, body: string): boolean {
 
 export interface SiteConfig {
   readonly path: string
-  readonly table: HeadTable
+  readonly table: MetadataTable
   /** A clause to append to the report if the file is unreadable, or an empty string. */
   readonly problem: string
 }
@@ -161,14 +165,15 @@ export async function readConfig(
   folder: SiteFolder,
   paths: readonly string[],
 ): Promise<SiteConfig | undefined> {
-  const found = await firstOf(folder, paths)
+  const found = await readFirstFile(folder, paths)
   if (found === undefined) return undefined
   const { path, text } = found
   const language = /\.toml$/i.test(path) ? 'TOML' : /\.json$/i.test(path) ? 'JSON' : 'YAML'
-  const read = readHead(text, language)
+  const read = parseMetadata(text, language)
   if (read.kind === 'head') {
-    const [odd] = read.odd ?? []
-    const problem = odd === undefined ? '' : `; some lines are not valid YAML (${odd})`
+    const [invalidLine] = read.odd ?? []
+    const problem =
+      invalidLine === undefined ? '' : `; some lines are not valid YAML (${invalidLine})`
     return { path, table: read.head, problem }
   }
   const why = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
@@ -185,7 +190,7 @@ export interface DataFile {
 }
 
 /** The first of these files that exists. */
-export async function firstOf(
+export async function readFirstFile(
   folder: SiteFolder,
   paths: readonly string[],
 ): Promise<DataFile | undefined> {
@@ -197,15 +202,15 @@ export async function firstOf(
 }
 
 /** `./content/` is `content`, and `.` is empty. */
-export const plainFolder = (folder: string = ''): string =>
+export const normalizeFolder = (folder: string = ''): string =>
   folder.replace(/^(?:\.?\/)+|^\.$|\/+$/g, '')
 
 /** Returns the path relative to `folder`, or undefined if it is outside. An empty `folder` is the root. */
-export function pathBelow(folder: string, path: string): string | undefined {
+export function relativeTo(folder: string, path: string): string | undefined {
   if (folder === '') return path
   return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : undefined
 }
 
 /** The names that a configuration in JavaScript may have. */
 export const scriptNames = (name: string): readonly string[] =>
-  ['js', 'ts', 'mjs', 'mts', 'cjs'].map((ending) => `${name}.${ending}`)
+  ['js', 'ts', 'mjs', 'mts', 'cjs'].map((extension) => `${name}.${extension}`)

@@ -8,19 +8,19 @@
 
 import { parsedJson } from '../../kernel/json.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
-import { isElement, readHtml } from '../html/html-tree.ts'
-import { csvRows } from '../text/csv.ts'
-import { listOf, objectOf, stringOf } from '../text/json-values.ts'
+import { isElement, parseHtml } from '../html/html-tree.ts'
+import { parseCsv } from '../text/csv.ts'
+import { asArray, asObject, asString } from '../text/json-values.ts'
 import type { Site, SiteFolder } from './site.ts'
-import { headWith } from '../front-matter/names.ts'
+import { createMetadata } from '../front-matter/accessors.ts'
 
-const named = /^posts\/(\d+)(?:\.([^/]+))?\.html$/
+const postFile = /^posts\/(\d+)(?:\.([^/]+))?\.html$/
 
 export async function openSubstack(folder: SiteFolder): Promise<Site | undefined> {
-  if (!folder.files.some(({ path }) => named.test(path))) return undefined
+  if (!folder.files.some(({ path }) => postFile.test(path))) return undefined
   const table = await folder.readText('posts.csv')
   if (table.kind === 'odd') return undefined
-  const [names = [], ...rows] = csvRows(table.text)
+  const [names = [], ...rows] = parseCsv(table.text)
   const posts = new Map(
     rows.map((row) => {
       const post = new Map(names.map((name, at) => [name, row[at] ?? '']))
@@ -30,22 +30,22 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
   return {
     seen: { origin: 'posts.csv', text: 'detected a Substack export' },
     readHead(html, path) {
-      const [, id, slug = ''] = named.exec(path) ?? []
+      const [, id, slug = ''] = postFile.exec(path) ?? []
       const post = posts.get(id)
       if (id === undefined || post === undefined) return undefined
-      const stated = (name: string): string => post.get(name) ?? ''
-      const head = headWith({
-        title: stated('title'),
-        summary: stated('subtitle'),
-        date: stated('post_date'),
+      const field = (name: string): string => post.get(name) ?? ''
+      const head = createMetadata({
+        title: field('title'),
+        summary: field('subtitle'),
+        date: field('post_date'),
         slug,
         aliases: slug === '' ? '' : `/p/${slug}`,
-        published: stated('is_published'),
-        access: stated('audience') === 'everyone' ? '' : 'members only',
-        kind: stated('type') === 'page' ? 'page' : 'post',
+        published: field('is_published'),
+        access: field('audience') === 'everyone' ? '' : 'members only',
+        kind: field('type') === 'page' ? 'page' : 'post',
       })
-      const audio = escapeAttribute(stated('podcast_url'))
-      const body = (audio === '' ? '' : `<audio src="${audio}"></audio>\n`) + withCards(html)
+      const audio = escapeAttribute(field('podcast_url'))
+      const body = (audio === '' ? '' : `<audio src="${audio}"></audio>\n`) + convertEmbeds(html)
       return { kind: 'head', head, body }
     },
     place: ({ path, head }) =>
@@ -54,7 +54,7 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
 }
 
 /** Converts script-rendered elements from their data attribute, and unwraps images that link to themselves. */
-function withCards(html: string): string {
+function convertEmbeds(html: string): string {
   return (
     html
       .replace(/<a\b[^<>]*\shref="https:\/\/substackcdn\.com\/image\/fetch\/[^<>]*>/g, '')
@@ -65,20 +65,20 @@ function withCards(html: string): string {
         /href="[^"]*(?:%%|\/subscribe\b|action=share|\/comments\b)/.test(button) ? '' : button,
       )
       .replace(/<div\b[^<>]*\sdata-attrs="[^"]*"[^<>]*>\s*<\/div>/g, (card) => {
-        const [node] = readHtml(card) ?? []
-        const packed = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
-        const attributes = objectOf(parsedJson(packed ?? ''))
-        const formula = stringOf(attributes['persistentExpression'])
+        const [node] = parseHtml(card) ?? []
+        const json = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
+        const attributes = asObject(parsedJson(json ?? ''))
+        const formula = asString(attributes['persistentExpression'])
         if (formula !== '') return `<p>$$${escapeText(formula)}$$</p>`
-        const { images, caption } = objectOf(attributes['gallery'])
-        const pictures = listOf(images).map(
-          (image) => `<img src="${escapeAttribute(stringOf(objectOf(image)['src']))}" />`,
+        const { images, caption } = asObject(attributes['gallery'])
+        const imageTags = asArray(images).map(
+          (image) => `<img src="${escapeAttribute(asString(asObject(image)['src']))}" />`,
         )
-        if (pictures.length > 0)
-          return `<p>${pictures.join(' ')}</p><p>${escapeText(stringOf(caption))}</p>`
-        const url = stringOf(attributes['canonical_url'] ?? attributes['url'])
-        const words = stringOf(attributes['title'] ?? attributes['full_text'])
-        return url === '' ? '' : `<p>${linkHtml(url, words)}</p>`
+        if (imageTags.length > 0)
+          return `<p>${imageTags.join(' ')}</p><p>${escapeText(asString(caption))}</p>`
+        const url = asString(attributes['canonical_url'] ?? attributes['url'])
+        const label = asString(attributes['title'] ?? attributes['full_text'])
+        return url === '' ? '' : `<p>${linkHtml(url, label)}</p>`
       })
   )
 }

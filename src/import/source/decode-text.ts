@@ -7,13 +7,13 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { limits } from '../../kernel/limits.ts'
-import { SourceError, type Undecoded } from './import-source.ts'
+import { SourceError, type EncodingHint } from './import-source.ts'
 
 /** @param codePage - the fallback encoding. @returns undefined if the text cannot be decoded. */
 export function decodeText(bytes: Uint8Array, codePage?: string): string | undefined {
-  const text = decoded(bytes, encodingOf(bytes))
+  const text = tryDecode(bytes, detectEncoding(bytes))
   if (text !== undefined || codePage === undefined || isDamaged(bytes)) return text
-  return decoded(bytes, codePage)
+  return tryDecode(bytes, codePage)
 }
 
 /**
@@ -21,9 +21,9 @@ export function decodeText(bytes: Uint8Array, codePage?: string): string | undef
  * character.
  */
 function isDamaged(bytes: Uint8Array): boolean {
-  const signs = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/g) ?? []
-  const broken = signs.filter((sign) => sign === '\uFFFD').length
-  return broken <= signs.length - broken
+  const chars = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/g) ?? []
+  const broken = chars.filter((char) => char === '\uFFFD').length
+  return broken <= chars.length - broken
 }
 
 /** Whether `name` is a known encoding: `windows-1251`, `gb18030`, `shift_jis`. */
@@ -35,7 +35,7 @@ export function isEncoding(name: string): boolean {
   }
 }
 
-function decoded(bytes: Uint8Array, encoding: string): string | undefined {
+function tryDecode(bytes: Uint8Array, encoding: string): string | undefined {
   try {
     const decoder = new TextDecoder(encoding, { fatal: true })
     // Without streaming, Node 20 decodes windows-1252 as Latin-1, which loses quotes and dashes.
@@ -48,14 +48,14 @@ function decoded(bytes: Uint8Array, encoding: string): string | undefined {
 }
 
 /** Uses the byte order mark. Without one, UTF-16 is recognised by the zero bytes in its ASCII characters. */
-function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso-2022-jp' {
+function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'iso-2022-jp' {
   const [a, b] = bytes
   if (a === 0xff && b === 0xfe) return 'utf-16le'
   if (a === 0xfe && b === 0xff) return 'utf-16be'
   const start = bytes.subarray(0, 4_096)
-  if (!start.includes(0)) return isOldJapanese(bytes) ? 'iso-2022-jp' : 'utf-8'
-  const zerosAt = (place: number): number =>
-    start.filter((byte, at) => byte === 0 && at % 2 === place).length
+  if (!start.includes(0)) return isIso2022Jp(bytes) ? 'iso-2022-jp' : 'utf-8'
+  const zerosAt = (parity: number): number =>
+    start.filter((byte, at) => byte === 0 && at % 2 === parity).length
   const [even, odd] = [zerosAt(0), zerosAt(1)]
   // A UTF-8 file may contain a few stray zero bytes.
   if (even + odd < Math.min(8, bytes.length / 8)) return 'utf-8'
@@ -77,39 +77,43 @@ const frequent = new Set(
     '的一是不了在有我他这這个個们們来來上为為和国國地到以说說就要可也你对對能而得自之过過后後天' +
     '이는을를에의가은하고다한지로어요',
 )
-const shownMax = 3
+const suggestionsMax = 3
 
 /** The error for bytes that are not UTF-8: the line, and how it reads in the likely code pages. */
-export function notUtf8(bytes: Uint8Array): Undecoded & { readonly reason: string } {
+export function describeEncodingError(
+  bytes: Uint8Array,
+): EncodingHint & { readonly reason: string } {
   const [before = ''] = new TextDecoder().decode(bytes).split('\uFFFD', 1)
   const start = new TextEncoder().encode(before).lastIndexOf(10) + 1
-  const feed = bytes.indexOf(10, start)
-  const line = bytes.subarray(start, feed < 0 ? undefined : feed).subarray(0, 400)
+  const newline = bytes.indexOf(10, start)
+  const line = bytes.subarray(start, newline < 0 ? undefined : newline).subarray(0, 400)
   const number = before.split('\n').length
   if (isDamaged(bytes)) {
-    const shown = new TextDecoder().decode(line).trim().slice(0, 60)
-    return { reason: `line ${number} contains invalid UTF-8: retype the character in "${shown}"` }
+    const preview = new TextDecoder().decode(line).trim().slice(0, 60)
+    return { reason: `line ${number} contains invalid UTF-8: retype the character in "${preview}"` }
   }
   const beginning = bytes.subarray(0, 16_384)
-  const foreign = beginning.filter((byte) => byte > 127).length
+  const highBytes = beginning.filter((byte) => byte > 127).length
   // Accented Latin characters are isolated high bytes, whereas other scripts produce runs of them.
   const runs = beginning.filter((byte, at) => byte > 127 && (bytes[at + 1] ?? 0) > 127).length
-  const found = (runs * 2 > foreign ? otherCodePages : latinCodePages)
+  const candidates = (runs * 2 > highBytes ? otherCodePages : latinCodePages)
     .map((name) => ({ name, share: shareOfFrequent(beginning, name) }))
     .sort((one, other) => other.share - one.share)
   const readings = new Map<string, string>()
-  for (const { name } of found.filter(({ share }) => share >= (found[0]?.share ?? 0) * 0.7)) {
-    const text = Array.from(decoded(line, name)?.trim() ?? '')
+  for (const { name } of candidates.filter(
+    ({ share }) => share >= (candidates[0]?.share ?? 0) * 0.7,
+  )) {
+    const text = Array.from(tryDecode(line, name)?.trim() ?? '')
       .slice(0, 40)
       .join('')
     const isText = text !== '' && !/[\p{Cc}\p{Co}\p{Cn}\uFFFD]/u.test(text.replace(/\s/g, ''))
     if (isText && !readings.has(text)) readings.set(text, name)
   }
-  const how = 'specify the encoding with --encoding, or save it as UTF-8'
-  const likely = [...readings].slice(0, shownMax)
-  const shown = likely.map(([text, name]) => `"${text}" in ${name}`).join(', ')
-  const seen = shown === '' ? '' : `; it reads ${shown}`
-  const reason = `the text is not UTF-8, line ${number}${seen}: ${how}`
+  const advice = 'specify the encoding with --encoding, or save it as UTF-8'
+  const likely = [...readings].slice(0, suggestionsMax)
+  const preview = likely.map(([text, name]) => `"${text}" in ${name}`).join(', ')
+  const previewClause = preview === '' ? '' : `; it reads ${preview}`
+  const reason = `the text is not UTF-8, line ${number}${previewClause}: ${advice}`
   return { reason, encodings: likely.map(([, name]) => name) }
 }
 
@@ -120,7 +124,7 @@ function shareOfFrequent(bytes: Uint8Array, codePage: string): number {
 }
 
 /** The decoder for an XML or JSON export: by the byte order mark, else by the XML declaration; UTF-8 where there is neither. */
-export function decoderOf(beginning: Uint8Array): TextDecoder {
+export function detectDecoder(beginning: Uint8Array): TextDecoder {
   // UTF-16 is identified by its byte order mark or zero bytes, regardless of the XML declaration.
   const [first = 0, second = 0] = beginning
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) {
@@ -129,31 +133,31 @@ export function decoderOf(beginning: Uint8Array): TextDecoder {
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
     return new TextDecoder('utf-16be')
   }
-  if (isOldJapanese(beginning)) return new TextDecoder('iso-2022-jp')
+  if (isIso2022Jp(beginning)) return new TextDecoder('iso-2022-jp')
   const head = Buffer.from(beginning.subarray(0, 200)).toString('latin1')
-  const [, named = 'utf-8'] = /<\?xml[^>]*\bencoding\s*=\s*["']([\w.-]+)["']/.exec(head) ?? []
+  const [, declared = 'utf-8'] = /<\?xml[^>]*\bencoding\s*=\s*["']([\w.-]+)["']/.exec(head) ?? []
   // The declaration was readable as ASCII, so the file is not UTF-16.
-  const isUsable = !/^(?:utf-?16|ucs-?2|iso-10646)/i.test(named) && isEncoding(named)
-  return new TextDecoder(isUsable ? named : 'utf-8')
+  const isUsable = !/^(?:utf-?16|ucs-?2|iso-10646)/i.test(declared) && isEncoding(declared)
+  return new TextDecoder(isUsable ? declared : 'utf-8')
 }
 
 /** ISO-2022-JP is a 7-bit encoding with an escape sequence before Japanese text. */
-function isOldJapanese(bytes: Uint8Array): boolean {
-  const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const isEscaped = ['\x1b$B', '\x1b$@'].some((escape) => whole.includes(escape))
+function isIso2022Jp(bytes: Uint8Array): boolean {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  const isEscaped = ['\x1b$B', '\x1b$@'].some((escape) => buffer.includes(escape))
   return isEscaped && bytes.every((byte) => byte < 128)
 }
 
 /** Reads a single-document export such as JSON. @throws SourceError if it is too large to load. */
-export async function wholeText(path: string): Promise<string> {
-  const bytes = await wholeFile(path, 'this type of export')
-  return decoderOf(bytes)
+export async function readExportText(path: string): Promise<string> {
+  const bytes = await readExportBytes(path, 'this type of export')
+  return detectDecoder(bytes)
     .decode(bytes)
     .replace(/^\uFEFF/, '')
 }
 
 /** @param what - names the format in the error. @throws SourceError if the file is too large to load. */
-export async function wholeFile(path: string, what: string): Promise<Uint8Array> {
+export async function readExportBytes(path: string, what: string): Promise<Uint8Array> {
   assertSize(path, (await stat(path)).size, what)
   return readFile(path)
 }

@@ -18,28 +18,28 @@ import { fileNameOf, realTypeOf } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Downloads } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
-import { targetsOf } from '../text/links.ts'
+import { findLinkTargets } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
 import { missingFiles, type ImportedFile } from './import-source.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-const fetchesAtOnce = 4
+const fetchConcurrency = 4
 /** Circuit breaker: a host is skipped after this many consecutive connection failures. */
 const fetchHostFailuresMax = 5
 
 export interface FetchedMedia {
-  /** @param address - http or https. */
-  fetch(address: string, notes: Note[]): Promise<ImportedFile | undefined>
+  /** @param url - http or https. */
+  fetch(url: string, notes: Note[]): Promise<ImportedFile | undefined>
   /** Deletes the temporary folder. */
   close(): Promise<void>
 }
 
 /** A dry run reports each file, and downloads none. */
 export const fetchNothing: FetchedMedia = {
-  fetch: (address, notes) => {
+  fetch: (url, notes) => {
     notes.push({
       kind: 'files that would be downloaded from the old site',
-      text: address.slice(0, 200),
+      text: url.slice(0, 200),
     })
     return Promise.resolve(undefined)
   },
@@ -50,65 +50,65 @@ export const fetchNothing: FetchedMedia = {
  * Skips files that an earlier run stored with the post: `keepGuesses` finds them by their names. Where two files of
  * the post have one name, both are downloaded again.
  *
- * @param there - the stored body. @param body - the imported body.
+ * @param storedBody - the stored body. @param body - the imported body.
  */
-export function withoutStored(
+export function skipStoredMedia(
   fetched: FetchedMedia,
-  there: string | undefined,
+  storedBody: string | undefined,
   body: string,
 ): FetchedMedia {
-  if (there?.includes('/media/') !== true) return fetched
+  if (storedBody?.includes('/media/') !== true) return fetched
   const byName = (text: string, isStored: boolean): ReadonlyMap<string | undefined, string[]> =>
     groupBy(
-      [...targetsOf(text)].filter((target) => (markOf(target) !== undefined) === isStored),
+      [...findLinkTargets(text)].filter((target) => (markOf(target) !== undefined) === isStored),
       nameInAddress,
     )
-  const [stored, wanted] = [byName(there, true), byName(body, false)]
+  const [stored, wanted] = [byName(storedBody, true), byName(body, false)]
   return {
     ...fetched,
-    fetch: (address, notes) => {
-      const name = nameInAddress(address)
+    fetch: (url, notes) => {
+      const name = nameInAddress(url)
       const isKnown =
         name !== undefined && stored.get(name)?.length === 1 && wanted.get(name)?.length === 1
-      return isKnown ? Promise.resolve(undefined) : fetched.fetch(address, notes)
+      return isKnown ? Promise.resolve(undefined) : fetched.fetch(url, notes)
     },
   }
 }
 
 export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMedia> {
   const folder = await mkdtemp(join(tmpdir(), 'ringpost-fetched-'))
-  const known = new Map<string, Promise<ImportedFile | string>>()
+  const requests = new Map<string, Promise<ImportedFile | string>>()
   const failures = new Map<string, number>()
-  const inTurn = atATime(fetchesAtOnce)
+  const limit = atATime(fetchConcurrency)
 
-  const fetchOne = async (address: string): Promise<ImportedFile | string> => {
-    const host = parseUrl(address)?.host ?? ''
+  const fetchOne = async (url: string): Promise<ImportedFile | string> => {
+    const host = parseUrl(url)?.host ?? ''
     if ((failures.get(host) ?? 0) >= fetchHostFailuresMax) {
       return `${host} was unreachable several times and was not tried again`
     }
-    const got = await downloads.get(address, limits.mediaBytesMax)
-    if (!(got instanceof Uint8Array)) {
-      failures.set(host, got.isUnreachable ? (failures.get(host) ?? 0) + 1 : 0)
-      return got.reason
+    const response = await downloads.get(url, limits.mediaBytesMax)
+    if (!(response instanceof Uint8Array)) {
+      failures.set(host, response.isUnreachable ? (failures.get(host) ?? 0) + 1 : 0)
+      return response.reason
     }
     failures.delete(host)
-    const contentType = realTypeOf(got)
+    const contentType = realTypeOf(response)
     if (contentType === undefined) return 'not an image, document, video or audio file'
-    const hash = sha256(got)
+    const hash = sha256(response)
     const path = join(folder, hash)
-    await writeFile(path, got, { mode: 0o600 })
+    await writeFile(path, response, { mode: 0o600 })
     // The name in the address, with the ending that fits its real type.
-    const name = fileNameOf(decodeUri(new URL(address).pathname.replace(/^.*\//, '')), contentType)
+    const name = fileNameOf(decodeUri(new URL(url).pathname.replace(/^.*\//, '')), contentType)
     return { hash, name, contentType, bytes: () => readFile(path) }
   }
 
   return {
-    async fetch(address, notes) {
-      const found = known.get(address) ?? inTurn(() => fetchOne(address))
-      known.set(address, found)
+    async fetch(url, notes) {
+      const found = requests.get(url) ?? limit(() => fetchOne(url))
+      requests.set(url, found)
       const file = await found
       if (typeof file !== 'string') return file
-      notes.push({ kind: missingFiles.notFetched, text: `${address.slice(0, 200)}: ${file}` })
+      notes.push({ kind: missingFiles.notFetched, text: `${url.slice(0, 200)}: ${file}` })
       return undefined
     },
     close: () => rm(folder, { recursive: true, force: true }),

@@ -90,7 +90,7 @@ export interface ImportedFile {
 }
 
 /** A body with rewritten links, and the files they point to. */
-export interface TextWithFiles {
+export interface ResolvedBody {
   readonly body: string
   readonly files: readonly ImportedFile[]
   readonly notes: readonly Note[]
@@ -114,7 +114,7 @@ export interface SourceItem {
    *
    * @param storedBody - the body of the existing post, whose files are not downloaded again.
    */
-  resolveFiles(there?: string): Promise<TextWithFiles>
+  resolveFiles(storedBody?: string): Promise<ResolvedBody>
   /** Yields the comments in any order. Absent if the format has none. */
   comments?(postId: string): AsyncIterable<SourceComment> | Iterable<SourceComment>
 }
@@ -130,7 +130,7 @@ export const missingFiles = {
   notFetched: 'failed downloads (original links kept)',
 } as const
 
-export interface Undecoded {
+export interface EncodingHint {
   /** Candidate encodings for a file that is not UTF-8, most likely first. */
   readonly encodings?: readonly string[]
 }
@@ -138,7 +138,7 @@ export interface Undecoded {
 /** Receives what a format reports while it reads. */
 export interface SourceListener {
   /** Called once for each post that cannot be imported. */
-  failed(origin: string, reason: string, more?: Undecoded): void
+  failed(origin: string, reason: string, more?: EncodingHint): void
   noted(origin: string, note: Note): void
   /** Progress of the first pass, in the units of `ImportSource.readsIn`. */
   read(done: number, total: number): void
@@ -183,14 +183,14 @@ export class SourceError extends Error {
   override readonly name = 'SourceError'
   readonly encodings: readonly string[]
 
-  constructor(message: string, options: ErrorOptions & Undecoded = {}) {
+  constructor(message: string, options: ErrorOptions & EncodingHint = {}) {
     super(message, options)
     this.encodings = options.encodings ?? []
   }
 }
 
 /** Builds the fields by which feed readers recognise a post. @param feedId - empty if unknown. */
-export function knownToFeeds(
+export function feedIdentity(
   feedId: string,
   revisedAt: string | undefined,
 ): Pick<SourcePost, 'feedId' | 'revisedAt'> {

@@ -8,19 +8,14 @@
  */
 
 import { sha256 } from '../../kernel/ids.ts'
-import {
-  missingFiles,
-  SourceError,
-  type ImportedFile,
-  type TextWithFiles,
-} from './import-source.ts'
+import { missingFiles, SourceError, type ImportedFile, type ResolvedBody } from './import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { mediaPath, shortNameOf } from '../../../buckets/media/addresses.ts'
 import { endingOf, contentTypeOf } from '../../../buckets/media/file-types.ts'
-import { pathOf } from '../text/slugs.ts'
-import { withDestinations, targetsOf } from '../text/links.ts'
+import { extractPath } from '../text/slugs.ts'
+import { replaceDestinations, findLinkTargets } from '../text/links.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { withoutStored, type FetchedMedia } from './fetched-media.ts'
+import { skipStoredMedia, type FetchedMedia } from './fetched-media.ts'
 import { limits } from '../../kernel/limits.ts'
 
 /**
@@ -32,26 +27,29 @@ export async function resolveFiles(
   body: string,
   find: (target: string, notes: Note[]) => Promise<ImportedFile | undefined>,
   inline: InlineFiles = new InlineFiles(),
-): Promise<TextWithFiles> {
+): Promise<ResolvedBody> {
   if (inline.tooLong !== undefined) throw new SourceError(inline.tooLong)
   const replacements = new Map<string, string>()
   const files = new Map<string, ImportedFile>()
   const notes: Note[] = []
-  for (const target of targetsOf(body)) {
+  for (const target of findLinkTargets(body)) {
     const isInline = target.startsWith('data:')
-    const file = isInline ? fileOfDataUri(inline.uriOf(target)) : await find(target, notes)
+    const file = isInline ? decodeDataUri(inline.resolve(target)) : await find(target, notes)
     if (file === undefined) continue
     const { formerly = [] } = files.get(file.hash) ?? file
-    const isWhole = /^(?:https?:\/)?\/\w/i.test(target)
-    files.set(file.hash, { ...file, formerly: isWhole ? [...formerly, pathOf(target)] : formerly })
+    const isAbsolute = /^(?:https?:\/)?\/\w/i.test(target)
+    files.set(file.hash, {
+      ...file,
+      formerly: isAbsolute ? [...formerly, extractPath(target)] : formerly,
+    })
     replacements.set(target, mediaPath({ ...file, shortName: shortNameOf(file) }))
   }
   const linked =
-    files.size === 0 ? body : withDestinations(body, (target) => replacements.get(target))
-  return { body: inline.backInto(linked), files: [...files.values()], notes }
+    files.size === 0 ? body : replaceDestinations(body, (target) => replacements.get(target))
+  return { body: inline.restore(linked), files: [...files.values()], notes }
 }
 
-function fileOfDataUri(uri: string): ImportedFile | undefined {
+function decodeDataUri(uri: string): ImportedFile | undefined {
   const head = /^data:(image\/[\w.+-]+);base64,/i.exec(uri.slice(0, 100))
   if (head === null) return undefined
   const contentType = (head[1] ?? '').toLowerCase()
@@ -95,12 +93,12 @@ export interface OldSite {
  * @param storedBody - the body of the existing post.
  * @returns a function that finds the file for a link, and reports links that are left unchanged.
  */
-export function filesOf(
+export function createUploadFinder(
   { isUpload, find, fetched, address }: OldSite,
   body: string,
-  there: string | undefined,
+  storedBody: string | undefined,
 ): (target: string, notes: Note[]) => Promise<ImportedFile | undefined> {
-  const missing = fetched && withoutStored(fetched, there, body)
+  const downloader = fetched && skipStoredMedia(fetched, storedBody, body)
   return async (target, notes) => {
     if (!isUpload(target)) return undefined
     const text = target.slice(0, 200)
@@ -112,8 +110,8 @@ export function filesOf(
     if (file !== undefined) return file
     const url = parseUrl(target, parseUrl(address))
     const isFile = url !== undefined && contentTypeOf(url.pathname) !== undefined
-    if (missing !== undefined && isFile) return missing.fetch(url.href, notes)
-    if (missing !== undefined && url === undefined) {
+    if (downloader !== undefined && isFile) return downloader.fetch(url.href, notes)
+    if (downloader !== undefined && url === undefined) {
       notes.push({ kind: unknownSite, text })
       return undefined
     }
@@ -132,17 +130,17 @@ export function filesOf(
  */
 
 /** Shorter URIs stay in the text. */
-const heldCharsMin = 4_096
+const extractedCharsMin = 4_096
 const endOfUri = /[^\w+/=;:,.%-]/g
 
 /** The `data:` URIs of one post. */
 export class InlineFiles {
-  readonly #held = new Map<string, string>()
+  readonly #uris = new Map<string, string>()
   /** The error to report if the text exceeds the maximum post size. */
   tooLong: string | undefined
 
   /** @returns the text with a placeholder for each long URI, or `""` if it is still too long. */
-  takeFrom(text: string): string {
+  extract(text: string): string {
     const short = this.#withoutFiles(text)
     if (short.length <= limits.importTextCharsMax) return short
     this.tooLong = `${(short.length / 1_048_576).toFixed(1)} MiB of text is too large for a post`
@@ -150,31 +148,31 @@ export class InlineFiles {
   }
 
   #withoutFiles(text: string): string {
-    if (text.length < heldCharsMin) return text
+    if (text.length < extractedCharsMin) return text
     const parts: string[] = []
-    let taken = 0
+    let position = 0
     for (let at = text.indexOf('data:'); at !== -1;) {
       endOfUri.lastIndex = at
       const end = endOfUri.exec(text)?.index ?? text.length
-      if (end - at >= heldCharsMin) {
-        const name = `data:,held${this.#held.size}x${end - at}`
-        this.#held.set(name, text.slice(at, end))
-        parts.push(text.slice(taken, at), name)
-        taken = end
+      if (end - at >= extractedCharsMin) {
+        const name = `data:,held${this.#uris.size}x${end - at}`
+        this.#uris.set(name, text.slice(at, end))
+        parts.push(text.slice(position, at), name)
+        position = end
       }
       at = text.indexOf('data:', end)
     }
-    return taken === 0 ? text : parts.join('') + text.slice(taken)
+    return position === 0 ? text : parts.join('') + text.slice(position)
   }
 
   /** Resolves a placeholder to its URI. Other targets are returned unchanged. */
-  uriOf(target: string): string {
-    return this.#held.get(target) ?? target
+  resolve(target: string): string {
+    return this.#uris.get(target) ?? target
   }
 
   /** Restores the URIs that were not converted to files. */
-  backInto(text: string): string {
-    if (this.#held.size === 0) return text
-    return text.replace(/data:,held\d{1,6}x\d{1,9}/g, (name) => this.uriOf(name))
+  restore(text: string): string {
+    if (this.#uris.size === 0) return text
+    return text.replace(/data:,held\d{1,6}x\d{1,9}/g, (name) => this.resolve(name))
   }
 }

@@ -15,15 +15,15 @@ import {
 } from 'node:fs'
 import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
-import { SourceError, type ImportedFile, type Undecoded } from './import-source.ts'
-import { decodeText, notUtf8 } from './decode-text.ts'
-import { isMarkdownName, isTextName, isLeftOut, listed } from './text-names.ts'
-import type { Listed, SourceFile } from './text-names.ts'
+import { SourceError, type ImportedFile, type EncodingHint } from './import-source.ts'
+import { decodeText, describeEncodingError } from './decode-text.ts'
+import { isMarkdownName, isTextName, isIgnoredName, classifyFiles } from './file-names.ts'
+import type { FolderListing, SourceFile } from './file-names.ts'
 import { systemCode } from '../../kernel/errors.ts'
 import { Sha256, sha256 } from '../../kernel/ids.ts'
 import { spawn } from 'node:child_process'
 
-export interface SourceFolder extends Listed {
+export interface SourceFolder extends FolderListing {
   /** Absolute path; absent for an archive or a single file. */
   readonly root?: string
   readText(path: string): Promise<ReadText>
@@ -39,7 +39,7 @@ export interface SourceFolder extends Listed {
 
 export type ReadText =
   | ({ readonly kind: 'text'; readonly text: string } & FileTimes)
-  | ({ readonly kind: 'odd'; readonly reason: string } & Undecoded)
+  | ({ readonly kind: 'odd'; readonly reason: string } & EncodingHint)
 
 export interface FoundFile {
   readonly name: string
@@ -60,23 +60,23 @@ export async function importedFile(
 }
 
 /** Creates an in-memory folder from file contents keyed by path. */
-export function folderOfTexts(
+export function createMemoryFolder(
   texts: ReadonlyMap<string, string>,
   changedAtMs: number = 0,
 ): SourceFolder {
-  const nowhere = (): Promise<undefined> => Promise.resolve(undefined)
+  const notFound = (): Promise<undefined> => Promise.resolve(undefined)
   return {
-    ...listed(texts.keys()),
+    ...classifyFiles(texts.keys()),
     readText: (path) => Promise.resolve({ kind: 'text', text: texts.get(path) ?? '', changedAtMs }),
-    readData: nowhere,
-    find: nowhere,
+    readData: notFound,
+    find: notFound,
   }
 }
 
 /** Larger than any post with its pictures as `data:` URIs. */
 export const textBytesMax = 8_388_608
 /** Eleventy's keywords for taking a date from Git. */
-const commitWords = /\bgit (?:last modified|created)\b/i
+const gitDateKeyword = /\bgit (?:last modified|created)\b/i
 
 /**
  * @param path - a folder, or one Markdown file.
@@ -84,22 +84,22 @@ const commitWords = /\bgit (?:last modified|created)\b/i
  * @throws a system error if the path does not exist.
  */
 export async function openSourceFolder(path: string, codePage?: string): Promise<SourceFolder> {
-  const given = await stat(path)
-  const root = await realpath(given.isDirectory() ? path : dirname(resolve(path)))
-  const alone = {
+  const stats = await stat(path)
+  const root = await realpath(stats.isDirectory() ? path : dirname(resolve(path)))
+  const singleFile = {
     path: basename(path),
-    ...(given.isFile() ? {} : { problem: 'not a regular file' }),
+    ...(stats.isFile() ? {} : { problem: 'not a regular file' }),
   }
-  const names = given.isDirectory() ? await walk(root) : listed([], [alone])
+  const names = stats.isDirectory() ? await walk(root) : classifyFiles([], [singleFile])
   let commits: Promise<ReadonlyMap<string, CommitTimes>> | undefined
   const commitsOf = async (file: string): Promise<CommitTimes | undefined> =>
     (await (commits ??= commitTimes(root))).get(file)
   return {
     ...names,
-    ...(given.isDirectory() && { root }),
+    ...(stats.isDirectory() && { root }),
     async readText(file) {
       const read = readText(root, file, codePage)
-      if (read.kind === 'odd' || !commitWords.test(read.text.slice(0, 4_096))) return read
+      if (read.kind === 'odd' || !gitDateKeyword.test(read.text.slice(0, 4_096))) return read
       return { ...read, commits: await commitsOf(file) }
     },
     commitsOf,
@@ -115,36 +115,36 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
 }
 
 /** A folder named `x.md` is reported; the files in it are read all the same. */
-async function walk(root: string): Promise<Listed> {
+async function walk(root: string): Promise<FolderListing> {
   const names: string[] = []
-  const odd: SourceFile[] = []
+  const unreadable: SourceFile[] = []
   const visit = async (folder: string): Promise<void> => {
     const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(
       (error: unknown) => {
         if (folder === '') throw error
         const problem = `the folder cannot be read (${systemReason(error)})`
-        odd.push({ path: folder, problem })
+        unreadable.push({ path: folder, problem })
         return []
       },
     )
     for (const entry of entries) {
       const path = folder === '' ? entry.name : `${folder}/${entry.name}`
-      if (isLeftOut(entry.name)) continue
+      if (isIgnoredName(entry.name)) continue
       if (entry.isDirectory()) {
-        if (isMarkdownName(entry.name)) odd.push({ path, problem: 'a folder, not a file' })
+        if (isMarkdownName(entry.name)) unreadable.push({ path, problem: 'a folder, not a file' })
         await visit(path)
       } else if (entry.isSymbolicLink()) {
-        const problem = await oddLink(root, path)
-        if (problem !== undefined) odd.push({ path, problem })
+        const problem = await checkSymlink(root, path)
+        if (problem !== undefined) unreadable.push({ path, problem })
       } else if (entry.isFile() || !isTextName(entry.name)) {
         names.push(path)
       } else {
-        odd.push({ path, problem: 'not a regular file' })
+        unreadable.push({ path, problem: 'not a regular file' })
       }
     }
   }
   await visit('')
-  return listed(names, odd)
+  return classifyFiles(names, unreadable)
 }
 
 /**
@@ -152,13 +152,13 @@ async function walk(root: string): Promise<Listed> {
  *
  * @returns why a link is reported; undefined if its target is imported anyway or is irrelevant.
  */
-async function oddLink(root: string, path: string): Promise<string | undefined> {
+async function checkSymlink(root: string, path: string): Promise<string | undefined> {
   try {
     const target = await realpath(join(root, path))
     const isInside = target === root || target.startsWith(root + sep)
     if (isInside) return undefined
-    const isOfInterest = isMarkdownName(path) || (await stat(target)).isDirectory()
-    return isOfInterest ? 'a symbolic link that leaves the folder' : undefined
+    const isInterest = isMarkdownName(path) || (await stat(target)).isDirectory()
+    return isInterest ? 'a symbolic link that leaves the folder' : undefined
   } catch (error) {
     return isMarkdownName(path) ? `a broken symbolic link (${systemReason(error)})` : undefined
   }
@@ -170,33 +170,33 @@ function readText(root: string, path: string, codePage: string | undefined): Rea
     // Open non-blocking, because the file may have been replaced by a pipe.
     const file = openSync(join(root, path), constants.O_RDONLY | constants.O_NONBLOCK)
     try {
-      const facts = fstatSync(file)
-      if (!facts.isFile()) return { kind: 'odd', reason: 'not a regular file' }
-      if (facts.size > textBytesMax) return tooLarge(facts.size)
-      const bytes = wholeOf(file, facts.size)
+      const stats = fstatSync(file)
+      if (!stats.isFile()) return { kind: 'odd', reason: 'not a regular file' }
+      if (stats.size > textBytesMax) return tooLarge(stats.size)
+      const bytes = readAll(file, stats.size)
       if (bytes === undefined) return { kind: 'odd', reason: 'it grew while it was read' }
-      const createdAtMs = facts.birthtimeMs > 0 ? facts.birthtimeMs : facts.mtimeMs
-      return textOfFile(bytes, { changedAtMs: facts.mtimeMs, createdAtMs }, codePage)
+      const createdAtMs = stats.birthtimeMs > 0 ? stats.birthtimeMs : stats.mtimeMs
+      return decodeFile(bytes, { changedAtMs: stats.mtimeMs, createdAtMs }, codePage)
     } finally {
       closeSync(file)
     }
   } catch (error) {
     // Node shows a file name that is not UTF-8 with this character, and cannot open it by that name.
-    const isNameless = path.includes('\uFFFD')
-    const reason = isNameless
+    const hasInvalidName = path.includes('\uFFFD')
+    const reason = hasInvalidName
       ? 'its name is not UTF-8: rename it'
       : `cannot be read (${systemReason(error)})`
     return { kind: 'odd', reason }
   }
 }
 
-export function textOfFile(
+export function decodeFile(
   bytes: Uint8Array,
   times: FileTimes,
   codePage: string | undefined,
 ): ReadText {
   const text = decodeText(bytes, codePage)
-  if (text === undefined) return { kind: 'odd', ...notUtf8(bytes) }
+  if (text === undefined) return { kind: 'odd', ...describeEncodingError(bytes) }
   // Tolerate a stray zero byte or two. They are removed and reported later.
   if (text.split('\0', 4).length > 3) {
     return { kind: 'odd', reason: 'not a text file: it contains zero bytes' }
@@ -209,7 +209,7 @@ export function tooLarge(bytes: number): ReadText {
 }
 
 /** @param size - the file's size, as far as is known. @returns undefined for more than `textBytesMax`. */
-function wholeOf(file: number, size: number): Uint8Array | undefined {
+function readAll(file: number, size: number): Uint8Array | undefined {
   // The extra byte detects growth. A maximum-size buffer per file would strain the garbage collector.
   const bytes = Buffer.allocUnsafe(size + 1)
   for (let length = 0; length <= size;) {
@@ -219,7 +219,7 @@ function wholeOf(file: number, size: number): Uint8Array | undefined {
   }
   // The file has grown since its size was read.
   if (size >= textBytesMax) return undefined
-  return wholeOf(file, Math.min(textBytesMax, 2 * size + 65_536))
+  return readAll(file, Math.min(textBytesMax, 2 * size + 65_536))
 }
 
 /** @returns the real path and size, or undefined unless it is a regular file inside the folder. */
@@ -228,13 +228,13 @@ async function locate(
   path: string,
 ): Promise<{ target: string; byteLength: number } | undefined> {
   try {
-    const named = join(root, path)
+    const fullPath = join(root, path)
     // Most link targets are not local files, and this check avoids the thread pool.
-    if (!existsSync(named)) return undefined
-    const target = await realpath(named)
+    if (!existsSync(fullPath)) return undefined
+    const target = await realpath(fullPath)
     if (!target.startsWith(root + sep) || relative(root, target).startsWith('..')) return undefined
-    const facts = await lstat(target)
-    return facts.isFile() ? { target, byteLength: facts.size } : undefined
+    const stats = await lstat(target)
+    return stats.isFile() ? { target, byteLength: stats.size } : undefined
   } catch {
     return undefined
   }
@@ -247,10 +247,10 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
   const name = basename(path)
   const changed = (why: string, cause?: unknown): SourceError =>
     new SourceError(`${name} ${why}: run the import again`, { cause })
-  const gone = (error: unknown): never => {
+  const throwUnreadable = (error: unknown): never => {
     throw changed(`cannot be read (${systemReason(error)})`, error)
   }
-  let seen: string | undefined
+  let digest: string | undefined
   return {
     name,
     byteLength,
@@ -261,15 +261,15 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
       try {
         for await (const chunk of chunks) hash.update(chunk as Uint8Array)
       } catch (error) {
-        gone(error)
+        throwUnreadable(error)
       }
-      return (seen = hash.digest())
+      return (digest = hash.digest())
     },
     async bytes() {
       // A file that has grown is not read: its size was checked before.
-      const { size } = await lstat(target).catch(gone)
-      const bytes = size === byteLength ? await readFile(target).catch(gone) : undefined
-      const isSame = seen === undefined || (bytes && sha256(bytes)) === seen
+      const { size } = await lstat(target).catch(throwUnreadable)
+      const bytes = size === byteLength ? await readFile(target).catch(throwUnreadable) : undefined
+      const isSame = digest === undefined || (bytes && sha256(bytes)) === digest
       if (bytes === undefined || !isSame) throw changed('changed while it was read')
       return bytes
     },
@@ -304,7 +304,7 @@ export interface FileTimes {
 /** Long enough for `git log` over 100,000 commits. */
 const timeoutMs = 120_000
 
-const harmless = {
+const safeGitEnv = {
   GIT_CONFIG_NOSYSTEM: '1',
   GIT_CONFIG_GLOBAL: '/dev/null',
   GIT_TERMINAL_PROMPT: '0',
@@ -320,8 +320,8 @@ async function commitTimes(root: string): Promise<ReadonlyMap<string, CommitTime
   const log = ['log', '--relative', '--name-only', '--no-renames', '--no-merges', '-z']
   const git = spawn(
     'git',
-    [...settings.flatMap((each) => ['-c', each]), ...log, '--format=%x01%ct', '--', '.'],
-    { cwd: root, env: harmless, stdio: ['ignore', 'pipe', 'ignore'], timeout: timeoutMs },
+    [...settings.flatMap((item) => ['-c', item]), ...log, '--format=%x01%ct', '--', '.'],
+    { cwd: root, env: safeGitEnv, stdio: ['ignore', 'pipe', 'ignore'], timeout: timeoutMs },
   )
   // Without git the output is empty.
   git.on('error', () => undefined)

@@ -13,13 +13,13 @@ import { inWords } from '../../export/archive.ts'
 import { openZip, type ZipReader } from '../../export/zip-reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
-import { decoderOf } from './decode-text.ts'
+import { detectDecoder } from './decode-text.ts'
 import { SourceError, type SourceListener } from './import-source.ts'
 import { XmlReader } from './xml-records.ts'
 import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
 
 /** XML compresses by a factor of about 10, and a zip bomb by about 1,000. */
-const wxrPackedRatioMax = 200
+const compressionRatioMax = 200
 
 export interface XmlFile {
   /** An estimate for packed files. */
@@ -31,27 +31,27 @@ export interface XmlFile {
 }
 
 /** Streams the records that `convert` produces from each element, along with any errors in the files. */
-export async function* treesOf<T>(
+export async function* streamXmlRecords<T>(
   files: readonly XmlFile[],
   format: XmlFormat,
   listener: SourceListener | undefined,
-  recordsOf: (tree: XmlElement, record: XmlElement) => Iterable<T> | AsyncIterable<T>,
+  convert: (tree: XmlElement, record: XmlElement) => Iterable<T> | AsyncIterable<T>,
 ): AsyncGenerator<XmlPart<T>> {
-  const progress = progressOf(files, listener)
-  async function* partsOf(file: XmlFile): AsyncGenerator<readonly XmlPart<XmlTree>[]> {
+  const progress = trackProgress(files, listener)
+  async function* parseFile(file: XmlFile): AsyncGenerator<readonly XmlPart<XmlTree>[]> {
     const reader = new XmlReader(format)
     let decoder: TextDecoder | undefined
     let isDamaged = false
-    for await (const piece of file.chunks(() => (isDamaged = true))) {
-      yield reader.write((decoder ??= decoderOf(piece)).decode(piece, { stream: true }))
-      progress(piece)
+    for await (const chunk of file.chunks(() => (isDamaged = true))) {
+      yield reader.write((decoder ??= detectDecoder(chunk)).decode(chunk, { stream: true }))
+      progress(chunk)
     }
     yield [...reader.write(decoder?.decode() ?? ''), ...reader.end(isDamaged)]
   }
   for (const file of files) {
-    for await (const parts of partsOf(file)) {
+    for await (const parts of parseFile(file)) {
       for (const part of parts) {
-        if (part.kind === 'tree') yield* recordsOf(part.tree, part.record)
+        if (part.kind === 'tree') yield* convert(part.tree, part.record)
         else yield part
       }
     }
@@ -59,10 +59,10 @@ export async function* treesOf<T>(
 }
 
 /** @returns a function to call with each chunk that is read. */
-export function progressOf(
+export function trackProgress(
   files: readonly Pick<XmlFile, 'byteLength'>[],
   listener: SourceListener | undefined,
-): (piece: Uint8Array) => void {
+): (chunk: Uint8Array) => void {
   const size = files.reduce((sum, { byteLength }) => sum + byteLength, 0)
   let bytes = 0
   return ({ length }) => listener?.read((bytes += length), Math.max(bytes, size))
@@ -71,23 +71,25 @@ export function progressOf(
 /**
  * Sorted by name, as WordPress numbers them.
  *
- * @param ending - selects the files of a folder or zip.
+ * @param extension - selects the files of a folder or zip.
  * @throws SourceError; the system's error where there is no file.
  */
-export async function xmlFiles(
+export async function openXmlFiles(
   path: string,
-  ending: RegExp = /\.xml$/i,
+  extension: RegExp = /\.xml$/i,
 ): Promise<readonly XmlFile[]> {
-  const facts = await stat(path)
-  if (facts.isDirectory()) {
-    const names = (await readdir(path)).filter((name) => ending.test(name) && !name.startsWith('.'))
-    const parts = names.sort().map((name) => xmlFiles(join(path, name), ending))
+  const stats = await stat(path)
+  if (stats.isDirectory()) {
+    const names = (await readdir(path)).filter(
+      (name) => extension.test(name) && !name.startsWith('.'),
+    )
+    const parts = names.sort().map((name) => openXmlFiles(join(path, name), extension))
     return (await Promise.all(parts)).flat()
   }
-  const { size } = facts
+  const { size } = stats
   const beginning = (await firstBytes(path, 4)).toString('latin1')
   if (beginning.startsWith('PK\x03\x04') || beginning.startsWith('PK\x05\x06'))
-    return filesInZip(path, ending)
+    return filesInZip(path, extension)
   const read = (): ReadStream => createReadStream(path, { highWaterMark: 262_144 })
   if (!beginning.startsWith('\x1f\x8b')) return [{ byteLength: size, chunks: read }]
   // Errors reach the reader of the last stream.
@@ -96,7 +98,7 @@ export async function xmlFiles(
   return [
     {
       byteLength: size * usualRatio,
-      chunks: (damaged) => bounded(path, unpacked(), size, damaged),
+      chunks: (damaged) => limitExpansion(path, unpacked(), size, damaged),
     },
   ]
 }
@@ -119,7 +121,7 @@ export async function firstBytes(path: string, countMax: number = beginningBytes
 }
 
 /** A corrupt stream ends at the point of corruption. Everything before it is imported. */
-async function* bounded(
+async function* limitExpansion(
   name: string,
   chunks: AsyncIterable<unknown>,
   packedBytes: number,
@@ -129,9 +131,9 @@ async function* bounded(
   try {
     for await (const chunk of chunks) {
       bytes += (chunk as Uint8Array).length
-      if (bytes > packedBytes * wxrPackedRatioMax + limits.wxrItemCharsMax) {
+      if (bytes > packedBytes * compressionRatioMax + limits.wxrItemCharsMax) {
         throw new SourceError(
-          `${name} unpacks to more than ${wxrPackedRatioMax} times its size and may be a zip bomb`,
+          `${name} unpacks to more than ${compressionRatioMax} times its size and may be a zip bomb`,
         )
       }
       yield chunk as Uint8Array
@@ -145,26 +147,26 @@ async function* bounded(
   }
 }
 
-async function filesInZip(path: string, ending: RegExp): Promise<readonly XmlFile[]> {
-  const zipAt = (): Promise<ZipReader> =>
+async function filesInZip(path: string, extension: RegExp): Promise<readonly XmlFile[]> {
+  const openArchive = (): Promise<ZipReader> =>
     openZip(path).catch((error: unknown) => {
       throw new SourceError(`${path}: ${inWords(error).message}`, { cause: error })
     })
-  const zip = await zipAt()
+  const zip = await openArchive()
   await zip.close()
-  const [strange] = zip.strange
-  if (strange !== undefined) throw new SourceError(`${path}: ${strange}`)
+  const [problem] = zip.strange
+  if (problem !== undefined) throw new SourceError(`${path}: ${problem}`)
   const wanted = zip.files
-    .filter(({ name }) => ending.test(name) && !/(?:^|\/)(?:__MACOSX\/|\.)/.test(name))
+    .filter(({ name }) => extension.test(name) && !/(?:^|\/)(?:__MACOSX\/|\.)/.test(name))
     .sort((a, b) => compareText(a.name, b.name))
   if (wanted.length === 0) throw new SourceError(`${path} contains no .xml file`)
   return wanted.map(({ name, byteLength, packedBytes }) => ({
     byteLength,
     chunks: async function* (damaged) {
-      const opened = await zipAt()
+      const opened = await openArchive()
       try {
         const chunks = await opened.read(name)
-        if (chunks !== undefined) yield* bounded(name, chunks, packedBytes, damaged)
+        if (chunks !== undefined) yield* limitExpansion(name, chunks, packedBytes, damaged)
       } finally {
         await opened.close()
       }

@@ -80,9 +80,9 @@ export class XmlReader {
   /** The total number of characters written to the current parser. */
   #writtenChars = 0
   /** The characters written since the last tree closed: an upper bound on the memory in use. */
-  #heldChars = 0
+  #bufferedChars = 0
   /** The record's size before its first `streamedChild`. */
-  #ownChars: number | undefined
+  #recordChars: number | undefined
   /** Set while skipping a broken record: the pattern to resume after, and the tail of the previous chunk. */
   #skipping: { readonly until: RegExp; readonly before: string } | undefined
   #hasBegun = false
@@ -101,21 +101,21 @@ export class XmlReader {
 
   /** @param isDamaged - the file was packed, and its checksum is wrong. */
   end(isDamaged: boolean): readonly XmlPart<XmlTree>[] {
-    this.#breakOff('the file ends in the middle of it')
+    this.#abortTree('the file ends in the middle of it')
     if (this.#hasBegun && !this.#hasEnded) this.#parts.push({ kind: 'fault', fault: 'truncated' })
     else if (isDamaged) this.#parts.push({ kind: 'fault', fault: 'damaged' })
     return this.#parts.splice(0)
   }
 
   /** Ends the open tree. @returns whether it is a record, which is reported as broken. */
-  #breakOff(reason: string): boolean {
+  #abortTree(reason: string): boolean {
     const [tree] = this.#open
     this.#dom = new DomHandler()
     this.#open = []
-    this.#ownChars = undefined
+    this.#recordChars = undefined
     if (tree === undefined) return false
     if (this.#format.records.includes(tree.name)) {
-      const name = tree.attribs['dsq:id']?.trim() ?? textIn(tree, 'title')
+      const name = tree.attribs['dsq:id']?.trim() ?? childText(tree, 'title')
       this.#parts.push({ kind: 'broken', name, reason })
       return true
     }
@@ -130,27 +130,28 @@ export class XmlReader {
     const before = this.#writtenChars
     const { charsMax = limits.wxrItemCharsMax } = this.#format
     this.#writtenChars += text.length
-    this.#heldChars += text.length
+    this.#bufferedChars += text.length
     parser.write(text)
     if (this.#depth > depthMax) {
-      this.#giveUp('elements are nested too deeply')
+      this.#resetParser('elements are nested too deeply')
       this.#skip(text.slice(parser.endIndex + 1 - before))
-    } else if (this.#heldChars > charsMax) this.#giveUp(`larger than ${charsMax / 1_048_576} MiB`)
+    } else if (this.#bufferedChars > charsMax)
+      this.#resetParser(`larger than ${charsMax / 1_048_576} MiB`)
   }
 
   /** Discards the parser and its buffers. A new parser starts at the next record. */
-  #giveUp(reason: string): void {
+  #resetParser(reason: string): void {
     const names = this.#format.records.join('|')
-    const wasOpen = this.#breakOff(reason)
+    const wasOpen = this.#abortTree(reason)
     if (!wasOpen) this.#parts.push({ kind: 'broken', name: '', reason })
     const until = new RegExp(wasOpen ? `</(?:${names})\\s*>` : `(?=<(?:${names})[\\s>])`)
     this.#skipping = { until, before: '' }
     this.#parser = this.#newParser()
     this.#depth = 0
-    this.#heldChars = 0
-    const around = this.#hasBegun ? this.#format.around.map((name) => `<${name}>`).join('') : ''
-    this.#writtenChars = around.length
-    this.#parser.write(around)
+    this.#bufferedChars = 0
+    const rootTags = this.#hasBegun ? this.#format.around.map((name) => `<${name}>`).join('') : ''
+    this.#writtenChars = rootTags.length
+    this.#parser.write(rootTags)
   }
 
   #skip(text: string): void {
@@ -166,11 +167,11 @@ export class XmlReader {
     const { around, records, apart } = this.#format
     const isInRecord = records.includes(this.#open[0]?.name ?? '')
     if (isInRecord ? name === records[0] : records.includes(name))
-      this.#breakOff('its closing tag is missing')
-    if (name === apart) this.#ownChars ??= this.#heldChars
-    const isAround = around.includes(name)
-    const begins = records.includes(name) || (this.#hasBegun && !isAround)
-    this.#hasBegun ||= isAround
+      this.#abortTree('its closing tag is missing')
+    if (name === apart) this.#recordChars ??= this.#bufferedChars
+    const isRoot = around.includes(name)
+    const begins = records.includes(name) || (this.#hasBegun && !isRoot)
+    this.#hasBegun ||= isRoot
     if (this.#open.length === 0 && !begins) return
     this.#dom.onopentag(name, attributes)
     this.#open.push((this.#open.at(-1) ?? this.#dom.root).children.at(-1) as XmlElement)
@@ -189,12 +190,12 @@ export class XmlReader {
       if (tree.prev?.nodeType === 3) DomUtils.removeElement(tree.prev)
       DomUtils.removeElement(tree)
       this.#parts.push({ kind: 'tree', tree, record })
-      this.#heldChars = Math.min(this.#heldChars, this.#ownChars ?? 0)
+      this.#bufferedChars = Math.min(this.#bufferedChars, this.#recordChars ?? 0)
     }
     if (this.#open.length > 0) return
     // Nothing is held between two trees.
-    this.#heldChars = 0
-    this.#ownChars = undefined
+    this.#bufferedChars = 0
+    this.#recordChars = undefined
   }
 
   #newParser(): Parser {
@@ -202,7 +203,7 @@ export class XmlReader {
       {
         onopentag: (name, attributes) => {
           this.#depth += 1
-          this.#heldChars += elementChars
+          this.#bufferedChars += elementChars
           // The parser's cost is quadratic in the depth.
           if (this.#depth > depthMax) this.#parser.pause()
           else this.#onOpen(name, attributes)
@@ -226,13 +227,16 @@ export class XmlReader {
 }
 
 /** The children of an element that have this name. */
-export function elementsIn(element: XmlElement, name: string): readonly XmlElement[] {
+export function childElements(element: XmlElement, name: string): readonly XmlElement[] {
   return DomUtils.getElementsByTagName(name, element.children, false)
 }
 
 /** Returns the text of the first element at a path, or an empty string. */
-export function textIn(element: XmlElement, ...[name = '', ...deeper]: readonly string[]): string {
-  const [found] = elementsIn(element, name)
+export function childText(
+  element: XmlElement,
+  ...[name = '', ...deeper]: readonly string[]
+): string {
+  const [found] = childElements(element, name)
   if (found === undefined) return ''
-  return deeper.length > 0 ? textIn(found, ...deeper) : DomUtils.textContent(found).trim()
+  return deeper.length > 0 ? childText(found, ...deeper) : DomUtils.textContent(found).trim()
 }

@@ -11,8 +11,8 @@ import { inWords, ArchiveError } from '../../export/archive.ts'
 import { insideName, openZip, type ZipReader, type ZipEntry } from '../../export/zip-reader.ts'
 import { decodeText } from './decode-text.ts'
 import { SourceError } from './import-source.ts'
-import { isLeftOut, listed, isTextName } from './text-names.ts'
-import { textBytesMax, textOfFile, tooLarge, openSourceFolder } from './source-folder.ts'
+import { isIgnoredName, classifyFiles, isTextName } from './file-names.ts'
+import { textBytesMax, decodeFile, tooLarge, openSourceFolder } from './source-folder.ts'
 import type { SourceFolder } from './source-folder.ts'
 import { createWriteStream } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
@@ -29,23 +29,23 @@ export async function openFolder(path: string, codePage?: string): Promise<Sourc
 
 /** @param codePage - as for `openSourceFolder`. @throws ArchiveError */
 async function openZipFolder(path: string, codePage?: string): Promise<SourceFolder> {
-  const zip = await openParts(path)
-  const bytesOf = async (file: ZipEntry): Promise<Uint8Array> => {
+  const zip = await openNestedZips(path)
+  const readEntry = async (file: ZipEntry): Promise<Uint8Array> => {
     const chunks: Uint8Array[] = []
     for await (const chunk of (await zip.read(file.name)) ?? []) chunks.push(chunk)
     return Buffer.concat(chunks)
   }
-  const dataOf = async (file: ZipEntry): Promise<string | undefined> =>
-    decodeText(await bytesOf(file).catch(() => Buffer.of(0)), codePage)
-  const nameless = zip.files.flatMap(({ rawName }) => rawName ?? [])
+  const readEntryText = async (file: ZipEntry): Promise<string | undefined> =>
+    decodeText(await readEntry(file).catch(() => Buffer.of(0)), codePage)
+  const rawNames = zip.files.flatMap(({ rawName }) => rawName ?? [])
   const texts = zip.files.filter(({ name, byteLength }) => isTextName(name) && byteLength < 262_144)
-  const seen = await Promise.all(
-    texts.slice(0, nameless.length === 0 ? 0 : textsSeenMax).map(dataOf),
+  const samples = await Promise.all(
+    texts.slice(0, rawNames.length === 0 ? 0 : sampledFilesMax).map(readEntryText),
   )
-  const files = filesOf(zip, decoderOfNames(nameless, seen.join('\n')))
+  const files = indexEntries(zip, guessNameDecoder(rawNames, samples.join('\n')))
   return {
-    ...listed(
-      [...files.keys()].filter((name) => !name.split('/').some(isLeftOut)),
+    ...classifyFiles(
+      [...files.keys()].filter((name) => !name.split('/').some(isIgnoredName)),
       zip.strange.map((problem) => ({ path: basename(path), problem })),
     ),
     async readText(name) {
@@ -53,21 +53,21 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
       if (file === undefined) return { kind: 'odd', reason: 'it is not in the zip' }
       if (file.byteLength > textBytesMax) return tooLarge(file.byteLength)
       try {
-        return textOfFile(await bytesOf(file), { changedAtMs: file.changedAtMs }, codePage)
+        return decodeFile(await readEntry(file), { changedAtMs: file.changedAtMs }, codePage)
       } catch (error) {
         return { kind: 'odd', reason: inWords(error).message }
       }
     },
     async readData(name) {
       const file = files.get(name)
-      return file === undefined || file.byteLength > textBytesMax ? undefined : dataOf(file)
+      return file === undefined || file.byteLength > textBytesMax ? undefined : readEntryText(file)
     },
     find: (name) => {
       // macOS stores file names in NFD.
       const file = files.get(name) ?? files.get(name.normalize('NFD'))
       if (file === undefined) return Promise.resolve(undefined)
       const bytes = (): Promise<Uint8Array> =>
-        bytesOf(file).catch((error: unknown) => {
+        readEntry(file).catch((error: unknown) => {
           throw new SourceError(`${name} cannot be read: ${inWords(error).message}`, {
             cause: error,
           })
@@ -81,19 +81,22 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
 
 type Decoder = (name: Uint8Array) => string
 
-function filesOf({ files }: ZipReader, decode: Decoder | undefined): ReadonlyMap<string, ZipEntry> {
+function indexEntries(
+  { files }: ZipReader,
+  decode: Decoder | undefined,
+): ReadonlyMap<string, ZipEntry> {
   const named = files.map((file) => {
     const name = file.rawName && decode?.(file.rawName).replaceAll('\\', '/')
     return [name === undefined ? file.name : insideName(name), file] as const
   })
   const [top = ''] = /^[^/]+\//.exec(named[0]?.[0] ?? '') ?? []
-  const isPackedWithName = named.every(([name]) => name.startsWith(top))
-  const start = isPackedWithName ? top.length : 0
+  const hasTopFolder = named.every(([name]) => name.startsWith(top))
+  const start = hasTopFolder ? top.length : 0
   return new Map(named.map(([name, file]) => [name.slice(start), file]))
 }
 
 /** Enough files to sample a language's characters. */
-const textsSeenMax = 30
+const sampledFilesMax = 30
 
 /** The upper halves of code pages 850 (Western European) and 852 (Central European). */
 const tables = [
@@ -108,8 +111,8 @@ const codePages = ['ibm866', 'shift_jis', 'gb18030', 'big5', 'euc-kr', 'windows-
  *
  * @returns undefined if no code page matches.
  */
-function decoderOfNames(names: readonly Uint8Array[], texts: string): Decoder | undefined {
-  const letters = new Set(foreignIn(texts))
+function guessNameDecoder(names: readonly Uint8Array[], texts: string): Decoder | undefined {
+  const contentChars = new Set(findNonAscii(texts))
   const all = Buffer.concat(names.flatMap((name) => [name, Buffer.of(10)]))
   let best: { readonly decode?: Decoder; readonly share: number } = { share: 0 }
   for (const codePage of [...tables, ...codePages]) {
@@ -117,14 +120,14 @@ function decoderOfNames(names: readonly Uint8Array[], texts: string): Decoder | 
       codePages.includes(codePage)
         ? new TextDecoder(codePage).decode(name)
         : Array.from(name, (byte) => codePage[byte - 128] ?? String.fromCharCode(byte)).join('')
-    const read = foreignIn(decode(all))
-    const share = read.filter((letter) => letters.has(letter)).length / read.length
+    const read = findNonAscii(decode(all))
+    const share = read.filter((letter) => contentChars.has(letter)).length / read.length
     if (share > best.share) best = { decode, share }
   }
   return best.decode
 }
 
-const foreignIn = (text: string): readonly string[] =>
+const findNonAscii = (text: string): readonly string[] =>
   text
     .normalize('NFC')
     .toLowerCase()
@@ -140,11 +143,11 @@ const foreignIn = (text: string): readonly string[] =>
 const packedRatioMax = 2
 
 /** @throws ArchiveError */
-async function openParts(path: string): Promise<ZipReader> {
+async function openNestedZips(path: string): Promise<ZipReader> {
   const zip = await openZip(path)
-  const files = ownFiles(zip)
-  const isOfZips = files.every(({ name }) => /\.zip$/i.test(name))
-  const parts = files.filter(({ name }) => isOfZips || /^(?:[^/]+\/)?posts\.zip$/.test(name))
+  const files = listContentFiles(zip)
+  const hasOnlyZips = files.every(({ name }) => /\.zip$/i.test(name))
+  const parts = files.filter(({ name }) => hasOnlyZips || /^(?:[^/]+\/)?posts\.zip$/.test(name))
   if (parts.length === 0) return { ...zip, files }
   const folder = await mkdtemp(join(tmpdir(), 'ringpost-parts-'))
   const opened = [{ zip, start: '' }]
@@ -157,8 +160,8 @@ async function openParts(path: string): Promise<ZipReader> {
       // defence: bytes-of-packed-parts
       if (byteLength > packedBytes * packedRatioMax)
         throw new ArchiveError(`${name} is not a valid zip`)
-      const place = await unpack(zip, name, join(folder, `${opened.length}.zip`))
-      opened.push({ zip: await openZip(place), start: name.replace(/[^/]*$/, '') })
+      const extractedPath = await unpack(zip, name, join(folder, `${opened.length}.zip`))
+      opened.push({ zip: await openZip(extractedPath), start: name.replace(/[^/]*$/, '') })
     }
   } catch (error) {
     await close()
@@ -168,7 +171,11 @@ async function openParts(path: string): Promise<ZipReader> {
     strange: opened.flatMap((part) => part.zip.strange),
     files: opened
       .flatMap(({ zip: part, start }) =>
-        ownFiles(part).map((file) => ({ ...file, name: start + file.name, rawName: undefined })),
+        listContentFiles(part).map((file) => ({
+          ...file,
+          name: start + file.name,
+          rawName: undefined,
+        })),
       )
       .filter((file) => !parts.some(({ name }) => name === file.name)),
     async read(name) {
@@ -184,7 +191,7 @@ async function openParts(path: string): Promise<ZipReader> {
 }
 
 /** Excludes the metadata that macOS adds. */
-function ownFiles({ files }: ZipReader): ZipReader['files'] {
+function listContentFiles({ files }: ZipReader): ZipReader['files'] {
   return files.filter(({ name }) => !name.startsWith('__MACOSX/'))
 }
 
@@ -198,11 +205,11 @@ export interface UnpackedFile {
 /**
  * @returns undefined unless the zip holds exactly one `.txt` or `.json` file. @throws ArchiveError if it is corrupt.
  */
-export async function unpackedAlone(path: string): Promise<UnpackedFile | undefined> {
+export async function extractSingleFile(path: string): Promise<UnpackedFile | undefined> {
   const zip = await openZip(path).catch(() => undefined)
   if (zip === undefined) return undefined
   try {
-    const [file, ...others] = ownFiles(zip)
+    const [file, ...others] = listContentFiles(zip)
     if (file === undefined || others.length > 0 || !/\.(?:txt|json)$/i.test(file.name))
       return undefined
     const folder = await mkdtemp(join(tmpdir(), 'ringpost-unpacked-'))

@@ -2,7 +2,7 @@
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
 import { escapeHtml, unescapeHtml } from '../../kernel/text.ts'
-import { targetsOf } from './links.ts'
+import { findLinkTargets } from './links.ts'
 
 /** A front matter or custom field. Nested names are joined with dots. */
 export type SourceField = readonly [name: string, value: string]
@@ -18,7 +18,7 @@ export function mediaType({ url, type = '' }: Enclosure): string | undefined {
   const path = url.replace(/[?#].*/s, '')
   const [, other] = /\.(aac|flac|opus|wav)$/i.exec(path) ?? []
   const candidates = [type, contentTypeOf(path), other && `audio/${other.toLowerCase()}`]
-  return candidates.find((each) => /^(?:audio|video)\/[\w.+-]+$/.test(each ?? ''))
+  return candidates.find((item) => /^(?:audio|video)\/[\w.+-]+$/.test(item ?? ''))
 }
 
 /** A file in any other field may not have been public. The content check reports it instead. */
@@ -71,7 +71,7 @@ export function withExternalLink(body: string, fields: readonly SourceField[]): 
         /^https?:\/\/[^\s<>]+$/.test(value) &&
         !(isConverted && name === 'link'),
     ) ?? []
-  if (url === undefined || targetsOf(body).has(url)) return body
+  if (url === undefined || findLinkTargets(body).has(url)) return body
   const link = `<${url}>`
   return body.trim() === '' ? `${link}\n` : `${body.trimEnd()}\n\n${link}\n`
 }

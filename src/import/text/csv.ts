@@ -10,7 +10,7 @@ export type Column<List extends string> = List extends `${infer First} ${infer R
 /** A row with statically known columns. NULL and missing values are empty strings. */
 export type Row<List extends string> = Readonly<Record<Column<List>, string>>
 
-export function rowOf<List extends string>(
+export function buildRow<List extends string>(
   columns: List,
   cell: (column: string) => string | undefined,
 ): Row<List> {
@@ -23,7 +23,7 @@ export function rowOf<List extends string>(
  * Parses a table, skipping blank rows. Hand-written tables have spaces around quoted cells, and TSV has quotes that are
  * ordinary text, so increasingly lenient dialects are tried. The last one accepts any input.
  */
-export function csvRows(
+export function parseCsv(
   text: string,
   separator = ',',
   quote = '"',
@@ -49,8 +49,8 @@ export function csvRows(
 }
 
 /** Detects the separator. Spreadsheets use semicolons in locales with a decimal comma. */
-export function separatorOf(text: string): string {
+export function detectSeparator(text: string): string {
   const [line = ''] = text.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1)
-  const count = (sign: string): number => line.split(sign).length
-  return [',', ';', '\t'].reduce((best, sign) => (count(sign) > count(best) ? sign : best))
+  const count = (char: string): number => line.split(char).length
+  return [',', ';', '\t'].reduce((best, char) => (count(char) > count(best) ? char : best))
 }

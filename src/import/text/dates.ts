@@ -9,7 +9,7 @@
  */
 
 import { isZone, wallMs } from '../../kernel/time-zone.ts'
-export interface ReadDate {
+export interface ParsedDate {
   /** ISO 8601 UTC with milliseconds. */
   readonly iso: string
   /** How an ambiguous date was interpreted, such as `month/day/year` for `03/04/2017`. */
@@ -40,7 +40,7 @@ const firstSerial = 25_569
 const lastSerial = 73_051
 
 /** @param isDayFirst - whether `03/04/2017` means 3 April. Undefined if unknown. */
-export function readDate(text: string, isDayFirst?: boolean): ReadDate | undefined {
+export function readDate(text: string, isDayFirst?: boolean): ParsedDate | undefined {
   const trimmed = text
     .trim()
     .replace(/\s+/g, ' ')
@@ -48,16 +48,20 @@ export function readDate(text: string, isDayFirst?: boolean): ReadDate | undefin
     .replace(/ → .*$/, '')
     // Grav writes the time before the date.
     .replace(/^(\d{1,2}:\d{2}(?::\d{2})?) (\S+)$/, '$2 $1')
-  const read = (date: string): ReadDate | undefined =>
-    epoch(date) ?? serial(date) ?? isoLike(date) ?? numeric(date, isDayFirst) ?? written(date)
-  return read(trimmed) ?? (/\p{N}/u.test(trimmed) ? read(inEnglish(trimmed)) : undefined)
+  const read = (date: string): ParsedDate | undefined =>
+    parseEpoch(date) ??
+    parseSerial(date) ??
+    parseIsoLike(date) ??
+    parseNumeric(date, isDayFirst) ??
+    parseTextual(date)
+  return read(trimmed) ?? (/\p{N}/u.test(trimmed) ? read(translateDate(trimmed)) : undefined)
 }
 
 /** The date in a path: `2013/03/11/title.md`, `posts/2013-03-11-title.md`, `title-20130311.md`; a year and month alone mean the first. */
-export function dateOfPath(path: string): string | undefined {
+export function dateFromPath(path: string): string | undefined {
   const named = /(?:^|\/)(\d{4})[-_.]?(\d{2})[-_.]?(\d{2})(?:[-_. ][^/]*)?(?:\.\w+)?$/.exec(path)
-  const halved = /(?:^|\/)(\d{4})\/(\d{2})-(\d{2})[-_. ][^/]*$/.exec(path)
-  const foldered =
+  const inYearFolder = /(?:^|\/)(\d{4})\/(\d{2})-(\d{2})[-_. ][^/]*$/.exec(path)
+  const inFolders =
     /(?:^|\/)(\d{4})\/(\d{1,2})\/(\d{1,2})(?:[-_. /])/.exec(path) ??
     /(?:^|\/)(\d{4})[-_.](\d{2})[-_.](\d{2})(?:[-_. ][^/]*)?\//.exec(path) ??
     /(?:^|\/)(\d{4})[-/](\d{2})(?:[-/][^/]*)/.exec(path) ??
@@ -65,18 +69,18 @@ export function dateOfPath(path: string): string | undefined {
   // Jekyll allows months and days of one digit.
   const short = /(?:^|\/)(\d{4})-(\d{1,2})-(\d{1,2})-[^/]*$/.exec(path)
   // `weekly-20240203.md`
-  const ending = /[-_. ]((?:19|20)\d{2})[-_.]?(\d{2})[-_.]?(\d{2})\.\w+$/.exec(path)
-  for (const found of [named, short, halved, ending, foldered]) {
+  const suffixed = /[-_. ]((?:19|20)\d{2})[-_.]?(\d{2})[-_.]?(\d{2})\.\w+$/.exec(path)
+  for (const found of [named, short, inYearFolder, suffixed, inFolders]) {
     if (found === null) continue
     const [, year, month, day] = found
-    const iso = isoOf({ year: Number(year), month: Number(month ?? 1), day: Number(day ?? 1) })
+    const iso = toIso({ year: Number(year), month: Number(month ?? 1), day: Number(day ?? 1) })
     if (iso !== undefined) return iso
   }
   return undefined
 }
 
 /** Seconds or milliseconds since 1970: ten or thirteen digits. */
-function epoch(text: string): ReadDate | undefined {
+function parseEpoch(text: string): ParsedDate | undefined {
   if (!/^\d{10}(?:\d{3})?$/.test(text)) return undefined
   const ms = text.length === 10 ? Number(text) * 1000 : Number(text)
   const iso = new Date(ms).toISOString()
@@ -84,7 +88,7 @@ function epoch(text: string): ReadDate | undefined {
 }
 
 /** Parses a spreadsheet serial date such as `45678.5`, which is exported if the column has no date format. */
-function serial(text: string): ReadDate | undefined {
+function parseSerial(text: string): ParsedDate | undefined {
   const days = /^\d{5}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0
   if (days < firstSerial || days > lastSerial) return undefined
   const iso = new Date(Math.round((days - firstSerial) * 86_400) * 1_000).toISOString()
@@ -92,7 +96,7 @@ function serial(text: string): ReadDate | undefined {
 }
 
 /** `2013-03-11`, `2013/3/11 16:00`, `20130311`, `2013-03-11T16:00:00.5+01:00`, `… -0500`, `… PST`. */
-function isoLike(text: string): ReadDate | undefined {
+function parseIsoLike(text: string): ParsedDate | undefined {
   const day =
     /^(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})(?:[Tt ,]+(.+))?$/.exec(text) ??
     /^(\d{4})(\d{2})(\d{2})(?:[Tt ](.+))?$/.exec(text) ??
@@ -100,11 +104,11 @@ function isoLike(text: string): ReadDate | undefined {
     /^((?:19|20)\d{2})()()()$/.exec(text)
   if (day === null) return undefined
   const [, year, month, date, rest] = day
-  return dated([year, month || 1, date || 1], rest)
+  return buildDate([year, month || 1, date || 1], rest)
 }
 
 /** `12/26/2017` or `26.12.2017`. Where both orders are possible and none is known, the month comes first, as a guess. */
-function numeric(text: string, isKnownDayFirst: boolean | undefined): ReadDate | undefined {
+function parseNumeric(text: string, isKnownDayFirst: boolean | undefined): ParsedDate | undefined {
   const found = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})(?:[ ,T]+(.+))?$/.exec(text)
   if (found === null) return undefined
   const [, first, separator, second, year, rest] = found
@@ -113,7 +117,7 @@ function numeric(text: string, isKnownDayFirst: boolean | undefined): ReadDate |
   // Dates with dots have the day first.
   const isDayFirst = a > 12 || separator === '.' || (isKnownDayFirst === true && b <= 12)
   const isGuess = isKnownDayFirst === undefined && !isDayFirst && b <= 12 && a !== b
-  return dated(
+  return buildDate(
     [year, isDayFirst ? b : a, isDayFirst ? a : b],
     rest,
     isGuess ? 'month/day/year' : undefined,
@@ -121,39 +125,39 @@ function numeric(text: string, isKnownDayFirst: boolean | undefined): ReadDate |
 }
 
 /** `Tuesday, December 26th, 2017`, `26 Dec 2017 10:30 pm`, `Tue, 26 Dec 2017 10:00:00 +0000`. */
-function written(text: string): ReadDate | undefined {
+function parseTextual(text: string): ParsedDate | undefined {
   const plain = text.replace(/^[A-Za-z]{3,9}\.?,? (?=[A-Za-z\d])/, (weekday) =>
     /^(?:mon|tue|wed|thu|fri|sat|sun)/i.test(weekday) ? '' : weekday,
   )
-  const groups = writtenForms.map((form) => form.exec(plain)?.groups).find(Boolean)
+  const groups = textualForms.map((form) => form.exec(plain)?.groups).find(Boolean)
   const { year, month = '', day, time = '', rest = '' } = groups ?? {}
   // An unknown month name gives 0, which `toIso` rejects.
   return (
     groups &&
-    dated([year, monthNames.indexOf(month.slice(0, 3).toLowerCase()) + 1, day], time + rest)
+    buildDate([year, monthNames.indexOf(month.slice(0, 3).toLowerCase()) + 1, day], time + rest)
   )
 }
 
-const writtenForms = [
+const textualForms = [
   // As printed by Unix's `date` and `ctime`.
   /^(?<month>[A-Za-z]{3,9}) (?<day>\d{1,2}) (?<time>\d{1,2}:\d{2}(?::\d{2})?(?: [A-Za-z]{1,5})?) (?<year>\d{4})(?<rest> .+)?$/,
   /^(?<month>[A-Za-z]{3,9})\.? (?<day>\d{1,2})(?:st|nd|rd|th)?,? (?<year>\d{4})(?:,? (?:at )?(?<rest>.+))?$/i,
   /^(?<day>\d{1,2})(?:st|nd|rd|th|\.)?[ -](?:of )?(?<month>[A-Za-z]{3,9})\.?,?[ -](?<year>\d{4})(?:,? (?:at )?(?<rest>.+))?$/i,
 ]
 
-function dated(
+function buildDate(
   numbers: readonly (string | number | undefined)[],
   rest = '',
   readAs?: string,
-): ReadDate | undefined {
+): ParsedDate | undefined {
   const [year = 0, month = 0, day = 0] = numbers.map(Number)
   const time = rest === '' ? {} : readTime(rest)
   if (time === undefined) return undefined
-  const iso = isoOf({ year, month, day, ...time })
-  const written = isoOf({ year, month, day, ...time, offset: 0 })
-  if (iso === undefined || written === undefined) return undefined
+  const iso = toIso({ year, month, day, ...time })
+  const localIso = toIso({ year, month, day, ...time, offset: 0 })
+  if (iso === undefined || localIso === undefined) return undefined
   const isLocal = time.offset === undefined
-  return { iso, ...(readAs && { readAs }), written: written.slice(0, -1), isLocal }
+  return { iso, ...(readAs && { readAs }), written: localIso.slice(0, -1), isLocal }
 }
 
 /** The part behind the day: time, `am`/`pm`, zone as offset or name, a trailing `[Area/City]`. */
@@ -163,30 +167,30 @@ function readTime(rest: string): Partial<Moment> | undefined {
       rest,
     )
   if (found === null) return undefined
-  const [, hourText, minute, second, fraction, half, zone, further] = found
+  const [, hourText, minute, second, fraction, meridiem, zone, extraOffset] = found
   let hour = Number(hourText)
-  if (half !== undefined) {
+  if (meridiem !== undefined) {
     if (hour < 1 || hour > 12) return undefined
-    hour = (hour % 12) + (half.toLowerCase() === 'p' ? 12 : 0)
+    hour = (hour % 12) + (meridiem.toLowerCase() === 'p' ? 12 : 0)
   }
   const ms = Math.floor(Number(`0.${fraction ?? '0'}`) * 1000)
   const time = { hour, minute: Number(minute), second: Number(second ?? 0), ms }
   if (zone === undefined) return time
-  const offset = zoneOf(zone, further)
+  const offset = parseOffset(zone, extraOffset)
   return offset === undefined ? undefined : { ...time, offset }
 }
 
 /** @returns minutes east of Greenwich; undefined for a name that is not known. */
-function zoneOf(zone: string, further: string | undefined): number | undefined {
+function parseOffset(zone: string, extraOffset: string | undefined): number | undefined {
   // `GMT+0100`, as JavaScript prints its dates.
-  const offset = /^([+-])(\d{1,2}):?(\d{2})?$/.exec(further ?? zone)
+  const offset = /^([+-])(\d{1,2}):?(\d{2})?$/.exec(extraOffset ?? zone)
   if (offset === null) return zoneMinutes.get(zone.toLowerCase())
-  const [, sign, hours, minutes] = offset
+  const [, char, hours, minutes] = offset
   const size = Number(hours) * 60 + Number(minutes ?? 0)
-  return size > 14 * 60 ? undefined : sign === '-' ? -size : size
+  return size > 14 * 60 ? undefined : char === '-' ? -size : size
 }
 
-function isoOf(
+function toIso(
   moment: Partial<Moment> & Pick<Moment, 'year' | 'month' | 'day'>,
 ): string | undefined {
   const { year, month, day, hour = 0, minute = 0, second = 0, ms = 0, offset = 0 } = moment
@@ -197,8 +201,8 @@ function isoOf(
   date.setUTCFullYear(year, month - 1, day)
   if (date.getUTCMonth() !== month - 1 || date.getUTCDate() !== day) return undefined
   date.setUTCHours(hour, minute - offset, second, ms)
-  const shown = date.getUTCFullYear()
-  return shown < 1 || shown > 9999 ? undefined : date.toISOString()
+  const utcYear = date.getUTCFullYear()
+  return utcYear < 1 || utcYear > 9999 ? undefined : date.toISOString()
 }
 
 const languages = 'de fr es it pt nl sv da nb fi pl cs sk hu ro hr tr id ru uk bg el ar he th hi'
@@ -231,7 +235,7 @@ function foreignMonths(): ReadonlyMap<string, string> {
  *     2019年1月2日 14:05, 2019년 1월 2일 오후 2:05, 2019. 1. 2.    ──▶  2019-1-2 14:05 …
  *     2 de março de 2019, 1er août 2019, 2 января 2019 г.          ──▶  2 mar 2019 …
  */
-function inEnglish(date: string): string {
+function translateDate(date: string): string {
   months ??= foreignMonths()
   const known = months
   return (
@@ -240,12 +244,13 @@ function inEnglish(date: string): string {
       .replace(/^(\d{4}) ?[年년.] ?(\d{1,2}) ?[月월.] ?(\d{1,2}) ?[日일号.]?(?!\d)/, '$1-$2-$3 ')
       .replace(
         /(오전|오후|午前|午後|上午|下午) ?(\d{1,2}:\d\d(?::\d\d)?)/,
-        (_whole, half: string, time: string) => `${time} ${beforeNoon.test(half) ? 'am' : 'pm'}`,
+        (_match, meridiem: string, time: string) =>
+          `${time} ${beforeNoon.test(meridiem) ? 'am' : 'pm'}`,
       )
       .replace(/\p{L}[\p{L}\p{M}]+/gu, (word) => known.get(word.toLowerCase()) ?? word)
       // Drop a leading weekday.
-      .replace(/^([\p{L}\p{M}]+)[.,]* (?=\d)/u, (whole, word: string) =>
-        monthNames.includes(word) ? whole : '',
+      .replace(/^([\p{L}\p{M}]+)[.,]* (?=\d)/u, (fullMatch, word: string) =>
+        monthNames.includes(word) ? fullMatch : '',
       )
       .replace(/ (?:à|um|в|o|às) (?=\d\d?:)/, ' ')
       .replace(/^1er /, '1 ')
@@ -259,16 +264,16 @@ function inEnglish(date: string): string {
 /* The time zone of a site, by its configuration or by the UTC offsets of its dates. */
 
 /** @param text - a configuration value such as `Europe/Berlin` or `UTC+8`. */
-export function zoneNamed(text: string | undefined): string | undefined {
-  const [, sign, hours] =
+export function parseTimeZone(text: string | undefined): string | undefined {
+  const [, char, hours] =
     /^(?:UTC|GMT)? ?([+-])0?(\d{1,2})(?::?00)?$/i.exec(text?.trim() ?? '') ?? []
   // In `Etc/GMT` names the sign is reversed.
-  const name = hours === undefined ? text?.trim() : `Etc/GMT${sign === '+' ? '-' : '+'}${hours}`
+  const name = hours === undefined ? text?.trim() : `Etc/GMT${char === '+' ? '-' : '+'}${hours}`
   return isZone(name) ? name : undefined
 }
 
 /** Tried first: the most populous zone of each offset. */
-const likely = [
+const commonZones = [
   ...['Europe/London', 'Europe/Berlin', 'Europe/Helsinki', 'Europe/Moscow', 'America/New_York'],
   ...[
     'America/Chicago',
@@ -280,7 +285,7 @@ const likely = [
   ...['Asia/Kolkata', 'Asia/Bangkok', 'Asia/Shanghai', 'Asia/Tokyo', 'Australia/Sydney'],
   ...['Australia/Brisbane', 'Pacific/Auckland'],
 ]
-const fittingMin = 0.9
+const matchRatioMin = 0.9
 
 export interface OffsetTime {
   readonly ms: number
@@ -292,11 +297,11 @@ export interface OffsetTime {
  *
  * @returns undefined where no zone fits 90 % of the dates, or all are in UTC, which reveals no zone.
  */
-export function zoneOfOffsets(times: readonly OffsetTime[]): string | undefined {
+export function inferTimeZone(times: readonly OffsetTime[]): string | undefined {
   if (times.every(({ offsetMs }) => offsetMs === 0)) return undefined
   const isFitting = (zone: string): boolean => {
     const fitting = times.filter(({ ms, offsetMs }) => wallMs(ms, zone) - ms === offsetMs)
-    return fitting.length >= times.length * fittingMin
+    return fitting.length >= times.length * matchRatioMin
   }
-  return likely.find(isFitting) ?? Intl.supportedValuesOf('timeZone').find(isFitting)
+  return commonZones.find(isFitting) ?? Intl.supportedValuesOf('timeZone').find(isFitting)
 }

@@ -4,9 +4,9 @@
  *     ##A part##                 ──▶  ## A part
  *     ![](photos/my oven.png)    ──▶  ![](<photos/my oven.png>)
  *     [TOC]                      ──▶  (nothing: long posts have a table of contents)
- *     ![](https://youtu.be/x)    ──▶  https://youtu.be/x, of which it makes a player
- *     %[https://a.example/b]     ──▶  https://a.example/b; so is @[card](https://a.example/b)
- *     ![](a.png =250x)           ──▶  ![](a.png); so is ![](a.png align="left")
+ *     ![](https://youtu.be/x)    ──▶  https://youtu.be/x, which becomes an embed
+ *     %[https://a.example/b]     ──▶  https://a.example/b; likewise @[card](https://a.example/b)
+ *     ![](a.png =250x)           ──▶  ![](a.png); likewise ![](a.png align="left")
  *     Salt^[From the sea.]       ──▶  Salt[^note-1], and the note at the end
  *     Done :tada:                ──▶  Done 🎉
  *     **Note:**bring salt        ──▶  <strong>Note:</strong>bring salt
@@ -16,8 +16,8 @@
 
 import { nameToEmoji } from 'gemoji'
 import { fencedRanges, isInside, replaceOutside, codeRanges } from './fences.ts'
-import { withGists } from './links.ts'
-import { withOwnBlocks, withWholeBlocks } from './whole-blocks.ts'
+import { convertGists } from './links.ts'
+import { separateFromHtml, convertHtmlBlocks } from './html-blocks.ts'
 
 export interface Dialect {
   /**
@@ -42,22 +42,22 @@ const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/
  * Table of contents markers of markdown-it, Python-Markdown, GitLab and CSDN. kramdown's marker replaces the list item
  * above it.
  */
-const contents =
+const tocMarker =
   /^[ \t]*(?:\[\[?_?toc_?\]\]?|@\[toc\](?:\([^()\n]*\))?)[ \t]*$|^ {0,3}(?:[-*+]|\d+\.)[ \t][^\n]{0,200}\n[ \t]{0,9}\{:[^{}\n]{0,200}\btoc\b[^{}\n]{0,200}\}[ \t]*$/gim
 const highlight = /(?<![=\w])==(?=[^\s=])([^\n=]*[^\s=])==(?![=\w])/g
 const looseTarget = /(\]\([ \t]*)((?:[^()<>"\n]|\([^()<>"\n]*\))+?)((?:[ \t]+"[^"\n]*")?[ \t]*\))/g
 
 /** Obsidian writes a video embed as an image, and Notion as a link whose text is its URL. */
 const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm
-const film = /^https?:\/\/(?:(?:www\.|m\.)?youtube\.com\/watch|youtu\.be\/|vimeo\.com\/\d)/
+const video = /^https?:\/\/(?:(?:www\.|m\.)?youtube\.com\/watch|youtu\.be\/|vimeo\.com\/\d)/
 
-export function fromDialect(text: string, dialect: Dialect = {}): string {
+export function convertDialect(text: string, dialect: Dialect = {}): string {
   const code = /<script/i.test(text) ? codeRanges(text) : []
   const plain = dialect.isKramdown === true ? fromKramdown(text) : text
-  const noted = withNotesBelow(withGists(plain, code))
-  const blocks = withWholeBlocks(withOwnBlocks(noted), dialect.hasWholeBlocks === true)
-  const headed = withHeadings(withoutCards(blocks), dialect.hasShortHeadings === true)
-  const linked = withPlayers(withLooseTargets(withoutContents(withEmoji(headed))))
+  const noted = convertInlineFootnotes(convertGists(plain, code))
+  const blocks = convertHtmlBlocks(separateFromHtml(noted), dialect.hasWholeBlocks === true)
+  const headed = withHeadings(convertCards(blocks), dialect.hasShortHeadings === true)
+  const linked = convertEmbeds(withLooseTargets(removeTocMarkers(withEmoji(headed))))
   const marked = dialect.hasHighlights === true ? withHighlights(linked) : linked
   const bold = withBold(marked, dialect.hasWholeBlocks === true)
   return dialect.hasHardBreaks === true ? withHardBreaks(bold) : bold
@@ -67,17 +67,17 @@ export function fromDialect(text: string, dialect: Dialect = {}): string {
 const cardOrSize =
   /^(?:%\[|@\[(\w{1,20})\]\()([^\s[\]()]+)[\])][ \t]*$|(!\[[^[\]\n]*\]\([^\s()]+) (?:align="\w+"|=\d*x\d*)(?=[ )])/gm
 
-function withoutCards(text: string): string {
+function convertCards(text: string): string {
   if (!/[%@]\[| align="| =\d*x/.test(text)) return text
-  return replaceOutside(text, fencedRanges(text), cardOrSize, ([, service = '', card, picture]) => {
-    if (card === undefined) return picture
-    const start = /^https?:/.test(card) ? '' : servicePlaces[service]
+  return replaceOutside(text, fencedRanges(text), cardOrSize, ([, service = '', card, image]) => {
+    if (card === undefined) return image
+    const start = /^https?:/.test(card) ? '' : embedPrefixes[service]
     return start === undefined ? undefined : start + card
   })
 }
 
 /** URL prefixes for embeds that Zenn and others specify only by id. */
-const servicePlaces: Readonly<Record<string, string>> = {
+const embedPrefixes: Readonly<Record<string, string>> = {
   youtube: 'https://youtu.be/',
   vimeo: 'https://vimeo.com/',
   speakerdeck: 'https://speakerdeck.com/player/',
@@ -94,16 +94,17 @@ function withEmoji(text: string): string {
   )
 }
 
-const noteInText = /\^\[((?:[^[\]\n]|\[[^[\]\n]*\](?:\([^()\s]*\))?)*)\](?!\^|\((?:https?:|\/))/g
+const inlineFootnote =
+  /\^\[((?:[^[\]\n]|\[[^[\]\n]*\](?:\([^()\s]*\))?)*)\](?!\^|\((?:https?:|\/))/g
 
-function withNotesBelow(text: string): string {
+function convertInlineFootnotes(text: string): string {
   if (!text.includes('^[')) return text
   const notes: string[] = []
-  const noted = replaceOutside(text, codeRanges(text), noteInText, ([, words = '']) => {
+  const noted = replaceOutside(text, codeRanges(text), inlineFootnote, ([, label = '']) => {
     // `^[1]` and `^[a-z]` are not footnotes.
-    if (!/\p{L}{2}/u.test(words)) return undefined
+    if (!/\p{L}{2}/u.test(label)) return undefined
     const name = `[^note-${notes.length + 1}]`
-    notes.push(`${name}: ${words.trim()}`)
+    notes.push(`${name}: ${label.trim()}`)
     return name
   })
   return notes.length === 0 ? text : `${noted.trimEnd()}\n\n${notes.join('\n\n')}\n`
@@ -112,33 +113,33 @@ function withNotesBelow(text: string): string {
 function withHeadings(text: string, areAllShort: boolean): string {
   if (!areAllShort && !tightHeading.test(text)) return text
   return replaceOutside(text, fencedRanges(text), heading, (found) => {
-    const [line, indent = '', marks = '', blank, words = '', close = ''] = found
+    const [line, indent = '', marks = '', blank, label = '', close = ''] = found
     if (blank === '' && !areAllShort && tagsOnly.test(line)) return undefined
-    return `${indent}${marks} ${words}${close === marks ? '' : close}`.trimEnd()
+    return `${indent}${marks} ${label}${close === marks ? '' : close}`.trimEnd()
   })
 }
 
-function withoutContents(text: string): string {
+function removeTocMarkers(text: string): string {
   if (!/\btoc\b|_toc_/i.test(text)) return text
-  return replaceOutside(text, fencedRanges(text), contents, () => '')
+  return replaceOutside(text, fencedRanges(text), tocMarker, () => '')
 }
 
-function withPlayers(text: string): string {
+function convertEmbeds(text: string): string {
   if (!text.includes('](http')) return text
   return replaceOutside(text, fencedRanges(text), embed, (found) => {
-    const [, indent = '', sign, words = '', address = ''] = found
-    const isEmbed = sign === '!' ? film.test(address) : words === address
+    const [, indent = '', char, label = '', url = ''] = found
+    const isEmbed = char === '!' ? video.test(url) : label === url
     if (!isEmbed) return undefined
     // The label becomes the card's title. Obsidian may append a size to it.
-    const title = words === address ? '' : words.replace(/(?:^|\|)[\dx]+$/, '')
-    return indent + (title === '' ? address : `![${title}](${address})`)
+    const title = label === url ? '' : label.replace(/(?:^|\|)[\dx]+$/, '')
+    return indent + (title === '' ? url : `![${title}](${url})`)
   })
 }
 
 function withHighlights(text: string): string {
   if (!text.includes('==')) return text
   const code = codeRanges(text)
-  return replaceOutside(text, code, highlight, ([, words = '']) => `<mark>${words}</mark>`)
+  return replaceOutside(text, code, highlight, ([, label = '']) => `<mark>${label}</mark>`)
 }
 
 const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/g
@@ -153,17 +154,17 @@ const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/
 function withBold(text: string, isLoose: boolean): string {
   if (!text.includes(isLoose ? '**' : '\u00a0**')) return text
   return replaceOutside(text, codeRanges(text), strong, (found) => {
-    const { 0: whole, 1: words = '', 2: blank = '', index } = found
-    if (!isLoose && !(blank.endsWith('\u00a0') && isLetter(words.charAt(0)))) return undefined
-    const isPassedOver =
+    const { 0: fullMatch, 1: label = '', 2: blank = '', index } = found
+    if (!isLoose && !(blank.endsWith('\u00a0') && isLetter(label.charAt(0)))) return undefined
+    const isIgnored =
       blank !== '' ||
-      (/^[\p{P}\p{S}]/u.test(words) && isLetter(text.charAt(index - 1))) ||
-      (/[\p{P}\p{S}]$/u.test(words) && isLetter(text.charAt(index + whole.length)))
-    return isPassedOver ? `<strong>${words}</strong>${blank}` : undefined
+      (/^[\p{P}\p{S}]/u.test(label) && isLetter(text.charAt(index - 1))) ||
+      (/[\p{P}\p{S}]$/u.test(label) && isLetter(text.charAt(index + fullMatch.length)))
+    return isIgnored ? `<strong>${label}</strong>${blank}` : undefined
   })
 }
 
-const isLetter = (sign: string): boolean => /[\p{L}\p{N}]/u.test(sign)
+const isLetter = (char: string): boolean => /[\p{L}\p{N}]/u.test(char)
 
 /**
  * Adds angle brackets to link targets that contain spaces. Text without a slash or an extension is just a parenthesis.
@@ -202,13 +203,15 @@ function withHardBreaks(text: string): string {
         const isCode = isInside(code, from) || isInside(code, from + line.length + 1)
         from += line.length + 1
         const next = lines[index + 1]
-        return isCode || next === undefined || !isBroken(line, next) ? line : `${line.trimEnd()}  `
+        return isCode || next === undefined || !needsBreak(line, next)
+          ? line
+          : `${line.trimEnd()}  `
       })
       .join('\n')
   })
 }
 
-function isBroken(line: string, next: string): boolean {
+function needsBreak(line: string, next: string): boolean {
   const [marks = ''] = quoteMarks.exec(line) ?? []
   const [nextMarks = ''] = quoteMarks.exec(next) ?? []
   if (marks.replace(/ /g, '') !== nextMarks.replace(/ /g, '')) return false
@@ -235,7 +238,7 @@ const kramdownMarks =
  */
 function fromKramdown(text: string): string {
   const tabled = /^ {0,3}\|/m.test(text)
-    ? replaceOutside(text, fencedRanges(text), kramdownTable, ([lines]) => withHead(lines))
+    ? replaceOutside(text, fencedRanges(text), kramdownTable, ([lines]) => addTableHeader(lines))
     : text
   if (tabled.search(kramdownMarks) < 0) return tabled
   return replaceOutside(tabled, codeRanges(tabled), kramdownMarks, ([mark, formula, quoted]) => {
@@ -245,7 +248,7 @@ function fromKramdown(text: string): string {
 }
 
 /** A GFM table needs exactly one header row and one separator row. */
-function withHead(table: string): string {
+function addTableHeader(table: string): string {
   const lines = table.trimEnd().split('\n')
   const rows = lines.filter((line) => !tableBorder.test(line))
   const first = lines.findIndex((line) => !tableBorder.test(line))
@@ -257,8 +260,8 @@ function withHead(table: string): string {
     .split(/(?<!\\)\|/).length
   const plain = `|${' --- |'.repeat(columns)}`
   const isHeaded = rows.length > 1 && tableBorder.test(below)
-  const made = isHeaded
+  const output = isHeaded
     ? [head, /[:]/.test(below) ? below.replace(/\+/g, '|') : plain, ...rows.slice(1)]
     : [`|${'  |'.repeat(columns)}`, plain, ...rows]
-  return rows.length === 0 ? table : `${made.join('\n')}\n`
+  return rows.length === 0 ? table : `${output.join('\n')}\n`
 }

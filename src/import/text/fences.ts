@@ -25,21 +25,21 @@ export function isInside(ranges: readonly Range[], at: number): boolean {
 export type Edit = readonly [start: number, end: number, replacement: string | undefined]
 
 /** @param edits - in order. One that begins within an earlier one is skipped. */
-export function edited(text: string, edits: Iterable<Edit>): string {
+export function applyEdits(text: string, edits: Iterable<Edit>): string {
   const parts: string[] = []
   let at = 0
-  for (const [start, end, words] of edits) {
-    if (words === undefined || start < at) continue
-    parts.push(text.slice(at, start), words)
+  for (const [start, end, replacement] of edits) {
+    if (replacement === undefined || start < at) continue
+    parts.push(text.slice(at, start), replacement)
     at = end
   }
   return parts.join('') + text.slice(at)
 }
 
-export const editOf = (found: RegExpExecArray, words: string | undefined): Edit => [
+export const toEdit = (found: RegExpExecArray, replacement: string | undefined): Edit => [
   found.index,
   found.index + found[0].length,
-  words,
+  replacement,
 ]
 
 /** Replaces the matches of a global pattern outside `code`. @param replace - returns undefined to keep a match. */
@@ -47,11 +47,11 @@ export function replaceOutside(
   text: string,
   code: readonly Range[],
   pattern: RegExp,
-  made: (found: RegExpExecArray) => string | undefined,
+  replace: (found: RegExpExecArray) => string | undefined,
 ): string {
   const edit = (found: RegExpExecArray): Edit =>
-    editOf(found, isInside(code, found.index) ? undefined : made(found))
-  return edited(text, Array.from(text.matchAll(pattern), edit))
+    toEdit(found, isInside(code, found.index) ? undefined : replace(found))
+  return applyEdits(text, Array.from(text.matchAll(pattern), edit))
 }
 
 /** Returns the matches of a global pattern that are outside code. */
@@ -73,11 +73,11 @@ export function fencedRanges(
   const ranges: Range[] = []
   let open: { readonly mark: string; readonly start: number } | undefined
   for (const line of text.matchAll(where === 'plain' ? plainFence : indentedFence)) {
-    const [whole, mark = '', info = ''] = line
+    const [fullMatch, mark = '', info = ''] = line
     if (open === undefined) {
       open = { mark, start: line.index }
     } else if (mark.startsWith(open.mark) && info.trim() === '') {
-      ranges.push([open.start, line.index + whole.length])
+      ranges.push([open.start, line.index + fullMatch.length])
       open = undefined
     }
   }
@@ -138,19 +138,19 @@ export function replaceEnclosed(
   replace: (inner: string, opened: RegExpExecArray) => string | undefined,
 ): string {
   const opening = new RegExp(open)
-  const endless = new Set<string>()
+  const unclosed = new Set<string>()
   const edits: Edit[] = []
   for (let found = opening.exec(text); found !== null; found = opening.exec(text)) {
     const end = typeof close === 'string' ? close.replace('$1', found[1] ?? '') : close(found)
-    const to = endless.has(end) ? -1 : text.indexOf(end, opening.lastIndex)
+    const to = unclosed.has(end) ? -1 : text.indexOf(end, opening.lastIndex)
     if (to === -1) {
-      endless.add(end)
+      unclosed.add(end)
       continue
     }
     edits.push([found.index, to + end.length, replace(text.slice(opening.lastIndex, to), found)])
     opening.lastIndex = to + end.length
   }
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
 export interface BlockTags {
@@ -168,7 +168,7 @@ export function replaceBlocks(
   text: string,
   { opens, closes }: BlockTags,
   code: readonly Range[],
-  made: (opening: RegExpExecArray, inner: string) => string,
+  replace: (opening: RegExpExecArray, inner: string) => string,
 ): string {
   const closing = new RegExp(closes)
   const edits: Edit[] = []
@@ -178,7 +178,11 @@ export function replaceBlocks(
     closing.lastIndex = start
     const closed = closing.exec(text)
     if (closed === null) break
-    edits.push([opening.index, closing.lastIndex, made(opening, text.slice(start, closed.index))])
+    edits.push([
+      opening.index,
+      closing.lastIndex,
+      replace(opening, text.slice(start, closed.index)),
+    ])
   }
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }

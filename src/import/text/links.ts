@@ -4,7 +4,7 @@
  */
 
 import { contentTypeOf } from '../../../buckets/media/file-types.ts'
-import { isInside, replaceOutside, codeRanges, edited, type Range } from './fences.ts'
+import { isInside, replaceOutside, codeRanges, applyEdits, type Range } from './fences.ts'
 
 export interface Destination {
   /** Offsets of the destination itself, without `<>` or quotes around it. */
@@ -20,10 +20,10 @@ const htmlTag =
   /<(?:img|source|video|audio|a|embed|iframe)\b[^<>]{0,4000}?\b(?:src|href|poster)\s*=\s*/gi
 
 /** All destinations, in order, none overlapping. */
-export function destinationsOf(text: string): readonly Destination[] {
-  const found: Destination[] = []
+export function findDestinations(text: string): readonly Destination[] {
+  const destinations: Destination[] = []
   const add = (start: number, target: string): void => {
-    found.push({ start, end: start + target.length, target })
+    destinations.push({ start, end: start + target.length, target })
   }
   for (const pattern of [inlineLink, definition]) {
     for (const match of text.matchAll(pattern)) {
@@ -39,11 +39,11 @@ export function destinationsOf(text: string): readonly Destination[] {
     const end = text.indexOf(quote, start + 1)
     if (end > start + 1) add(start + 1, text.slice(start + 1, end))
   }
-  if (found.length === 0) return []
-  found.sort((a, b) => a.start - b.start)
+  if (destinations.length === 0) return []
+  destinations.sort((a, b) => a.start - b.start)
   const code = codeRanges(text)
   let reached = 0
-  return found.filter(({ start, end }) => {
+  return destinations.filter(({ start, end }) => {
     if (start < reached || isInside(code, start)) return false
     reached = end
     return true
@@ -51,37 +51,37 @@ export function destinationsOf(text: string): readonly Destination[] {
 }
 
 /** Replaces destinations. @param newTarget - returns undefined to keep one. */
-export function withDestinations(
+export function replaceDestinations(
   text: string,
   newTarget: (target: string) => string | undefined,
 ): string {
-  return edited(
+  return applyEdits(
     text,
-    destinationsOf(text).map(({ start, end, target }) => [start, end, newTarget(target)]),
+    findDestinations(text).map(({ start, end, target }) => [start, end, newTarget(target)]),
   )
 }
 
 /** Returns the distinct destinations. */
-export const targetsOf = (text: string): ReadonlySet<string> =>
-  new Set(destinationsOf(text).map(({ target }) => target))
+export const findLinkTargets = (text: string): ReadonlySet<string> =>
+  new Set(findDestinations(text).map(({ target }) => target))
 
 /** Builds an escaped Markdown link. Prefix it with `!` for an image. @param title - an image's caption. */
-export function markdownLink(words: string, target: string, title = ''): string {
+export function markdownLink(label: string, target: string, title = ''): string {
   const titled = title === '' ? '' : ` "${title.replace(/\s+/g, ' ').replace(/["\\]/g, '\\$&')}"`
-  return `[${words.replace(/[[\]\\]/g, '\\$&')}](<${target.replace(/[<>\n]/g, '')}>${titled})`
+  return `[${label.replace(/[[\]\\]/g, '\\$&')}](<${target.replace(/[<>\n]/g, '')}>${titled})`
 }
 
 /** The URL prefix to which each service appends a video id. */
-export const filmPlaces: Readonly<Record<string, string>> = {
+export const videoUrlPrefixes: Readonly<Record<string, string>> = {
   youtube: 'https://www.youtube.com/watch?v=',
   vimeo: 'https://vimeo.com/',
   dailymotion: 'https://www.dailymotion.com/video/',
 }
 
 /** Returns a `<video>` or `<audio>` element, or undefined for other file types. */
-export function playerTag(address: string): string | undefined {
-  const [, element] = /^(video|audio)\//.exec(contentTypeOf(address) ?? '') ?? []
-  return element && `<${element} src="${address.replace(/"/g, '%22')}" controls></${element}>`
+export function playerTag(url: string): string | undefined {
+  const [, element] = /^(video|audio)\//.exec(contentTypeOf(url) ?? '') ?? []
+  return element && `<${element} src="${url.replace(/"/g, '%22')}" controls></${element}>`
 }
 
 /** A GitHub Gist embed. Scripts in posts never run, so it becomes a link. */
@@ -89,12 +89,12 @@ const gistScript =
   /<script\b[^<>]{0,200}\bsrc=["']?((?:https?:)?\/\/gist\.github\.com\/[\w/-]{1,200})[^<>]{0,500}>\s{0,99}<\/script>/gi
 
 /** @param code - code ranges, which are left unchanged. */
-export function withGists(text: string, code: readonly Range[] = []): string {
-  return replaceOutside(text, code, gistScript, ([, address = '']) => {
-    const href = address.replace(/^(?:https?:)?/, 'https:')
+export function convertGists(text: string, code: readonly Range[] = []): string {
+  return replaceOutside(text, code, gistScript, ([, url = '']) => {
+    const href = url.replace(/^(?:https?:)?/, 'https:')
     return `<a href="${href}">${href}</a>`
   })
 }
 
-export const isPicture = (address: string): boolean =>
-  contentTypeOf(address)?.startsWith('image/') === true
+export const isImagePath = (url: string): boolean =>
+  contentTypeOf(url)?.startsWith('image/') === true

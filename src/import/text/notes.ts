@@ -43,12 +43,12 @@ export class CountedNotes {
       isIncomplete === true || this.#kinds.has(kind) || this.#kinds.size < kindsMax
         ? kind
         : otherKinds
-    const noted = this.#kinds.get(name) ?? { count: 0, examples: [] }
-    noted.count += 1
-    const most =
+    const entry = this.#kinds.get(name) ?? { count: 0, examples: [] }
+    entry.count += 1
+    const limit =
       isIncomplete === true ? incompleteMax : isLeftOut === true ? leftOutMax : examplesMax
-    if (noted.examples.length < most) noted.examples.push({ origin, text })
-    this.#kinds.set(name, noted)
+    if (entry.examples.length < limit) entry.examples.push({ origin, text })
+    this.#kinds.set(name, entry)
   }
 
   /** The most frequent first. */
@@ -60,7 +60,7 @@ export class CountedNotes {
 }
 
 /** Reports that a post is imported as a draft. @param what - the category of post, in the plural. */
-export function draftNow(what: string, notes: Note[]): 'draft' {
+export function noteDraft(what: string, notes: Note[]): 'draft' {
   notes.push({ kind: `${what}, imported as drafts`, text: 'imported as a draft' })
   return 'draft'
 }

@@ -9,20 +9,20 @@ import { taggedWith, tagKey, firstCharacters, type Tagged } from '../../../bucke
 const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu
 
 /** Patterns that scan past whitespace take quadratic time on runs this long. */
-const endlessBlanks = /\s{1000,}/g
+const longWhitespace = /\s{1000,}/g
 
 /** LF line ends, NFC, no control characters. @param notes - receives what was removed. */
-export function printable(text: string, notes: Note[]): string {
-  let taken = 0
-  const bounded = text.replace(endlessBlanks, (run) => (run.includes('\n') ? '\n\n' : ' '))
+export function sanitizeText(text: string, notes: Note[]): string {
+  let removed = 0
+  const bounded = text.replace(longWhitespace, (run) => (run.includes('\n') ? '\n\n' : ' '))
   const clean = withPlainLineEnds(bounded).replace(unprintable, () => {
-    taken += 1
+    removed += 1
     return ''
   })
-  if (taken > 0) {
+  if (removed > 0) {
     notes.push({
       kind: 'posts with control characters removed',
-      text: `${counted(taken, 'control character')} removed`,
+      text: `${counted(removed, 'control character')} removed`,
     })
   }
   if (clean.includes('\uFFFD')) {
@@ -37,7 +37,7 @@ export function printable(text: string, notes: Note[]): string {
 export function titleLine(text: string, notes: Note[]): string {
   const line = oneLine(text)
   if (isBlank(line)) return ''
-  const title = cut(line, limits.titleCharsMax)
+  const title = truncate(line, limits.titleCharsMax)
   if (title !== line) {
     const text = `the title had ${Array.from(line).length} characters`
     notes.push({ kind: 'titles shortened', text })
@@ -48,33 +48,33 @@ export function titleLine(text: string, notes: Note[]): string {
 const firstWordsMax = 60
 
 /** Returns the post's title, falling back to its first words. @param getPlainText - returns the body without markup. */
-export function postTitle(text: string, notes: Note[], words: () => string): string {
-  const title = titleLine(printable(text, notes), notes)
+export function postTitle(text: string, notes: Note[], getPlainText: () => string): string {
+  const title = titleLine(sanitizeText(text, notes), notes)
   if (title !== '') return title
-  const beginning = words()
+  const beginning = getPlainText()
     .slice(0, 2_000)
     .replace(/https?:\/\/\S+/g, ' ')
-  const first = cut(titleLine(printable(beginning, []), []), firstWordsMax) || 'Untitled'
+  const first = truncate(titleLine(sanitizeText(beginning, []), []), firstWordsMax) || 'Untitled'
   notes.push({ kind: 'posts without a title', text: `the title is now "${first}"` })
   return first
 }
 
-const mailAddress =
+const emailPattern =
   /\s*[<(][^\s<>()@]+@[^\s<>()@]+[>)]|(?<=^|[\s,])([^\s,<>()@]+)@[^\s,<>()@]+\.[^\s,<>()@]+/g
 
 /** Builds a byline without email addresses: `Ann <ann@a.example>` becomes Ann, and `bob@a.example` becomes bob. */
-export function bylineOf(text: string): string {
-  const names = oneLine(text).replace(mailAddress, (_, name: string | undefined) => name ?? '')
-  return cut(names.trim(), limits.authorCharsMax)
+export function formatByline(text: string): string {
+  const names = oneLine(text).replace(emailPattern, (_, name: string | undefined) => name ?? '')
+  return truncate(names.trim(), limits.authorCharsMax)
 }
 
 /** Shortens to `charsMax` characters, between words, with an ellipsis. */
-export function cut(text: string, charsMax: number): string {
+export function truncate(text: string, charsMax: number): string {
   if (text.length <= charsMax) return text
   const characters = Array.from(text)
   if (characters.length <= charsMax) return text
-  const kept = characters.slice(0, charsMax - 1).join('')
-  return `${kept.replace(/\s+\S*$/, '')}…`
+  const prefix = characters.slice(0, charsMax - 1).join('')
+  return `${prefix.replace(/\s+\S*$/, '')}…`
 }
 
 /** WordPress's "Uncategorized" category in many languages. It often survives a migration to another platform. */
@@ -83,7 +83,7 @@ const noCategory =
 
 /** @param names - display names. @param notes - receives tags that were truncated or dropped. */
 export function importTags(names: readonly string[], notes: Note[]): Tagged {
-  const found = new Map<string, string>()
+  const namesByKey = new Map<string, string>()
   for (const name of names) {
     const line = oneLine(name)
     if (isBlank(line) || noCategory.test(line)) continue
@@ -91,9 +91,9 @@ export function importTags(names: readonly string[], notes: Note[]): Tagged {
     if (fitting !== line) {
       notes.push({ kind: 'tags truncated', text: `the tag is now "${fitting}"` })
     }
-    if (!found.has(tagKey(fitting))) found.set(tagKey(fitting), fitting)
+    if (!namesByKey.has(tagKey(fitting))) namesByKey.set(tagKey(fitting), fitting)
   }
-  const fitting = [...found.values()]
+  const fitting = [...namesByKey.values()]
   if (fitting.length > limits.tagsMax) {
     const text = `${fitting.length} tags: the first ${limits.tagsMax} were kept`
     notes.push({ kind: 'posts with too many tags', text })
@@ -102,13 +102,13 @@ export function importTags(names: readonly string[], notes: Note[]): Tagged {
 }
 
 /** Collects old tag slugs that cannot be derived from the name, such as `/category/novosti/` for "Новости". */
-export class TagAddresses {
+export class TagRedirects {
   /** Tag keys, keyed by old slug. */
   readonly found: Map<string, string> = new Map()
 
   /** @param name - the tag's display name. */
-  add(written: string, name: string): void {
-    const slug = (decodedUri(written) ?? written).normalize('NFC').toLowerCase()
+  add(rawSlug: string, name: string): void {
+    const slug = (decodedUri(rawSlug) ?? rawSlug).normalize('NFC').toLowerCase()
     const [tag] = importTags([name], []).tags
     if (slug === '' || tag === undefined || tagKey(slug) === tag || this.found.has(slug)) return
     this.found.set(slug, tag)

@@ -5,7 +5,7 @@ import { slugify, slugOfName } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from './notes.ts'
 import { replaceOutside, codeRanges } from './fences.ts'
-import { withDestinations } from './links.ts'
+import { replaceDestinations } from './links.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
 /**
@@ -15,7 +15,7 @@ import type { PostKind } from '../../../buckets/post-fields.ts'
  * @param importedSlug - looks up the slug that the last import assigned, if any.
  * @returns `""` for a title without letters or digits.
  */
-export async function slugOfTitle(
+export async function slugFromTitle(
   title: string,
   id: string,
   importedSlug: (id: string) => Promise<string | undefined>,
@@ -23,9 +23,10 @@ export async function slugOfTitle(
   const slug = slugify(title)
   const asName = slugOfName(title)
   if (slug === asName) return slug
-  const there = (await importedSlug(id)) ?? ''
-  const isOfName = there.startsWith(asName) && /^(?:-\d+)?$/.test(there.slice(asName.length))
-  return isOfName ? asName : slug
+  const storedSlug = (await importedSlug(id)) ?? ''
+  const usesNameRule =
+    storedSlug.startsWith(asName) && /^(?:-\d+)?$/.test(storedSlug.slice(asName.length))
+  return usesNameRule ? asName : slug
 }
 
 /**
@@ -35,28 +36,28 @@ export async function slugOfTitle(
  */
 export function uniqueSlugs(): (wanted: string, mark?: string) => string {
   const taken = new Set<string>()
-  const lastOf = new Map<string, number>()
+  const lastSuffix = new Map<string, number>()
   return (name, mark) => {
-    const wanted = mark !== undefined && taken.has(name) ? withTail(name, `-${mark}`) : name
+    const wanted = mark !== undefined && taken.has(name) ? withSuffix(name, `-${mark}`) : name
     let slug = wanted
-    let n = lastOf.get(wanted) ?? 1
+    let n = lastSuffix.get(wanted) ?? 1
     while (taken.has(slug)) {
       n += 1
-      slug = withTail(wanted, `-${n}`)
+      slug = withSuffix(wanted, `-${n}`)
     }
-    lastOf.set(wanted, n)
+    lastSuffix.set(wanted, n)
     taken.add(slug)
     return slug
   }
 }
 
-function withTail(name: string, tail: string): string {
+function withSuffix(name: string, tail: string): string {
   return name.slice(0, limits.slugCharsMax - tail.length) + tail
 }
 
 /** The path of an address, decoded: no origin, query, fragment, leading or trailing slash. */
-export function pathOf(address: string): string {
-  const path = address
+export function extractPath(url: string): string {
+  const path = url
     .trim()
     .replace(/^[a-z][a-z\d+.-]*:\/\/[^/]*/i, '')
     .replace(/[?#].*$/s, '')
@@ -67,13 +68,13 @@ export function pathOf(address: string): string {
 }
 
 /** The `?p=42` of a WordPress address; undefined where it has none. */
-export function queryOf(address: string): string | undefined {
-  const query = /[?&](p|page_id|attachment_id)=(\d{1,12})(?:&|#|$)/.exec(address)
+export function extractIdQuery(url: string): string | undefined {
+  const query = /[?&](p|page_id|attachment_id)=(\d{1,12})(?:&|#|$)/.exec(url)
   return query === null ? undefined : `?${query[1] ?? 'p'}=${query[2] ?? ''}`
 }
 
 /** The old and new addresses of an export's posts. */
-export interface MovedAddresses {
+export interface MovedUrls {
   /** Hosts of the old site, without `www.`. */
   readonly hosts: ReadonlySet<string>
   /** Old addresses → paths of this site. */
@@ -83,21 +84,21 @@ export interface MovedAddresses {
 }
 
 /** An autolink: `<https://a.example/b>`, or a URL alone on its line, as for an embedded post. */
-const ownLink = /<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
+const autolink = /<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
 
 /**
  * @param notes - receives each rewritten link.
  * @param selfPath - the post's own new path. An autolink to it is kept, because it leads to the full text of a
  *   truncated post.
  */
-export function withNewLinks(
+export function rewritePostLinks(
   body: string,
-  addresses: MovedAddresses,
+  urls: MovedUrls,
   notes: Note[],
-  own?: string,
+  selfPath?: string,
 ): string {
-  const moved = (target: string): string | undefined => {
-    const path = newPath(target, addresses)
+  const rewrite = (target: string): string | undefined => {
+    const path = newPath(target, urls)
     if (path === undefined || /^https?:/.test(path)) return path
     notes.push({
       kind: 'links between posts rewritten to their new URLs',
@@ -105,30 +106,30 @@ export function withNewLinks(
     })
     return path
   }
-  const text = withDestinations(body, moved)
-  if (addresses.hosts.size === 0 || !text.includes('://')) return text
-  return replaceOutside(text, codeRanges(text), ownLink, ([, marked, alone]) => {
+  const text = replaceDestinations(body, rewrite)
+  if (urls.hosts.size === 0 || !text.includes('://')) return text
+  return replaceOutside(text, codeRanges(text), autolink, ([, marked, alone]) => {
     const target = marked ?? alone ?? ''
-    const path = newPath(target, addresses) === own ? undefined : moved(target)
+    const path = newPath(target, urls) === selfPath ? undefined : rewrite(target)
     return path === undefined ? undefined : `[${target.replace(/[\\`*_~[\]]/g, '\\$&')}](${path})`
   })
 }
 
-function newPath(target: string, { hosts, paths, files }: MovedAddresses): string | undefined {
+function newPath(target: string, { hosts, paths, files }: MovedUrls): string | undefined {
   const [, host, rest = ''] = /^(?:https?:)?\/\/([^/?#]+)(.*)$/is.exec(target) ?? []
-  const isHere = host === undefined ? /^\/(?!\/)/.test(target) : hosts.has(plainHost(host))
-  if (!isHere) return undefined
+  const isInternal = host === undefined ? /^\/(?!\/)/.test(target) : hosts.has(normalizeHost(host))
+  if (!isInternal) return undefined
   const local = host === undefined ? target : rest
-  const place = queryOf(local) ?? pathOf(local)
-  const path = paths.get(place)
-  if (path === undefined) return files?.get(place)
+  const key = extractIdQuery(local) ?? extractPath(local)
+  const path = paths.get(key)
+  if (path === undefined) return files?.get(key)
   const fragment = /#[^#]*$/.exec(target)?.[0] ?? ''
   // WordPress's "more" anchors do not exist here.
   return /^#more-\d+$/.test(fragment) ? path : path + fragment
 }
 
 /** @param host - with its port, if it has one. */
-export function plainHost(host: string): string {
+export function normalizeHost(host: string): string {
   return host.toLowerCase().replace(/^www\./, '')
 }
 

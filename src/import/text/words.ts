@@ -9,6 +9,6 @@ export function splitWords(text: string): readonly string[] {
 }
 
 /** Each word together with the one before it; the first word stands alone. */
-export function wordPairs(words: readonly string[]): readonly string[] {
-  return words.map((each, at) => `${words[at - 1] ?? ''} ${each}`)
+export function wordPairs(label: readonly string[]): readonly string[] {
+  return label.map((item, at) => `${label[at - 1] ?? ''} ${item}`)
 }

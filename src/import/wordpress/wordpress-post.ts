@@ -2,7 +2,7 @@
 
 import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
-import { listOf, stringOf, objectOf } from '../text/json-values.ts'
+import { asArray, asString, asObject } from '../text/json-values.ts'
 import { parsedJson } from '../../kernel/json.ts'
 import { tableKey, cellsHtml } from '../old-blog/shortcodes.ts'
 
@@ -41,7 +41,7 @@ const accessMeta = [
   'rcp_subscription_level',
   '_is_paid',
 ]
-const forAll = /^(?:|0|none|all|everybody|a:0:\{\})$/i
+const unrestricted = /^(?:|0|none|all|everybody|a:0:\{\})$/i
 
 /** Meta keys that the importer interprets. */
 const knownMeta: ReadonlySet<string> = new Set([
@@ -75,25 +75,25 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   'auto-draft': 'never written',
 }
 
-const metaOf = ({ meta }: WordPressPost, name: string): readonly string[] =>
+const getMeta = ({ meta }: WordPressPost, name: string): readonly string[] =>
   meta.filter(([key]) => key === name).map(([, value]) => value)
 
 /** WordPress also stores attachments, tables, patterns and guest authors as posts. */
-export function* recordsOfPost(post: WordPressPost): Generator<OldRecord> {
-  const { ID: number, post_type: type, post_title: title, ...row } = trimmed(post.row)
-  const first = (name: string): string | undefined => metaOf(post, name)[0]
+export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord> {
+  const { ID: number, post_type: type, post_title: title, ...row } = trimValues(post.row)
+  const first = (name: string): string | undefined => getMeta(post, name)[0]
   if (type === 'attachment') {
-    const picture = {
+    const image = {
       url: post.fileUrl,
       alt: first('_wp_attachment_image_alt') ?? '',
       caption: row.post_excerpt,
     }
     const page = { number, title, address: post.address, commentsCount: post.comments.length }
-    yield { kind: 'file', file: { ...picture, ...page, post: row.post_parent } }
+    yield { kind: 'file', file: { ...image, ...page, post: row.post_parent } }
   } else if (type === 'tablepress_table') {
     // Its rows are JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
-    const cells = listOf(parsedJson(row.post_content)).map((each) => listOf(each).map(stringOf))
-    const { table_head: head } = objectOf(parsedJson(first('_tablepress_table_options') ?? ''))
+    const cells = asArray(parsedJson(row.post_content)).map((item) => asArray(item).map(asString))
+    const { table_head: head } = asObject(parsedJson(first('_tablepress_table_options') ?? ''))
     const key = tableKey(first('_tablepress_export_table_id') ?? number)
     yield { kind: 'shared', key, html: cellsHtml(cells, head !== false && head !== 0) }
   } else if (type === 'wp_block') {
@@ -101,12 +101,12 @@ export function* recordsOfPost(post: WordPressPost): Generator<OldRecord> {
   } else {
     const name = first('cap-display_name') ?? title
     if (type === 'guest-author') yield { kind: 'author', login: row.post_name, name, isGuest: true }
-    yield { kind: 'post', post: oldPostOf(post) }
+    yield { kind: 'post', post: toOldPost(post) }
   }
 }
 
-function oldPostOf(post: WordPressPost): OldPost {
-  const row = trimmed(post.row)
+function toOldPost(post: WordPressPost): OldPost {
+  const row = trimValues(post.row)
   const authors = post.terms.filter(({ taxonomy }) => taxonomy === 'author')
   return {
     guid: row.guid,
@@ -116,7 +116,9 @@ function oldPostOf(post: WordPressPost): OldPost {
     type: row.post_type || 'post',
     status: statuses[row.post_status] ?? 'other',
     hasPassword: row.post_password !== '',
-    isForMembers: post.meta.some(([key, value]) => accessMeta.includes(key) && !forAll.test(value)),
+    isForMembers: post.meta.some(
+      ([key, value]) => accessMeta.includes(key) && !unrestricted.test(value),
+    ),
     isSticky: post.isSticky,
     areCommentsClosed: row.comment_status === 'closed',
     title: row.post_title,
@@ -127,19 +129,19 @@ function oldPostOf(post: WordPressPost): OldPost {
     published: { utc: row.post_date_gmt, local: row.post_date, zoned: post.pubDate ?? '' },
     changed: { utc: row.post_modified_gmt, local: row.post_modified },
     terms: post.terms.filter((term) => !authors.includes(term)),
-    comments: post.comments.map(oldCommentOf),
+    comments: post.comments.map(toOldComment),
     commentsLeftOut: post.commentsLeftOut ?? 0,
     isEdited:
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
-    formerSlugs: metaOf(post, '_wp_old_slug'),
-    pictureNumber: metaOf(post, '_thumbnail_id')[0] ?? '',
+    formerSlugs: getMeta(post, '_wp_old_slug'),
+    pictureNumber: getMeta(post, '_thumbnail_id')[0] ?? '',
     customFields: post.meta.filter(([key]) => isCustomField(key)),
-    footnotes: metaOf(post, 'footnotes')[0] ?? '',
+    footnotes: getMeta(post, 'footnotes')[0] ?? '',
   }
 }
 
-export function oldCommentOf(comment: WordPressComment): OldComment {
-  const { comment_approved: state, ...row } = trimmed(comment)
+export function toOldComment(comment: WordPressComment): OldComment {
+  const { comment_approved: state, ...row } = trimValues(comment)
   return {
     id: row.comment_ID,
     parent: row.comment_parent,
@@ -154,5 +156,5 @@ export function oldCommentOf(comment: WordPressComment): OldComment {
   }
 }
 
-const trimmed = <R extends Readonly<Record<string, string>>>(row: R): R =>
+const trimValues = <R extends Readonly<Record<string, string>>>(row: R): R =>
   Object.fromEntries(Object.entries(row).map(([column, value]) => [column, value.trim()])) as R

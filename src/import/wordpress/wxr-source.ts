@@ -4,18 +4,23 @@
  * Source: wordpress-develop src/wp-admin/includes/export.php (WXR 1.2); WXR 1.0 and 1.1 are subsets of it.
  */
 
-import { recordsOfPost, commentColumns, postColumns, isWantedMeta } from './wordpress-post.ts'
+import {
+  convertWordPressPost,
+  commentColumns,
+  postColumns,
+  isWantedMeta,
+} from './wordpress-post.ts'
 import type { WordPressPost, WordPressComment } from './wordpress-post.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import type { ImportSource, SourceListener } from '../source/import-source.ts'
-import { xmlFiles, treesOf, type XmlFile } from '../source/xml-files.ts'
+import { openXmlFiles, streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { XmlPart, XmlElement } from '../source/xml-records.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 import { DomUtils } from 'htmlparser2'
 import { isElement } from '../html/html-tree.ts'
-import { rowOf, type Row } from '../text/csv.ts'
+import { buildRow, type Row } from '../text/csv.ts'
 
 export interface WxrItem extends WordPressPost {
   readonly kind: 'item'
@@ -39,10 +44,10 @@ const elementNames: Readonly<Record<string, string>> = {
 const commentChars = 640
 
 export async function openWxr(path: string, options: FormatOptions): Promise<ImportSource> {
-  const files = await xmlFiles(path)
+  const files = await openXmlFiles(path)
   const read: ReadRecords = async function* (_blog, listener) {
     for await (const part of readWxr(files, listener)) {
-      if (part.kind === 'item') yield* recordsOfPost(part)
+      if (part.kind === 'item') yield* convertWordPressPost(part)
       else yield part
     }
   }
@@ -56,45 +61,50 @@ export function readWxr(
   commentsCharsMax: number = limits.wxrCommentsCharsMax,
 ): AsyncGenerator<XmlPart<WxrItem | OldRecord>> {
   let open = { item: {}, comments: [] as WordPressComment[], chars: 0, leftOut: 0 }
-  return treesOf(files, wxr, listener, (tree, record): readonly (WxrItem | OldRecord)[] => {
-    if (record.name !== 'item') return recordsOfChannel(tree)
-    if (open.item !== record) open = { item: record, comments: [], chars: 0, leftOut: 0 }
-    if (tree === record) return [itemOf(tree, open.comments, open.leftOut)]
-    // These columns exclude the commenter's IP address and user agent.
-    const comment = rowIn(fieldsOf(tree), commentColumns)
-    open.chars += Object.values(comment).reduce((sum, text) => sum + text.length, commentChars)
-    if (open.chars > commentsCharsMax) open.leftOut += 1
-    else open.comments.push(comment)
-    return []
-  })
+  return streamXmlRecords(
+    files,
+    wxr,
+    listener,
+    (tree, record): readonly (WxrItem | OldRecord)[] => {
+      if (record.name !== 'item') return convertChannelElement(tree)
+      if (open.item !== record) open = { item: record, comments: [], chars: 0, leftOut: 0 }
+      if (tree === record) return [parseItem(tree, open.comments, open.leftOut)]
+      // These columns exclude the commenter's IP address and user agent.
+      const comment = readRow(createFieldReader(tree), commentColumns)
+      open.chars += Object.values(comment).reduce((sum, text) => sum + text.length, commentChars)
+      if (open.chars > commentsCharsMax) open.leftOut += 1
+      else open.comments.push(comment)
+      return []
+    },
+  )
 }
 
-function recordsOfChannel(tree: XmlElement): readonly OldRecord[] {
-  return partsOf(tree).flatMap((part): readonly OldRecord[] => {
+function convertChannelElement(tree: XmlElement): readonly OldRecord[] {
+  return collectParts(tree).flatMap((part): readonly OldRecord[] => {
     if (part.name === 'wp:author') {
-      const [login = '', name = ''] = ['login', 'display_name'].map((each) =>
-        fieldsOf(part)(`wp:author_${each}`).trim(),
+      const [login = '', name = ''] = ['login', 'display_name'].map((item) =>
+        createFieldReader(part)(`wp:author_${item}`).trim(),
       )
       return [{ kind: 'author', login, name }]
     }
     // Not `wp:base_site_url`: on wordpress.com that is the address of the whole network.
     const isExact = part.name === 'wp:base_blog_url'
-    const address = isExact || part.name === 'link' ? DomUtils.textContent(part).trim() : ''
-    return group.test(part.name) ? [] : [{ kind: 'site', address, isExact }]
+    const url = isExact || part.name === 'link' ? DomUtils.textContent(part).trim() : ''
+    return group.test(part.name) ? [] : [{ kind: 'site', address: url, isExact }]
   })
 }
 
-function itemOf(
+function parseItem(
   item: XmlElement,
   comments: readonly WordPressComment[],
   commentsLeftOut: number,
 ): WxrItem {
-  const field = fieldsOf(item)
-  const parts = partsIn(item)
+  const field = createFieldReader(item)
+  const parts = collectChildParts(item)
   const named = (name: string): readonly XmlElement[] => parts.filter((part) => part.name === name)
   return {
     kind: 'item',
-    row: rowIn(field, postColumns),
+    row: readRow(field, postColumns),
     address: field('link').trim(),
     author: field('dc:creator').trim(),
     isSticky: field('wp:is_sticky').trim() === '1',
@@ -107,7 +117,7 @@ function itemOf(
       taxonomy: term.attribs['domain'] ?? '',
     })),
     meta: named('wp:postmeta')
-      .map(fieldsOf)
+      .map(createFieldReader)
       .map((meta) => [meta('wp:meta_key').trim(), meta('wp:meta_value').trim()] as const)
       .filter(([key]) => isWantedMeta(key)),
     comments,
@@ -116,23 +126,26 @@ function itemOf(
 }
 
 /** Collects containers and leaf elements at any depth, because a missing closing tag nests everything that follows. */
-function partsOf(element: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
+function collectParts(element: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
   if (!element.children.some(isElement) || group.test(element.name)) parts.push(element)
-  else partsIn(element, parts)
+  else collectChildParts(element, parts)
   return parts
 }
 
-function partsIn({ children }: XmlElement, parts: XmlElement[] = []): readonly XmlElement[] {
-  for (const child of children) if (isElement(child)) partsOf(child, parts)
+function collectChildParts(
+  { children }: XmlElement,
+  parts: XmlElement[] = [],
+): readonly XmlElement[] {
+  for (const child of children) if (isElement(child)) collectParts(child, parts)
   return parts
 }
 
 /** @returns a function that gives the text of the first element of a name. */
-function fieldsOf(element: XmlElement): (name: string) => string {
+function createFieldReader(element: XmlElement): (name: string) => string {
   const parts = new Map<string, XmlElement>()
-  for (const part of partsIn(element).toReversed()) parts.set(part.name, part)
+  for (const part of collectChildParts(element).toReversed()) parts.set(part.name, part)
   return (name) => DomUtils.textContent(parts.get(name) ?? [])
 }
 
-const rowIn = <C extends string>(field: (name: string) => string, columns: C): Row<C> =>
-  rowOf(columns, (column) => field(elementNames[column] ?? `wp:${column.toLowerCase()}`))
+const readRow = <C extends string>(field: (name: string) => string, columns: C): Row<C> =>
+  buildRow(columns, (column) => field(elementNames[column] ?? `wp:${column.toLowerCase()}`))

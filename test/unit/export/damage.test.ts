@@ -16,7 +16,7 @@ import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { ArchiveError } from '../../../src/export/archive.ts'
 import { PlaceTakenError } from '../../../src/export/workspace.ts'
-import { openOwnArchive } from '../../../src/import/own/own-archive.ts'
+import { openExportArchive } from '../../../src/import/restore/export-archive.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { brought, exported, exportsFolder, newBlog, sums } from '../../support/round-trip.ts'
@@ -201,7 +201,7 @@ describe('an import', () => {
   ])('refuses %s in words', async (_what, spoil, words) => {
     await exported(blog, place)
     spoil(place)
-    const opening = openOwnArchive(place)
+    const opening = openExportArchive(place)
     await expect(opening).rejects.toThrow(ArchiveError)
     await expect(opening).rejects.toThrow(words)
   })
@@ -223,7 +223,7 @@ describe('an import', () => {
     const zip = `${place}.zip`
     await exported(blog, zip)
     truncateSync(zip, readFileSync(zip).length - 30)
-    await expect(openOwnArchive(zip)).rejects.toThrow(/no whole zip file/)
+    await expect(openExportArchive(zip)).rejects.toThrow(/no whole zip file/)
   })
 
   test('of a line without end stops at its bound', async () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bytesOf } from '../../../src/export/lines.ts'
 import { openZip, zipStrangeNamed } from '../../../src/export/zip-reader.ts'
-import { openOwnArchive } from '../../../src/import/own/own-archive.ts'
+import { openExportArchive } from '../../../src/import/restore/export-archive.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { craftedZip, type CraftedFile } from '../../support/crafted-zip.ts'
 import {
@@ -112,12 +112,14 @@ describe('a zip', () => {
     expect(twice.report.damage.join('\n')).toContain('blog.ndjson is in it more than once')
     expect(twice.report.of.posts.created).toBe(0)
     const manifests = written([...files, { name: 'manifest.json', bytes: '{}' }])
-    await expect(openOwnArchive(manifests)).rejects.toThrow('manifest.json is in it more than once')
+    await expect(openExportArchive(manifests)).rejects.toThrow(
+      'manifest.json is in it more than once',
+    )
   })
 
   test('that is encrypted says so', async () => {
     const path = written(files.map((file) => ({ ...file, isEncrypted: true, isPacked: true })))
-    await expect(openOwnArchive(path)).rejects.toThrow('manifest.json is encrypted')
+    await expect(openExportArchive(path)).rejects.toThrow('manifest.json is encrypted')
   })
 
   test('whose bytes have another checksum says which file it is', async () => {
@@ -212,6 +214,6 @@ describe('records and lists that lie', () => {
     ['a newer format', '"ringpostExport": 1', '"ringpostExport": 99', /format 99.*up to 1/],
   ])('a manifest with %s is refused in words', async (_what, from, to, words) => {
     const bytes = textOf('manifest.json').replace(from, to)
-    await expect(openOwnArchive(written(but('manifest.json', { bytes })))).rejects.toThrow(words)
+    await expect(openExportArchive(written(but('manifest.json', { bytes })))).rejects.toThrow(words)
   })
 })

@@ -90,7 +90,7 @@ test('what is no picture is put back where it stood, and words that look like it
   const script = `data:text/html,${'x'.repeat(5_000)}`
   const text = `data:, [a](${script}) data:,held9x5 (data:image/png;base64,QUJD) data:`
   const inline = new InlineFiles()
-  const short = inline.takeFrom(text)
+  const short = inline.extract(text)
   expect(short.length).toBeLessThan(200)
-  expect(inline.backInto(short)).toBe(text)
+  expect(inline.restore(short)).toBe(text)
 })

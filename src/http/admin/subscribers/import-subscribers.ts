@@ -3,7 +3,7 @@
 import { readerOf } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import { openSubscriberFile, type SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
-import { logEntry } from '../../../import/run/import-run.ts'
+import { createLogEntry } from '../../../import/run/import-run.ts'
 import { SourceError } from '../../../import/source/import-source.ts'
 import { ahead, retryWhileBusy } from '../../../kernel/async.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
@@ -87,7 +87,7 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
   }
   const counts = await countRows(files)
   const isDryRun = c.req.query('dry-run') !== undefined
-  const entry = logEntry(blog, clock, files.map(({ name }) => name).join(', '))
+  const entry = createLogEntry(blog, clock, files.map(({ name }) => name).join(', '))
   let hasResponded = false
 
   const store = (row: SubscriberRow): Promise<boolean> =>

@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { SqlRows } from '../../../../src/import/database/sql-rows.ts'
+import { SqlRowParser } from '../../../../src/import/database/sql-rows.ts'
 
 /** @param step - characters that arrive at a time. */
 function rowsIn(dump: string, step = dump.length): { rows: readonly unknown[]; isWhole: boolean } {
   const wanted = new Set(['id', 'text', 'last'])
-  const reader = new SqlRows((table) => (table === 'skipped' ? undefined : wanted), new Map())
+  const reader = new SqlRowParser((table) => (table === 'skipped' ? undefined : wanted), new Map())
   const rows: unknown[] = []
   const add = (row: ReadonlyMap<string, string>): number => rows.push(Object.fromEntries(row))
   for (let at = 0; at < dump.length; at += step) {

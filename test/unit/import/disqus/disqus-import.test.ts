@@ -7,7 +7,7 @@ import { importDisqus } from '../../../../src/import/disqus/disqus-run.ts'
 import { importAll, ImportStoppedError } from '../../../../src/import/run/import-run.ts'
 import { markdownSource } from '../../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder } from '../../../../src/import/source/source-folder.ts'
-import { xmlFiles } from '../../../../src/import/source/xml-files.ts'
+import { openXmlFiles } from '../../../../src/import/source/xml-files.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Blog, CommentView } from '../../../../src/store/blog/blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
@@ -38,7 +38,7 @@ async function bring(
   writeFileSync(path, source)
   const { isDryRun = false, into = blog } = more
   const options = { blog: into, clock: realClock(), listener: hears(said), isDryRun }
-  return counts(await importDisqus(path, await xmlFiles(path), options))
+  return counts(await importDisqus(path, await openXmlFiles(path), options))
 }
 
 /** Posts as people have them before their comments come: a folder of Markdown. */

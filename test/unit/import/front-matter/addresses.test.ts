@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { addressesOf, slugOfFile } from '../../../../src/import/front-matter/addresses.ts'
+import { derivePostPaths, slugFromFile } from '../../../../src/import/front-matter/post-paths.ts'
 import { uniqueSlugs } from '../../../../src/import/text/slugs.ts'
 import { slugOfName } from '../../../../buckets/names.ts'
-import type { HeadValue } from '../../../../src/import/front-matter/head-values.ts'
-import { idOfPath } from '../../../../src/import/markdown/markdown-post.ts'
+import type { MetadataValue } from '../../../../src/import/front-matter/parse-metadata.ts'
+import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import { checkSlug } from '../../../../src/store/blog/post-input.ts'
 import { Issues } from '../../../../src/kernel/input-issues.ts'
 
-const head = (entries: Record<string, HeadValue>): ReadonlyMap<string, HeadValue> =>
+const head = (entries: Record<string, MetadataValue>): ReadonlyMap<string, MetadataValue> =>
   new Map(Object.entries(entries))
 
 describe('slugs', () => {
@@ -30,7 +30,7 @@ describe('slugs', () => {
     ['10-lts-to-12-lts.md', '10-lts-to-12-lts'],
     ['!!!.md', ''],
   ])('the file %s gives the slug "%s"', (path, slug) => {
-    expect(slugOfFile(path)).toBe(slug)
+    expect(slugFromFile(path)).toBe(slug)
   })
 
   test('any text gives a slug that the store takes, or none', () => {
@@ -62,7 +62,7 @@ describe('slugs', () => {
     [{ wordpress_id: '42', guid: 'x' }, 'file', ['?p=42']],
     [{ aliases: ['../../etc/passwd', '/'] }, 'file', []],
   ])('%o gives the slug %s and the old paths %o', (entries, slug, aliases) => {
-    const read = addressesOf(head(entries), 'posts/file.md')
+    const read = derivePostPaths(head(entries), 'posts/file.md')
     expect(read.slug).toBe(slug)
     expect(read.aliases).toEqual(aliases)
   })
@@ -89,16 +89,16 @@ describe('slugs', () => {
 
 describe('ids', () => {
   test('an id has the shape of a ULID and depends on the path alone', () => {
-    expect(idOfPath('release/v8.0.0.md')).toBe(idOfPath('release/v8.0.0.md'))
-    expect(idOfPath('release/v8.0.0.md')).toMatch(/^[0-7][0-9A-HJKMNP-TV-Z]{25}$/)
-    expect(idOfPath('release/v8.0.0.md')).not.toBe(idOfPath('v8.0.0.md'))
+    expect(idFromPath('release/v8.0.0.md')).toBe(idFromPath('release/v8.0.0.md'))
+    expect(idFromPath('release/v8.0.0.md')).toMatch(/^[0-7][0-9A-HJKMNP-TV-Z]{25}$/)
+    expect(idFromPath('release/v8.0.0.md')).not.toBe(idFromPath('v8.0.0.md'))
   })
 
   test('an id never changes between versions of the program', () => {
-    expect(idOfPath('a.md')).toMatchInlineSnapshot(`"7NJ1RXNMR68HR835HTV4YNF47D"`)
+    expect(idFromPath('a.md')).toMatchInlineSnapshot(`"7NJ1RXNMR68HR835HTV4YNF47D"`)
   })
 
   test('a path with decomposed accents (macOS) is the same path', () => {
-    expect(idOfPath('u\u0308ber.md')).toBe(idOfPath('über.md'))
+    expect(idFromPath('u\u0308ber.md')).toBe(idFromPath('über.md'))
   })
 })

@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { readFrontMatter } from '../../../../src/import/front-matter/front-matter.ts'
-import type { HeadTable, HeadValue } from '../../../../src/import/front-matter/head-values.ts'
+import type {
+  MetadataTable,
+  MetadataValue,
+} from '../../../../src/import/front-matter/parse-metadata.ts'
 
-const plain = (value: HeadValue): unknown => {
+const plain = (value: MetadataValue): unknown => {
   if (typeof value === 'string') return value
   if (value instanceof Map) {
-    return Object.fromEntries([...(value as HeadTable)].map(([name, one]) => [name, plain(one)]))
+    return Object.fromEntries(
+      [...(value as MetadataTable)].map(([name, one]) => [name, plain(one)]),
+    )
   }
-  return (value as readonly HeadValue[]).map(plain)
+  return (value as readonly MetadataValue[]).map(plain)
 }
 const headOf = (text: string): unknown => {
   const read = readFrontMatter(text)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { taggedWith } from '../../../../buckets/names.ts'
 import { readFrontMatter } from '../../../../src/import/front-matter/front-matter.ts'
-import { authorOf, tagsOf } from '../../../../src/import/front-matter/names.ts'
+import { readByline, readTags } from '../../../../src/import/front-matter/accessors.ts'
 
 const headOf = (yaml: string) => {
   const read = readFrontMatter(`---\n${yaml}\n---\n`)
@@ -22,7 +22,7 @@ describe('authors', () => {
     ['author: []', ''],
     ['title: x', ''],
   ])('%s', (yaml, author) => {
-    expect(authorOf(headOf(yaml))).toBe(author)
+    expect(readByline(headOf(yaml))).toBe(author)
   })
 })
 
@@ -45,6 +45,6 @@ describe('tags', () => {
     ['tags: [Ünï, ünï]', ['ünï']],
     ['tags:', []],
   ])('%s', (yaml, tags) => {
-    expect(taggedWith(tagsOf(headOf(yaml))).tags).toEqual(tags)
+    expect(taggedWith(readTags(headOf(yaml))).tags).toEqual(tags)
   })
 })

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { readLexical } from '../../../../src/import/ghost/lexical.ts'
 import { readMobiledoc } from '../../../../src/import/ghost/mobiledoc.ts'
-import { bodyOf } from '../../../../src/import/ghost/ghost-source.ts'
+import { joinBodyParts } from '../../../../src/import/ghost/ghost-source.ts'
 
 type Node = Readonly<Record<string, unknown>>
 
@@ -22,14 +22,14 @@ function lexical(...nodes: readonly Node[]): string {
   const notes: Note[] = []
   const pieces = readLexical(JSON.stringify({ root: of('root', nodes) }), notes)
   if (pieces === undefined) throw new Error('it was not read')
-  return bodyOf(pieces, 'markdown', notes).trimEnd()
+  return joinBodyParts(pieces, 'markdown', notes).trimEnd()
 }
 
 function mobiledoc(document: Node): string {
   const whole = { version: '0.3.1', atoms: [], cards: [], markups: [], sections: [], ...document }
   const pieces = readMobiledoc(JSON.stringify(whole), [])
   if (pieces === undefined) throw new Error('it was not read')
-  return bodyOf(pieces, 'markdown', []).trimEnd()
+  return joinBodyParts(pieces, 'markdown', []).trimEnd()
 }
 
 describe('a Lexical text', () => {
@@ -288,7 +288,7 @@ describe('a Lexical text', () => {
       size: 'wide',
     }
     const pieces = readLexical(JSON.stringify({ root: of('root', [card]) }), notes) ?? []
-    expect(bodyOf(pieces, 'markdown', notes)).toBe('Which one is it?\n')
+    expect(joinBodyParts(pieces, 'markdown', notes)).toBe('Which one is it?\n')
     expect(notes.map(({ kind }) => kind)).toEqual(['unknown cards converted to plain text'])
   })
 

@@ -3,7 +3,7 @@ import {
   renderCommentMarkdown,
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
-import { withTypedFormulas } from '../../../../src/import/html/formulas.ts'
+import { escapeFormulas } from '../../../../src/import/html/formulas.ts'
 import { shownWords } from '../../../support/shown-words.ts'
 
 test.each([
@@ -16,17 +16,17 @@ test.each([
   expect(shownWords(renderPostMarkdown(text))).toBe(typed)
   expect(shownWords(renderCommentMarkdown(text))).toBe(typed)
   // As older imports have it.
-  expect(shownWords(renderPostMarkdown(withTypedFormulas(text)))).toBe(typed)
+  expect(shownWords(renderPostMarkdown(escapeFormulas(text)))).toBe(typed)
 })
 
 test('also in a list', () => {
   const text = '1. So:\n\n    - $a_1*b*c$\n    $$\n    a*b*c\n    $$\n'
-  expect(withTypedFormulas(text)).toBe('1. So:\n\n    - $a_1\\*b\\*c$\n    $$\na\\*b\\*c\n$$\n')
+  expect(escapeFormulas(text)).toBe('1. So:\n\n    - $a_1\\*b\\*c$\n    $$\na\\*b\\*c\n$$\n')
 })
 
 test('also in a quotation, whose marks are none of it', () => {
   const text = '> So:\n> $$\n> a_1\n> - b_1\n> $$\n'
-  expect(withTypedFormulas(text)).toBe('> So:\n> $$\n> a_1\n> \\- b_1\n> $$\n')
+  expect(escapeFormulas(text)).toBe('> So:\n> $$\n> a_1\n> \\- b_1\n> $$\n')
 })
 
 test.each([
@@ -37,10 +37,10 @@ test.each([
   'In ${a_1}*/b*/${c}',
   'From **$5** to **$6**, [see $x](a_b_c) and $y.',
 ])('what is none stays: %s', (text) => {
-  expect(withTypedFormulas(text)).toBe(text)
+  expect(escapeFormulas(text)).toBe(text)
 })
 
 test('many signs cost no more than their number', () => {
   for (const part of ['$a ', '$$', '$a_', '$ \n', '$a` '])
-    expect(withTypedFormulas(part.repeat(100_000))).toHaveLength(part.length * 100_000)
+    expect(escapeFormulas(part.repeat(100_000))).toHaveLength(part.length * 100_000)
 }, 5_000)

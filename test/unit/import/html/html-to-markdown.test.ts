@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
-import { plainLine } from '../../../../src/import/html/html-tree.ts'
+import { htmlToLine } from '../../../../src/import/html/html-tree.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
 const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;')
@@ -35,8 +35,8 @@ describe('HTML as Markdown', () => {
         fc.array(fc.array(word, { minLength: 1, maxLength: 6 }), { minLength: 1 }),
         (lines) => {
           const html = lines.map((words) => `<p>${escaped(words.join(' '))}</p>`).join('\n')
-          const shown = plainLine(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
-          expect(shown).toBe(plainLine(html))
+          const shown = htmlToLine(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
+          expect(shown).toBe(htmlToLine(html))
         },
       ),
       { numRuns: 300 },

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
-import { withShownInstead } from '../../../../src/import/html/shown-instead.ts'
+import { applyFallbacks } from '../../../../src/import/html/fallbacks.ts'
 import { codeRanges } from '../../../../src/import/text/fences.ts'
 
 test.each([
@@ -93,7 +93,7 @@ test.each([
 test('in Markdown, code that shows the same stays', () => {
   const tag = '<noscript><img src="/a.png"></noscript>'
   const text = `${tag}\n\n\`\`\`html\n${tag}\n\`\`\`\n`
-  expect(withShownInstead(text, codeRanges(text))).toBe(
+  expect(applyFallbacks(text, codeRanges(text))).toBe(
     `<img src="/a.png">\n\n\`\`\`html\n${tag}\n\`\`\`\n`,
   )
 })

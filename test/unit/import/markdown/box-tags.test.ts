@@ -1,13 +1,13 @@
 /** Boxes that themes of Hexo and Hugo draw around words. */
 
 import { expect, test } from 'vitest'
-import { withAlerts } from '../../../../src/import/markdown/note-boxes.ts'
-import { withoutTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
+import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
+import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 
 const shown = (text: string): string => {
   const notes: Note[] = []
-  const made = withAlerts(withoutTemplateTags(text, notes, { hasBoxes: true })).trim()
+  const made = convertCallouts(convertTemplateTags(text, notes, { hasBoxes: true })).trim()
   expect(notes).toEqual([])
   return made
 }

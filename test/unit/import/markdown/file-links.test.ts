@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
-import { linkedToPosts, postAddresses } from '../../../../src/import/markdown/file-links.ts'
+import { rewriteFileLinks, indexPostUrls } from '../../../../src/import/markdown/file-links.ts'
 
-const addresses = postAddresses([
+const addresses = indexPostUrls([
   ['content/blog/a.md', '/posts/a'],
   ['content/blog/b/index.md', '/posts/b'],
   ['content/other/index.md', '/posts/other'],
@@ -10,7 +10,7 @@ const addresses = postAddresses([
   ['about.md', '/pages/about'],
 ])
 const linked = (target: string, notes: Note[] = []): string =>
-  linkedToPosts(`[x](${target})`, 'content/blog/a.md', addresses, notes)
+  rewriteFileLinks(`[x](${target})`, 'content/blog/a.md', addresses, notes)
 
 describe('a link from file to file', () => {
   test.each([
@@ -31,7 +31,7 @@ describe('a link from file to file', () => {
 
   test('may be in double brackets, which mean something else around other words', () => {
     const text = '[[a]] [[Other|the other]] [[ -f a ]] `[[a]]` [[none]]'
-    expect(linkedToPosts(text, 'content/blog/b.md', addresses, [])).toBe(
+    expect(rewriteFileLinks(text, 'content/blog/b.md', addresses, [])).toBe(
       '[a](</posts/a>) [the other](</posts/other>) [[ -f a ]] `[[a]]` [[none]]',
     )
   })
@@ -49,7 +49,9 @@ describe('a link from file to file', () => {
     for (const target of ['https://github.com/a/b/README.md', '//a/about.md', 'a.png', '#x']) {
       expect(linked(target, notes)).toBe(`[x](${target})`)
     }
-    expect(linkedToPosts('`[x](a.md)`', 'content/blog/b.md', addresses, notes)).toBe('`[x](a.md)`')
+    expect(rewriteFileLinks('`[x](a.md)`', 'content/blog/b.md', addresses, notes)).toBe(
+      '`[x](a.md)`',
+    )
     expect(notes).toEqual([])
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutLeftShortcodes } from '../../../../src/import/markdown/theme-tags.ts'
+import { convertLeftoverShortcodes } from '../../../../src/import/markdown/theme-tags.ts'
 
 test.each([
   [
@@ -19,5 +19,5 @@ test.each([
   ['`[caption]a[/caption]` [caption] [youtube me]', undefined],
   ['```\n[youtube 3IcwG0jUFxU]\n```', undefined],
 ])('readers see pictures with their words, and films: %s', (text, shown) => {
-  expect(withoutLeftShortcodes(text, false)).toBe(shown ?? text)
+  expect(convertLeftoverShortcodes(text, false)).toBe(shown ?? text)
 })

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
-import { withoutComponents } from '../../../../src/import/markdown/mdx.ts'
+import { convertMdx } from '../../../../src/import/markdown/mdx.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 let notes: Note[]
-const shown = (text: string): string => withoutComponents(text, (notes = []))
+const shown = (text: string): string => convertMdx(text, (notes = []))
 
 describe('MDX becomes Markdown', () => {
   test.each([

@@ -1,7 +1,7 @@
 /** Boxes around words, in the ways in which other programs write them. */
 
 import { expect, test } from 'vitest'
-import { withAlerts } from '../../../../src/import/markdown/note-boxes.ts'
+import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const tip = '> [!TIP]\n> **Mind the gap**\n>\n> Two words.\n>\n> - a'
@@ -14,7 +14,7 @@ test.each([
   ['MkDocs', '!!! tip "Mind the gap"\n\n    Two words.\n\n    - a\n'],
   ['Obsidian', '> [!hint]+ Mind the gap\n> Two words.\n>\n> - a'],
 ])('a box of %s is an alert', (_program, text) => {
-  expect(withAlerts(text).trim()).toBe(tip)
+  expect(convertCallouts(text).trim()).toBe(tip)
 })
 
 test.each([
@@ -24,41 +24,41 @@ test.each([
   [':::note warn', 'WARNING'],
   [':::note alert', 'CAUTION'],
 ])('a box of Zenn or Qiita, %s, says how much it matters', (box, alert) => {
-  expect(withAlerts(`${box}\nMind.\n:::`).trim()).toBe(`> [!${alert}]\n> Mind.`)
+  expect(convertCallouts(`${box}\nMind.\n:::`).trim()).toBe(`> [!${alert}]\n> Mind.`)
 })
 
 test.each([
   ['::: details The answer\n42\n:::', '<details><summary>The answer</summary>\n\n42\n\n</details>'],
   ['??? note "A < B"\n    42', '<details><summary>A &lt; B</summary>\n\n42\n\n</details>'],
 ])('what could be folded stays so: %s', (text, shown) => {
-  expect(withAlerts(text).trim()).toBe(shown)
+  expect(convertCallouts(text).trim()).toBe(shown)
 })
 
 test('tabs have their names above them', () => {
-  expect(withAlerts('::: code-tabs#shell\n@tab Rye\nOne\n@tab:active Oat#b\nTwo\n:::').trim()).toBe(
-    '**Rye**\n\nOne\n\n**Oat**\n\nTwo',
-  )
+  expect(
+    convertCallouts('::: code-tabs#shell\n@tab Rye\nOne\n@tab:active Oat#b\nTwo\n:::').trim(),
+  ).toBe('**Rye**\n\nOne\n\n**Oat**\n\nTwo')
 })
 
 test('code in a box stays code, and what follows stands outside', () => {
   const text = '!!! warning\n    ```sh\n    ls\n      -a\n    ```\nAfter.'
-  expect(withAlerts(text)).toBe('\n> [!WARNING]\n> ```sh\n> ls\n>   -a\n> ```\n\nAfter.')
+  expect(convertCallouts(text)).toBe('\n> [!WARNING]\n> ```sh\n> ls\n>   -a\n> ```\n\nAfter.')
 })
 
 test('boxes may stand in boxes, and in a list', () => {
   const text = '- a\n\n  ::: tip\n  b\n\n  :::: danger\n  c\n  ::::\n  :::\n- d'
-  const shown = withAlerts(text).replace(/\n{2,}/g, '\n')
+  const shown = convertCallouts(text).replace(/\n{2,}/g, '\n')
   expect(shown).toBe('- a\n  > [!TIP]\n  > b\n  >\n  >\n  > > [!CAUTION]\n  > > c\n- d')
 })
 
 test('tabs and columns lose their frame only', () => {
   const tabs = '=== "C"\n\n    ```c\n    a\n    ```\n\n=== "Go"\n\n    b\n\nEnd'
   expect(
-    withAlerts(tabs)
+    convertCallouts(tabs)
       .replace(/\n{2,}/g, '\n')
       .trim(),
   ).toBe('**C**\n```c\na\n```\n**Go**\nb\nEnd')
-  expect(withAlerts('::: {.column width=50%}\na\n:::').trim()).toBe('a')
+  expect(convertCallouts('::: {.column width=50%}\na\n:::').trim()).toBe('a')
 })
 
 test.each([
@@ -70,12 +70,12 @@ test.each([
   '> [!NOTE]\n> As GitHub writes it.',
   ':::',
 ])('what is no box stays: %j', (text) => {
-  expect(withAlerts(text)).toBe(text)
+  expect(convertCallouts(text)).toBe(text)
 })
 
 test('thousands of boxes without an end take no time', () => {
   const begun = cpuMs()
-  withAlerts('::: tip\n'.repeat(20_000))
-  withAlerts('!!! tip\n    a\n'.repeat(10_000))
+  convertCallouts('::: tip\n'.repeat(20_000))
+  convertCallouts('!!! tip\n    a\n'.repeat(10_000))
   expect(cpuMs() - begun).toBeLessThan(5_000)
 })

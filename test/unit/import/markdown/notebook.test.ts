@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
-import { markdownOfNotebook } from '../../../../src/import/markdown/notebook.ts'
+import { notebookToMarkdown } from '../../../../src/import/markdown/notebook.ts'
 import { png } from '../../../support/files.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
 
@@ -18,7 +18,7 @@ const code = (source: string, ...outputs: readonly object[]): object => ({
   outputs,
 })
 const seen = (...cells: readonly object[]): string | undefined =>
-  markdownOfNotebook(JSON.stringify({ cells }))?.trim()
+  notebookToMarkdown(JSON.stringify({ cells }))?.trim()
 
 test('a notebook is a post: its words, its code, and the pictures that it drew', async () => {
   const picture = {
@@ -50,7 +50,7 @@ test('a notebook of version 3', () => {
     { cell_type: 'heading', level: 2, source: 'One' },
     { cell_type: 'code', input: '1', outputs: [{ text: ['1'] }] },
   ]
-  expect(markdownOfNotebook(JSON.stringify({ worksheets: [{ cells }] }))).toBe(
+  expect(notebookToMarkdown(JSON.stringify({ worksheets: [{ cells }] }))).toBe(
     '## One\n\n```python\n1\n```\n\n```\n1\n```\n',
   )
 })

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { destinationsOf } from '../../../../src/import/text/links.ts'
+import { findDestinations } from '../../../../src/import/text/links.ts'
 import { resolveFiles, InlineFiles } from '../../../../src/import/source/resolve-files.ts'
 import { digitsOf } from '../../../../buckets/media/addresses.ts'
-import { findPicture } from '../../../../src/import/markdown/pictures.ts'
+import { findImage } from '../../../../src/import/markdown/images.ts'
 import { openSourceFolder, type SourceFolder } from '../../../../src/import/source/source-folder.ts'
 
 describe('where a text points', () => {
@@ -25,8 +25,8 @@ describe('where a text points', () => {
     ['a lone ` tick\n\nanother ` tick ![b](real.png)', ['real.png']],
     ['[not a link] (x.png) and text](y', []],
   ])('%j', (text, targets) => {
-    expect(destinationsOf(text).map((destination) => destination.target)).toEqual(targets)
-    for (const { start, end, target } of destinationsOf(text)) {
+    expect(findDestinations(text).map((destination) => destination.target)).toEqual(targets)
+    for (const { start, end, target } of findDestinations(text)) {
       expect(text.slice(start, end)).toBe(target)
     }
   })
@@ -34,7 +34,7 @@ describe('where a text points', () => {
   test('a text of 1 MiB of brackets and backticks is one pass, not a square of it', () => {
     for (const hostile of ['![', '](', '`', '` ``', '<img ', '[a]: ']) {
       const text = hostile.repeat(Math.floor(1_000_000 / hostile.length))
-      expect(destinationsOf(text).length).toBeLessThan(200_000)
+      expect(findDestinations(text).length).toBeLessThan(200_000)
     }
   })
 })
@@ -43,9 +43,9 @@ describe('large pictures inside a text', () => {
   test('a data: URI of 6 MiB is found whole', () => {
     const uri = `data:image/png;base64,${'QUJD'.repeat(1_500_000)}`
     const inline = new InlineFiles()
-    const found = destinationsOf(inline.takeFrom(`text ![x](${uri}) <img src="${uri}">`))
+    const found = findDestinations(inline.extract(`text ![x](${uri}) <img src="${uri}">`))
     expect(found).toHaveLength(2)
-    expect(found.every(({ target }) => inline.uriOf(target) === uri)).toBe(true)
+    expect(found.every(({ target }) => inline.resolve(target) === uri)).toBe(true)
   })
 })
 
@@ -73,7 +73,7 @@ describe('pictures beside a text', () => {
     rmSync(root, { recursive: true })
   })
   const bodyOf = (body: string) =>
-    resolveFiles(body, (target, notes) => findPicture(folder, 'posts/post.md', target, notes))
+    resolveFiles(body, (target, notes) => findImage(folder, 'posts/post.md', target, notes))
 
   test('a file beside the text becomes media, and its link leads there', async () => {
     const made = await bodyOf('![Map](img/map%20%281%29.png "T") ![again](<img/map (1).png>)')
@@ -98,10 +98,10 @@ describe('pictures beside a text', () => {
 
   test('a site shows what lies at the address of a text as if it lay beside it', async () => {
     for (const path of ['content/trips/sea.md', 'content/trips/sea/index.md']) {
-      const found = await findPicture(folder, path, 'boat.png', [])
+      const found = await findImage(folder, path, 'boat.png', [])
       expect(found?.name).toBe('boat.png')
     }
-    expect(await findPicture(folder, 'content/trips/hill.md', 'boat.png', [])).toBeUndefined()
+    expect(await findImage(folder, 'content/trips/hill.md', 'boat.png', [])).toBeUndefined()
   })
 
   test('a path from the root is looked for in the imported folder', async () => {

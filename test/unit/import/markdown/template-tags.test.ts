@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
-import { withoutTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
+import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 
 describe('tags of other programs in a text', () => {
   test.each([
@@ -47,7 +47,7 @@ describe('tags of other programs in a text', () => {
     ['{{< highlight go "a=1" >}}\n```\n{{< /highlight >}}', '````go\n```\n````'],
   ])('%j is understood', (text, words) => {
     const notes: Note[] = []
-    expect(withoutTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${words} after`)
+    expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${words} after`)
     expect(notes).toEqual([])
   })
 
@@ -65,12 +65,12 @@ describe('tags of other programs in a text', () => {
     ['{{< figure src="a.png" alt="A" attr="By B" >}}', '![A](<a.png> "By B")'],
     ['{% include figure.html image_path="a.png" caption="A" %}', '![A](<a.png> "A")'],
   ])('%j has a caption that readers see, wherever it stands', (text, words) => {
-    expect(withoutTemplateTags(`${text}\n${text}\n`, [])).toBe(`${words}\n${words}\n`)
-    expect(withoutTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${words}\n\n two`)
-    expect(withoutTemplateTags(`- One\n  ${text}\n  two`, [])).toBe(
+    expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${words}\n${words}\n`)
+    expect(convertTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${words}\n\n two`)
+    expect(convertTemplateTags(`- One\n  ${text}\n  two`, [])).toBe(
       `- One\n  \n  ${words}\n\n  two`,
     )
-    expect(withoutTemplateTags(`| One | ${text} |`, [])).toBe(`| One | ${words} |`)
+    expect(convertTemplateTags(`| One | ${text} |`, [])).toBe(`| One | ${words} |`)
   })
 
   test.each([
@@ -90,7 +90,7 @@ describe('tags of other programs in a text', () => {
     ['```\n{{/* film(id="x") */}}\n{%/* b() */%}\n```', '```\n{{ film(id="x") }}\n{% b() %}\n```'],
     ['```\n{{/* Words of Go */}}\n```', '```\n{{/* Words of Go */}}\n```'],
   ])('%j is read as its manual has it', (text, words) => {
-    expect(withoutTemplateTags(text, [], { hasBoxes: true })).toBe(words)
+    expect(convertTemplateTags(text, [], { hasBoxes: true })).toBe(words)
   })
 
   test.each([
@@ -113,14 +113,14 @@ describe('tags of other programs in a text', () => {
       '\n**Rye**\n\nOne\n\n',
     ],
   ])('%j of a theme of Hexo keeps its words', (text, words) => {
-    expect(withoutTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(words)
+    expect(convertTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(words)
   })
 
   test('a box around words goes, and they stay; what a program chooses from stays as it is', () => {
     const notes: Note[] = []
     const text =
       '{{< notice title="Mind" >}}\nOne\n{{< /notice >}}\n{% note info %}Two{% endnote %}\n{% if a %}Three{% endif %}'
-    expect(withoutTemplateTags(text, notes)).toBe(
+    expect(convertTemplateTags(text, notes)).toBe(
       '**Mind**\n\n\nOne\n\nTwo\n{% if a %}Three{% endif %}',
     )
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['notice', 'note', 'if'])
@@ -130,7 +130,7 @@ describe('tags of other programs in a text', () => {
     const notes: Note[] = []
     const text =
       '{% info(title="Mind") %}\nOne\n{% aside() %}Two{% end %}\n{% end %}\n`{% end %}` {{ chart(id=1) }}'
-    expect(withoutTemplateTags(text, notes)).toBe(
+    expect(convertTemplateTags(text, notes)).toBe(
       '**Mind**\n\n\nOne\nTwo\n\n`{% end %}` {{ chart(id=1) }}',
     )
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['info', 'aside', 'chart'])
@@ -142,45 +142,45 @@ describe('tags of other programs in a text', () => {
       'A {{< chart 1 >}}b\n\n{{< chart 2 -- 3 >}}\n\n{% include a.html %}\n{{ a.b }} `{{< youtube x >}}`'
     const plain = 'A b\n\n<!-- {{< chart 2 - - 3 >}} -->\n\n'
     // In a folder of plain texts these may be words.
-    expect(withoutTemplateTags(text, notes)).toBe(
+    expect(convertTemplateTags(text, notes)).toBe(
       `${plain}{% include a.html %}\n{{ a.b }} \`{{< youtube x >}}\``,
     )
-    expect(withoutTemplateTags(text, [], { hasTags: true })).toBe(
+    expect(convertTemplateTags(text, [], { hasTags: true })).toBe(
       `${plain}<!-- {% include a.html %} -->\n{{ a.b }} \`{{< youtube x >}}\``,
     )
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['chart', 'include'])
-    expect(renderPostMarkdown(withoutTemplateTags('{{< a >}}\n\nB', []))).toBe('<p>B</p>\n')
+    expect(renderPostMarkdown(convertTemplateTags('{{< a >}}\n\nB', []))).toBe('<p>B</p>\n')
   })
 
   test('a sentence that touched words stays apart from them', () => {
     const text = 'We came{{< toggled "by slow train" >}}, and left{{< toggled "by boat at" >}}noon.'
-    expect(withoutTemplateTags(text, [])).toBe('We came by slow train, and left by boat at noon.')
+    expect(convertTemplateTags(text, [])).toBe('We came by slow train, and left by boat at noon.')
   })
 
   test('a sentence among the arguments is kept', () => {
     const text = 'A {% aside "Not so fast" %} {% chart "b_c", title="D e" %}{% assign x = "y z" %}'
-    expect(withoutTemplateTags(text, [], { hasTags: true })).toBe('A Not so fast ')
+    expect(convertTemplateTags(text, [], { hasTags: true })).toBe('A Not so fast ')
   })
 
   test('code stays in silence', () => {
     const notes: Note[] = []
     const code = '```\n{% highlight ruby %}\n{{< ref "x" >}}\n```\n'
-    expect(withoutTemplateTags(code, notes, { hasTags: true })).toBe(code)
+    expect(convertTemplateTags(code, notes, { hasTags: true })).toBe(code)
     expect(notes).toEqual([])
     const indented = 'a:\n\n    {% if a %}\n'
-    expect(withoutTemplateTags(indented, notes, { hasTags: true })).toBe(indented)
+    expect(convertTemplateTags(indented, notes, { hasTags: true })).toBe(indented)
   })
 
   test('an address that is no film\u2019s id is not made a link, and an open block loses no text', () => {
-    expect(withoutTemplateTags('{{< youtube "a>b" >}}', [])).toMatch(/^<!--/)
+    expect(convertTemplateTags('{{< youtube "a>b" >}}', [])).toMatch(/^<!--/)
     const open = 'a {% highlight x %} b {{< youtube y >}}'
-    expect(withoutTemplateTags(open, [])).toBe(open)
+    expect(convertTemplateTags(open, [])).toBe(open)
   })
 
   test('a text of 1 MiB of openings is one pass', () => {
     for (const hostile of ['{{<', '{%', '{{', '{% highlight x %}', '{{< a ', '{{<     ']) {
       const text = hostile.repeat(Math.floor(1_000_000 / hostile.length))
-      expect(withoutTemplateTags(text, [])).toBe(text)
+      expect(convertTemplateTags(text, [])).toBe(text)
     }
   })
 })

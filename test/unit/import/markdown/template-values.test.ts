@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
-import { withoutTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
+import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 
 test('readers see what a template would have put in, and no names of values', () => {
   const values = {
@@ -11,9 +11,9 @@ test('readers see what a template would have put in, and no names of values', ()
   const text =
     '{{ page.title | escape }}, {{title}}: {{ site.author.Email }}, {{- site.time }}. ' +
     '`{{ title }}` {% raw %}{{ title }}{% endraw %} {{ site.baseurl }}/a'
-  expect(withoutTemplateTags(text, notes, { isLiquid: true, values })).toBe(
+  expect(convertTemplateTags(text, notes, { isLiquid: true, values })).toBe(
     'About & more, About & more: ann@example.org, . `{{ title }}` {{ title }} /a',
   )
   expect(notes.map((note) => note.text)).toEqual(['site.time'])
-  expect(withoutTemplateTags('{{ title }}', notes)).toBe('{{ title }}')
+  expect(convertTemplateTags('{{ title }}', notes)).toBe('{{ title }}')
 })

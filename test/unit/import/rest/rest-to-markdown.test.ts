@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { markdownOfRest } from '../../../../src/import/rest/rest-to-markdown.ts'
+import { restToMarkdown } from '../../../../src/import/rest/rest-to-markdown.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { png } from '../../../support/files.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
@@ -54,7 +54,7 @@ test.each([
   ['| Roses\n| Violets', 'Roses\\\nViolets'],
   ['.. contents::\n\n.. a remark\n\nText <b>', 'Text \\<b>'],
 ])('%j is shown as in %j', (rest, markdown) => {
-  expect(markdownOfRest(rest).trim()).toBe(markdown)
+  expect(restToMarkdown(rest).trim()).toBe(markdown)
 })
 
 test('a blog of Pelican comes along, with its dates, tags and pictures', async () => {
@@ -104,6 +104,6 @@ test.each([
   '`a <',
 ])('a text of nothing but %j takes no time', (part) => {
   const from = performance.now()
-  markdownOfRest(part.repeat(100_000 / part.length))
+  restToMarkdown(part.repeat(100_000 / part.length))
   expect(performance.now() - from).toBeLessThan(10_000)
 })

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { filesIn } from '../../../../buckets/media/addresses.ts'
-import { idOfPath } from '../../../../src/import/markdown/markdown-post.ts'
+import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import {
   importAll,
   ImportStoppedError,
@@ -72,7 +72,7 @@ describe('an import', () => {
   const counts = ({ created, updated, unchanged, failed }: ImportReport): string =>
     `created ${created}, updated ${updated}, unchanged ${unchanged}, failed ${failed}`
   const post = async (path: string): Promise<PostView> => {
-    const found = await blog.posts.read(idOfPath(path))
+    const found = await blog.posts.read(idFromPath(path))
     if (found === undefined) throw new Error(`${path} is no post`)
     return found
   }
@@ -409,7 +409,7 @@ describe('an import', () => {
   })
 
   test('a save under the importer\u2019s id that no import made is named, not covered', async () => {
-    await blog.posts.create({ title: 'Mine', body: 'Mine.' }, { id: idOfPath('a.md'), by: 'ann' })
+    await blog.posts.create({ title: 'Mine', body: 'Mine.' }, { id: idFromPath('a.md'), by: 'ann' })
     write({ 'a.md': `${head('Theirs')}Text` })
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 0, failed 1')
     expect((await post('a.md')).title).toBe('Mine')

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
-import { idOfPath } from '../../../../src/import/markdown/markdown-post.ts'
+import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import { openImport } from '../../../../src/import/open-import.ts'
 import type { ImportOptions } from '../../../../src/import/run/import-run.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
@@ -44,13 +44,13 @@ test.each([
   ['first.md', rye, kites.replace('Flying kites', 'Baking rye')],
 ])('an unrelated %s from another folder becomes a second post', async (name, first, second) => {
   await importFile('one', name, first)
-  const before = await blog.posts.read(idOfPath(name))
+  const before = await blog.posts.read(idFromPath(name))
   expect(await importFile('two', name, second, { isDryRun: true })).toBe(created)
   expect(await importFile('two', name, second)).toBe(created)
   expect(await importFile('two', name, second)).toBe(unchanged)
   expect(await importFile('two', name, `${second}\n\nPostscript.`)).toBe(updated)
   expect(await importFile('one', name, first)).toBe(unchanged)
-  expect((await blog.posts.read(idOfPath(name)))?.revision).toBe(before?.revision)
+  expect((await blog.posts.read(idFromPath(name)))?.revision).toBe(before?.revision)
 })
 
 test.each([

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 
 import { undoImport } from '../../../../src/import/run/undo-import.ts'
-import { restoreExport } from '../../../../src/import/own/own-run.ts'
-import { openOwnArchive } from '../../../../src/import/own/own-archive.ts'
+import { restoreExport } from '../../../../src/import/restore/restore-run.ts'
+import { openExportArchive } from '../../../../src/import/restore/export-archive.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Blog, ImportUndoCounts } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
@@ -233,7 +233,7 @@ describe('an export of Ringpost', () => {
 
   test('a dry run counts as the import does, also after taking back, and writes nothing', async () => {
     const { newer, state } = await copyWithNews()
-    const archive = (await openOwnArchive(newer))!
+    const archive = (await openExportArchive(newer))!
     const listener = { found: vi.fn(), done: vi.fn(), failed: vi.fn() }
     for (let round = 0; round < 2; round++) {
       const before = await state()

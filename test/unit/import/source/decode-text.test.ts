@@ -1,8 +1,12 @@
 /** Texts of old computers: which code page the message proposes. */
 
 import { expect, test } from 'vitest'
-import { decoderOf, decodeText, notUtf8 } from '../../../../src/import/source/decode-text.ts'
-import { textOfFile } from '../../../../src/import/source/source-folder.ts'
+import {
+  detectDecoder,
+  decodeText,
+  describeEncodingError,
+} from '../../../../src/import/source/decode-text.ts'
+import { decodeFile } from '../../../../src/import/source/source-folder.ts'
 
 /** `title: …`, and a line of text, as such a computer stored them. */
 const texts: readonly (readonly [codePage: string, hex: string])[] = [
@@ -26,7 +30,7 @@ const texts: readonly (readonly [codePage: string, hex: string])[] = [
 test.each(texts)('a text in %s reads as its author wrote it', (codePage, hex) => {
   const bytes = Buffer.from(hex, 'hex')
   const [title = ''] = new TextDecoder(codePage).decode(bytes).split('\n', 1)
-  const { reason, encodings } = notUtf8(bytes)
+  const { reason, encodings } = describeEncodingError(bytes)
   expect(reason).toContain(`it reads "${title}" in ${codePage}`)
   expect(encodings).toContain(codePage)
 })
@@ -39,14 +43,14 @@ test('quotes and dashes of windows-1252 are read', () => {
 test('a single zero byte does not make a text something else', () => {
   const times = { changedAtMs: 0 }
   const text = `C:\\Users\\0 ${'word '.repeat(50)}`
-  expect(textOfFile(Buffer.from(text.replace('\\0', '\0')), times, undefined).kind).toBe('text')
-  expect(textOfFile(Buffer.from(`${text}\0\0\0\0`), times, undefined).kind).toBe('odd')
+  expect(decodeFile(Buffer.from(text.replace('\\0', '\0')), times, undefined).kind).toBe('text')
+  expect(decodeFile(Buffer.from(`${text}\0\0\0\0`), times, undefined).kind).toBe('odd')
 })
 
 test('Japanese letters behind an escape are read, and the escapes of a terminal are not taken for them', () => {
   const old = Buffer.from('title: \x1b$B;6Jb\x1b(B\n\x1b$B:#F|$O$$$$E75$\x1b(B.', 'latin1')
   expect(decodeText(old)).toBe('title: 散歩\n今日はいい天気.')
-  expect(decoderOf(old).decode(old)).toBe('title: 散歩\n今日はいい天気.')
+  expect(detectDecoder(old).decode(old)).toBe('title: 散歩\n今日はいい天気.')
   for (const text of ['\x1b[31mred\x1b(B', 'é \x1b$B'])
     expect(decodeText(Buffer.from(text))).toBe(text)
 })

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { isOwnExport } from '../../../../src/import/own/own-archive.ts'
+import { isRingpostExport } from '../../../../src/import/restore/export-archive.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { craftedZip, type CraftedFile } from '../../../support/crafted-zip.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
@@ -40,7 +40,7 @@ describe('a zip of Markdown files', () => {
     'brings what its folder brings, and is known again (%j)',
     async (top) => {
       const zip = zipped({ [`__MACOSX/._x`]: 'x', ...files }, top)
-      expect(await isOwnExport(zip)).toBe(false)
+      expect(await isRingpostExport(zip)).toBe(false)
       expect(await importInto(blog, zip)).toBe('created 1, updated 0, unchanged 0, failed 0')
       const post = await postAt(blog, 'porto')
       expect(post.publishedAt).toBe('2024-05-03T00:00:00.000Z')
@@ -120,7 +120,7 @@ describe('a zip of Markdown files', () => {
     ['photo.jpg', 'is nothing that is known here'],
   ])('says what is wrong where none are in it (%s)', async (name, why) => {
     const zip = zipped({ [name]: 'x' })
-    expect(await isOwnExport(zip)).toBe(false)
+    expect(await isRingpostExport(zip)).toBe(false)
     await expect(importInto(blog, zip)).rejects.toThrow(why)
   })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { markdownOfRest } from '../../../../src/import/rest/rest-to-markdown.ts'
-import { csvRows } from '../../../../src/import/text/csv.ts'
+import { restToMarkdown } from '../../../../src/import/rest/rest-to-markdown.ts'
+import { parseCsv } from '../../../../src/import/text/csv.ts'
 
 test.each([
   ['a, "b, c", d', ',', [['a', 'b, c', 'd']]],
@@ -19,24 +19,24 @@ test.each([
   ['"a, b" , c', ',', [['a, b', 'c']]],
   ['a\r\nb\nc\rd', ',', [['a'], ['b'], ['c'], ['d']]],
 ])('csvRows keeps every cell of %j', (text, separator, rows) => {
-  expect(csvRows(text, separator)).toEqual(rows)
+  expect(parseCsv(text, separator)).toEqual(rows)
 })
 
 test('csvRows loses no letter of malformed input', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '"', ',', '\t', ' ', '\n') })
   const letters = (value: string): string => value.replace(/[^ab]/g, '')
   const property = fc.property(text, fc.constantFrom(',', '\t'), (csv, separator) => {
-    expect(letters(csvRows(csv, separator).join())).toBe(letters(csv))
+    expect(letters(parseCsv(csv, separator).join())).toBe(letters(csv))
   })
   fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('a reST csv-table keeps its title, quoted cells and inline markup', () => {
   const table = '.. csv-table:: Loaves\n   :header: "Name", "Taste"\n\n   "Rye", "sour, *dark*"\n'
-  expect(markdownOfRest(table)).toMatch(
+  expect(restToMarkdown(table)).toMatch(
     /Loaves[^]*\| Name \| Taste \|[^]*\| Rye \| sour, \*dark\* \|/,
   )
-  expect(markdownOfRest('.. csv-table::\n   :delim: ;\n\n   a;b\n   1,5;2\n')).toContain(
+  expect(restToMarkdown('.. csv-table::\n   :delim: ;\n\n   a;b\n   1,5;2\n')).toContain(
     '| 1,5 | 2 |',
   )
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { dateOfPath, readDate } from '../../../../src/import/text/dates.ts'
+import { dateFromPath, readDate } from '../../../../src/import/text/dates.ts'
 
 describe('dates in front matter', () => {
   test.each([
@@ -149,13 +149,13 @@ describe('dates in paths', () => {
     ['articles/weekly-20130311.md', '2013-03-11'],
     ['2013/weekly 2013-03-11.md', '2013-03-11'],
   ])('%s is of %s', (path, day) => {
-    expect(dateOfPath(path)).toBe(`${day}T00:00:00.000Z`)
+    expect(dateFromPath(path)).toBe(`${day}T00:00:00.000Z`)
   })
 
   test.each(['title.md', 'release/v10.0.0.md', '2013-99-99-title.md', 'a/1234567890.md'])(
     '%s has no date',
     (path) => {
-      expect(dateOfPath(path)).toBeUndefined()
+      expect(dateFromPath(path)).toBeUndefined()
     },
   )
 })

@@ -1,7 +1,7 @@
 /** Markdown as other programs read it, and as it stands in the blog. */
 
 import { describe, expect, test } from 'vitest'
-import { fromDialect } from '../../../../src/import/text/dialects.ts'
+import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 describe('in every text', () => {
@@ -14,7 +14,7 @@ describe('in every text', () => {
     ['#1 is not ##2', '#1 is not ##2'],
     ['```\n##a\n```', '```\n##a\n```'],
   ])('headings need no blank: %j', (text, plain) => {
-    expect(fromDialect(text)).toBe(plain)
+    expect(convertDialect(text)).toBe(plain)
   })
 
   test.each([
@@ -25,8 +25,8 @@ describe('in every text', () => {
     '* Contents\n{:toc}',
     '1. x\n{: .a toc}',
   ])('a mark for the table of contents is not shown: %j', (mark) => {
-    expect(fromDialect(`${mark}\n\nText`)).toBe('\n\nText')
-    expect(fromDialect(`\`\`\`\n${mark}\n\`\`\``)).toContain(mark)
+    expect(convertDialect(`${mark}\n\nText`)).toBe('\n\nText')
+    expect(convertDialect(`\`\`\`\n${mark}\n\`\`\``)).toContain(mark)
   })
 
   test.each([
@@ -39,7 +39,7 @@ describe('in every text', () => {
     ['[sic](as he said)', '[sic](as he said)'],
     ['`[b](a/b c)`', '`[b](a/b c)`'],
   ])('addresses may have blanks: %s', (text, plain) => {
-    expect(fromDialect(text)).toBe(plain)
+    expect(convertDialect(text)).toBe(plain)
   })
 })
 
@@ -50,7 +50,7 @@ test.each([
   ['@[youtube](WRVsOCh907o)', 'https://youtu.be/WRVsOCh907o'],
   ['@[unknown](b)', '@[unknown](b)'],
 ])('sizes of pictures, and cards: %s', (text, plain) => {
-  expect(fromDialect(text)).toBe(plain)
+  expect(convertDialect(text)).toBe(plain)
 })
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   [':constructor: :nothing: 12:100:30 https://a.example:80:', undefined],
   ['`:tada:`\n\n```\n:tada:\n```', undefined],
 ])('emoji that are written by their names: %j', (text, shown) => {
-  expect(fromDialect(text)).toBe(shown ?? text)
+  expect(convertDialect(text)).toBe(shown ?? text)
 })
 
 test.each([
@@ -69,33 +69,33 @@ test.each([
   ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
   ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
 ])('kramdown has bold text also between signs and letters: %s', (text, shown) => {
-  expect(fromDialect(text, { hasWholeBlocks: true })).toBe(shown)
-  expect(fromDialect(text)).toBe(text)
+  expect(convertDialect(text, { hasWholeBlocks: true })).toBe(shown)
+  expect(convertDialect(text)).toBe(text)
 })
 
 test('a note within the text stands below it', () => {
   const text = 'Salt^[From the [sea](/s).] and 油^[植物] `^[ab]` x^[2] ^[a-z]\n'
-  expect(fromDialect(text)).toBe(
+  expect(convertDialect(text)).toBe(
     'Salt[^note-1] and 油[^note-2] `^[ab]` x^[2] ^[a-z]\n\n[^note-1]: From the [sea](/s).\n\n[^note-2]: 植物\n',
   )
 })
 
 test('cards and pictures of Hashnode are an address and a picture', () => {
   const text = '%[https://a.example/b]\n\n![A](https://a.example/c.png align="left") 5 %[x]'
-  expect(fromDialect(text)).toBe('https://a.example/b\n\n![A](https://a.example/c.png) 5 %[x]')
-  expect(fromDialect(`\`\`\`\n${text}\n\`\`\``)).toContain(text)
+  expect(convertDialect(text)).toBe('https://a.example/b\n\n![A](https://a.example/c.png) 5 %[x]')
+  expect(convertDialect(`\`\`\`\n${text}\n\`\`\``)).toContain(text)
 })
 
 test('a film that stands alone becomes a card, and keeps its title', () => {
   const films = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
-  expect(fromDialect(films)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
-  expect(fromDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
+  expect(convertDialect(films)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
+  expect(convertDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
   const others = '![](https://a.example/b.png)\n\n[b](https://a.example/b)'
-  expect(fromDialect(others)).toBe(others)
+  expect(convertDialect(others)).toBe(others)
 })
 
 describe('where a line was shown as a line', () => {
-  const lines = (text: string): string => fromDialect(text, { hasHardBreaks: true })
+  const lines = (text: string): string => convertDialect(text, { hasHardBreaks: true })
 
   test('it stays one', () => {
     expect(lines('Roses are red,\nviolets  \nare\n\nblue.')).toBe(
@@ -120,8 +120,8 @@ describe('where a line was shown as a line', () => {
 
 test('==words== are highlighted, and comparisons are none', () => {
   const options = { hasHighlights: true }
-  expect(fromDialect('so ==very== good', options)).toBe('so <mark>very</mark> good')
-  expect(fromDialect('a==b or c==d, ==== and `==e==`', options)).toBe(
+  expect(convertDialect('so ==very== good', options)).toBe('so <mark>very</mark> good')
+  expect(convertDialect('a==b or c==d, ==== and `==e==`', options)).toBe(
     'a==b or c==d, ==== and `==e==`',
   )
 })
@@ -141,12 +141,12 @@ test('long texts take no time', () => {
     ' '.repeat(50),
     '](a (b ',
   ])
-    fromDialect(part.repeat(100_000), all)
+    convertDialect(part.repeat(100_000), all)
   expect(cpuMs() - begun).toBeLessThan(10_000)
 })
 
 test('bold words that end in a non-breaking space, as converters of HTML write them, are bold', () => {
-  expect(fromDialect('**Flour:\u00a0**rye')).toBe('<strong>Flour:</strong>\u00a0rye')
+  expect(convertDialect('**Flour:\u00a0**rye')).toBe('<strong>Flour:</strong>\u00a0rye')
   for (const text of ['**Flour: **rye', '**a *b* c**,\u00a0**d**'])
-    expect(fromDialect(text)).toBe(text)
+    expect(convertDialect(text)).toBe(text)
 })

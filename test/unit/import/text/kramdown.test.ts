@@ -1,10 +1,10 @@
 /** What only Jekyll's Markdown has: readers see the same table, line or quotation as there. */
 import { expect, test } from 'vitest'
-import { fromDialect } from '../../../../src/import/text/dialects.ts'
+import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
 const shown = (text: string): string =>
-  renderPostMarkdown(fromDialect(text, { isKramdown: true, hasWholeBlocks: true }))
+  renderPostMarkdown(convertDialect(text, { isKramdown: true, hasWholeBlocks: true }))
 
 test('a table may have no head, and lines between its parts', () => {
   const plain = shown('Rye:\n\n| one | 1 |\n| two | 2 |\n')
@@ -17,7 +17,7 @@ test('a table may have no head, and lines between its parts', () => {
   expect(framed).toContain('<th scope="col">Rye</th>')
   expect(framed).toContain('<td class="to-right">2</td>')
   const usual = '| Rye | Sum |\n| --- | --- |\n| one | 1 |\n'
-  expect(fromDialect(usual, { isKramdown: true })).toBe(usual)
+  expect(convertDialect(usual, { isKramdown: true })).toBe(usual)
 })
 
 test.each([
@@ -33,5 +33,5 @@ test.each([
 
 test('a formula has the same signs, and stays', () => {
   const text = '$$\na \\\\\nb\n$$\n\n\\begin{align}\na \\\\\nb\n\\end{align}\n'
-  expect(fromDialect(text, { isKramdown: true })).toBe(text)
+  expect(convertDialect(text, { isKramdown: true })).toBe(text)
 })

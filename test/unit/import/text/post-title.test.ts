@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
-import { bylineOf, postTitle, printable } from '../../../../src/import/text/plain-text.ts'
+import { formatByline, postTitle, sanitizeText } from '../../../../src/import/text/plain-text.ts'
 
 test('a post without a title is called by its first words', () => {
   const notes: Note[] = []
@@ -18,11 +18,11 @@ test.each([
   ['Ann (ann@a.example), bob@b.example', 'Ann, bob'],
   ['@ann@social.example', '@ann@social.example'],
 ])('the author %s is shown as %s: nobody reads the address', (text, shown) => {
-  expect(bylineOf(text)).toBe(shown)
+  expect(formatByline(text)).toBe(shown)
 })
 
 test('line breaks within a paragraph, as Word writes them, do not join two words', () => {
   const notes: Note[] = []
-  expect(printable('Hammer Street 4\vOldtown', notes)).toBe('Hammer Street 4\nOldtown')
+  expect(sanitizeText('Hammer Street 4\vOldtown', notes)).toBe('Hammer Street 4\nOldtown')
   expect(notes).toEqual([])
 })

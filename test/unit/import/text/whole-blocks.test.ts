@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
-import { fromDialect } from '../../../../src/import/text/dialects.ts'
+import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const shown = (text: string): string =>
-  renderPostMarkdown(fromDialect(text, { hasWholeBlocks: true }))
+  renderPostMarkdown(convertDialect(text, { hasWholeBlocks: true }))
 
 test('a table of HTML with blank lines between its cells is no code', () => {
   const html = shown(
@@ -26,7 +26,7 @@ test.each([
 ])('Markdown in HTML that says so is Markdown: %j', (text, part) => {
   expect(shown(text)).toContain(part)
   expect(shown(text)).not.toContain('markdown')
-  expect(renderPostMarkdown(fromDialect(text))).toContain(part)
+  expect(renderPostMarkdown(convertDialect(text))).toContain(part)
 })
 
 test.each([
@@ -39,19 +39,19 @@ test.each([
 ])('the line behind %j is Markdown', (html) => {
   expect(shown(`One\n\n${html}\n**Salt** [b](/c)`)).toContain('<strong>Salt</strong> <a')
   const fence = `\`\`\`\n${html}\nb\n\`\`\`\n`
-  expect(fromDialect(fence, { hasWholeBlocks: true })).toBe(fence)
+  expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
 })
 
 test('code in HTML keeps its lines as they are', () => {
   const pre = '<div>\n<pre>\n    a\n\n      b\n</pre>\n</div>'
-  expect(fromDialect(pre, { hasWholeBlocks: true })).toBe(pre)
+  expect(convertDialect(pre, { hasWholeBlocks: true })).toBe(pre)
   const fence = '```html\n<table>\n\n    <td>\n</table>\n```\n'
-  expect(fromDialect(fence, { hasWholeBlocks: true })).toBe(fence)
+  expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
 })
 
 test('thousands of elements without an end take no time', () => {
   const begun = cpuMs()
-  fromDialect('<div>\n\n    a\n'.repeat(50_000), { hasWholeBlocks: true })
+  convertDialect('<div>\n\n    a\n'.repeat(50_000), { hasWholeBlocks: true })
   expect(cpuMs() - begun).toBeLessThan(2_000)
 })
 
@@ -66,5 +66,5 @@ test('code that a script of GitHub showed is a link to it; in code it stays', ()
   const link = '<a href="https://gist.github.com/ann/12ab">'
   expect(shown(`Run this:\n\n${script}\n\nEnd`)).toContain(link)
   expect(htmlToMarkdown(`<p>Run:</p>${script}`)).toContain('https://gist.github.com/ann/12ab')
-  expect(fromDialect(`\`${script}\``)).toBe(`\`${script}\``)
+  expect(convertDialect(`\`${script}\``)).toBe(`\`${script}\``)
 })

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { autop } from '../../../../src/import/html/autop.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
-import { withoutPluginShortcodes } from '../../../../src/import/old-blog/plugin-shortcodes.ts'
-import type { FindPictures } from '../../../../src/import/old-blog/shortcodes.ts'
+import { convertPluginShortcodes } from '../../../../src/import/old-blog/plugin-shortcodes.ts'
+import type { FindImages } from '../../../../src/import/old-blog/shortcodes.ts'
 
-const pictures: FindPictures = ({ ids }) =>
+const pictures: FindImages = ({ ids }) =>
   ids.map((id) => ({ url: `/${id}.jpg`, alt: '', caption: '' }))
 const seen = (text: string): string | undefined =>
-  htmlToMarkdown(autop(withoutPluginShortcodes(text, pictures).html))
+  htmlToMarkdown(autop(convertPluginShortcodes(text, pictures).html))
 
 test.each([
   [
@@ -67,18 +67,18 @@ test.each([
   'in [my_list] or list[my_index]',
   'thanks [and to <a href="https://a.example/">Ann</a>, too]',
 ])('brackets stay where they are words: %s', (text) => {
-  expect(withoutPluginShortcodes(text, pictures)).toEqual({ html: text, gone: [] })
+  expect(convertPluginShortcodes(text, pictures)).toEqual({ html: text, gone: [] })
 })
 
 test('each name is told once', () => {
   const text = '[a_b c="1"][a_b c="2"][d_e]f[/d_e] [[a_b c="3"]]'
-  expect(withoutPluginShortcodes(text, pictures).gone).toEqual(['a_b', 'd_e'])
+  expect(convertPluginShortcodes(text, pictures).gone).toEqual(['a_b', 'd_e'])
 })
 
 test('many brackets cost no more than their number', () => {
   const begun = cpuMs()
   for (const part of ['[a', '[a b=', '[/a', '[a_b] ', '[a b="1"] ', '[a b="1" '])
-    withoutPluginShortcodes(part.repeat(200_000), pictures)
-  withoutPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, pictures)
+    convertPluginShortcodes(part.repeat(200_000), pictures)
+  convertPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, pictures)
   expect(cpuMs() - begun).toBeLessThan(10_000)
 })

@@ -9,34 +9,34 @@ import { contentTypeOf, endingOf, realTypeOf } from '../../../buckets/media/file
 import { limits } from '../../kernel/limits.ts'
 import { missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
-import { withoutEnding } from '../source/text-names.ts'
+import { stripExtension } from '../source/file-names.ts'
 import type { Note } from '../text/notes.ts'
-import { destinationsOf, markdownLink, isPicture } from '../text/links.ts'
-import { isTable, type HeadTable } from '../front-matter/head-values.ts'
+import { findDestinations, markdownLink, isImagePath } from '../text/links.ts'
+import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
 const rootFolders = ['static/', 'public/', 'source/', 'src/', 'content/', 'assets/']
 /** Usual import aliases of Astro sites for `src/`. */
-const shortNames = /^(?:[~@]\/|@(?=assets\/|images\/))/
+const importAlias = /^(?:[~@]\/|@(?=assets\/|images\/))/
 
 /**
  * @param path - the Markdown file's path, relative to the folder.
  * @param isVault - Obsidian refers to an image by its name or by a partial path.
  * @returns undefined for external or missing files.
  */
-export async function findPicture(
+export async function findImage(
   folder: SourceFolder,
   path: string,
-  written: string,
+  rawTarget: string,
   notes: Note[],
   isVault = false,
 ): Promise<ImportedFile | undefined> {
-  if (/^[a-z][a-z\d+.-]*:|^\/\/|^#/i.test(written.trim())) return undefined
-  const target = written.replace(shortNames, '/src/')
-  const inside = insideFolder(path, target)
+  if (/^[a-z][a-z\d+.-]*:|^\/\/|^#/i.test(rawTarget.trim())) return undefined
+  const target = rawTarget.replace(importAlias, '/src/')
+  const inside = resolveInFolder(path, target)
   const contentType = contentTypeOf(inside ?? target)
-  if (contentType === undefined) return withoutEndingIn(folder, inside)
-  const file = await fileMeant(folder, path, target, inside ?? '', isVault)
+  if (contentType === undefined) return findExtensionless(folder, inside)
+  const file = await locateFile(folder, path, target, inside ?? '', isVault)
   if (file === undefined) {
     // A path from the root is usually an address of the old site, not a file.
     if (target.startsWith('/')) return undefined
@@ -55,7 +55,7 @@ export async function findPicture(
 }
 
 /** Tries the locations that site generators use, most likely first. @param inside - the target's path from the root. */
-async function fileMeant(
+async function locateFile(
   folder: SourceFolder,
   path: string,
   target: string,
@@ -65,31 +65,31 @@ async function fileMeant(
   const published = (file: string | undefined, site = ''): readonly string[] =>
     file === undefined ? [] : ['', ...rootFolders].map((root) => site + root + file)
   const isRooted = target.startsWith('/')
-  const places: (string | undefined)[] = isRooted
+  const candidates: (string | undefined)[] = isRooted
     ? // The site may be in a subfolder.
       [...published(inside), ...published(inside, /^[^/]+\//.exec(path)?.[0])]
     : // Hexo keeps the files of `trip.md` in `trip/`, and publishes them beside it.
-      [inside, belowText(path, target), atAddress(path, target)]
-  if (isVault) places.push(byName(folder, target))
+      [inside, assetFolderPath(path, target), staticPath(path, target)]
+  if (isVault) candidates.push(byName(folder, target))
   // The post was served at a URL like `/2021/porto/`, where `../../images/a.png` means `/images/a.png`.
   else if (!isRooted)
-    places.push(...published(insideFolder('', target.replace(/^(?:\.\.?\/)*/, '/'))))
-  for (const place of new Set(places)) {
-    const file = place === undefined ? undefined : await folder.find(place)
+    candidates.push(...published(resolveInFolder('', target.replace(/^(?:\.\.?\/)*/, '/'))))
+  for (const candidate of new Set(candidates)) {
+    const file = candidate === undefined ? undefined : await folder.find(candidate)
     if (file !== undefined) return file
   }
   return undefined
 }
 
 /** Hugo and Zola publish `static/blog/trip/a.png` beside `content/blog/trip.md`. */
-function atAddress(path: string, target: string): string | undefined {
-  const address = path.replace(/^((?:[^/]+\/)?)content\//, '$1static/')
-  if (address === path) return undefined
-  return /\/index\.\w+$/i.test(address) ? insideFolder(address, target) : belowText(address, target)
+function staticPath(path: string, target: string): string | undefined {
+  const url = path.replace(/^((?:[^/]+\/)?)content\//, '$1static/')
+  if (url === path) return undefined
+  return /\/index\.\w+$/i.test(url) ? resolveInFolder(url, target) : assetFolderPath(url, target)
 }
 
 /** A picture without an ending (`![Map](map)`) is recognised by its bytes. */
-async function withoutEndingIn(
+async function findExtensionless(
   folder: SourceFolder,
   inside: string | undefined,
 ): Promise<ImportedFile | undefined> {
@@ -101,18 +101,18 @@ async function withoutEndingIn(
   return importedFile(file, contentType, `${file.name}.${endingOf(contentType) ?? ''}`)
 }
 
-function byName({ pictures }: SourceFolder, target: string): string | undefined {
-  const name = insideFolder('', target) ?? ''
-  const path = pictures.get(name.replace(/^.*\//, ''))
+function byName({ pictures: images }: SourceFolder, target: string): string | undefined {
+  const name = resolveInFolder('', target) ?? ''
+  const path = images.get(name.replace(/^.*\//, ''))
   return path?.endsWith(`/${name}`) === true ? path : undefined
 }
 
-function belowText(path: string, target: string): string | undefined {
-  return insideFolder(`${withoutEnding(path)}/any`, target)
+function assetFolderPath(path: string, target: string): string | undefined {
+  return resolveInFolder(`${stripExtension(path)}/any`, target)
 }
 
 /** @returns the target's path in the folder, or undefined if it escapes the folder. */
-export function insideFolder(path: string, target: string): string | undefined {
+export function resolveInFolder(path: string, target: string): string | undefined {
   const plain = target.replace(/[?#].*$/s, '').replace(/\\([^\w\s])/g, '$1')
   const decoded = decodeUri(plain)
   const parts = decoded.startsWith('/') ? [] : path.split('/').slice(0, -1)
@@ -127,52 +127,51 @@ export function insideFolder(path: string, target: string): string | undefined {
 }
 
 /** A cover image that is named only in the front matter. */
-export interface LeadPicture {
+export interface LeadImage {
   readonly target: string
   readonly words: string
 }
 
-const names = [
+const coverKeys = [
   ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover-img', 'cover'],
   ...['featuredimage', 'featured_image', 'feature_image', 'banner', 'header'],
 ]
 const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 
 /** @returns undefined if there is none, or if the body already contains it. */
-export function leadPictureOf(head: HeadTable, body: string): LeadPicture | undefined {
-  for (const name of [...names, 'image']) {
+export function readLeadImage(head: MetadataTable, body: string): LeadImage | undefined {
+  for (const name of [...coverKeys, 'image']) {
     const value = head.get(name)
     const table = isTable(value) ? value : undefined
     // A plain `image` is usually a preview for social networks, not shown on the page.
     const isPreview = name === 'image' && table === undefined
     const target =
       table === undefined ? value : sourceNames.map((key) => table.get(key)).find(Boolean)
-    if (isPreview || typeof target !== 'string' || !mayBePicture(target)) continue
+    if (isPreview || typeof target !== 'string' || !mayBeImage(target)) continue
     const file = target.slice(target.lastIndexOf('/') + 1)
-    if (destinationsOf(body).some((shown) => shown.target.includes(file))) return undefined
-    const words = table?.get('alt') ?? head.get(`${name}alt`) ?? head.get(`${name}_alt`)
-    return { target: target.trim(), words: typeof words === 'string' ? words.trim() : '' }
+    if (findDestinations(body).some((link) => link.target.includes(file))) return undefined
+    const alt = table?.get('alt') ?? head.get(`${name}alt`) ?? head.get(`${name}_alt`)
+    return { target: target.trim(), words: typeof alt === 'string' ? alt.trim() : '' }
   }
   return undefined
 }
 
 /** Addresses of image services have no ending. */
-function mayBePicture(target: string): boolean {
+function mayBeImage(target: string): boolean {
   const path = target.replace(/[?#].*$/s, '')
-  return /^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path) || isPicture(path)
+  return /^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path) || isImagePath(path)
 }
 
 /** Puts the picture above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
-export async function withLeadPicture(
+export async function withLeadImage(
   folder: SourceFolder,
   path: string,
   body: string,
-  { target, words }: LeadPicture,
+  { target, words }: LeadImage,
 ): Promise<string> {
-  for (const each of [target, `/${target}`]) {
-    const isThere =
-      /^https?:/i.test(each) || (await findPicture(folder, path, each, [])) !== undefined
-    if (isThere) return `!${markdownLink(words.replace(/\s+/g, ' '), each)}\n\n${body}`
+  for (const item of [target, `/${target}`]) {
+    const exists = /^https?:/i.test(item) || (await findImage(folder, path, item, [])) !== undefined
+    if (exists) return `!${markdownLink(words.replace(/\s+/g, ' '), item)}\n\n${body}`
   }
   return body
 }

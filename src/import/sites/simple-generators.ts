@@ -7,35 +7,42 @@
  */
 
 import { slugify } from '../../../buckets/names.ts'
-import { withoutEnding } from '../source/text-names.ts'
+import { stripExtension } from '../source/file-names.ts'
 import {
-  firstOf,
+  readFirstFile,
   readConfig,
-  plainFolder,
+  normalizeFolder,
   isBlogFolder,
-  kindOf,
-  leftOut,
+  inferContentType,
+  skipReasons,
   scriptNames,
-  pathBelow,
+  relativeTo,
 } from './site.ts'
-import type { AddressFacts, ClassifiedText, Site, SiteFolder, SiteText, OpenSite } from './site.ts'
-import { withReason } from '../front-matter/publication.ts'
-import type { HeadTable } from '../front-matter/head-values.ts'
-import { onlyIfChosen } from './obsidian.ts'
-import { fits } from './patterns.ts'
-import { tableAt, textAt, withDefaults, textsAt } from '../front-matter/names.ts'
-import { dateOfPath } from '../text/dates.ts'
-import { slugOfFile } from '../front-matter/addresses.ts'
-import { authorNames, withAuthorNames } from '../front-matter/names.ts'
+import type {
+  PermalinkValues,
+  ClassifiedFile,
+  Site,
+  SiteFolder,
+  SiteFile,
+  OpenSite,
+} from './site.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { requirePublishFlag } from './obsidian.ts'
+import { matchesGlob } from './patterns.ts'
+import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
+import { dateFromPath } from '../text/dates.ts'
+import { slugFromFile } from '../front-matter/post-paths.ts'
+import { authorNames, withAuthorNames } from '../front-matter/accessors.ts'
 
-interface Program extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
+interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   readonly name: string
   readonly configs: readonly string[]
   /** The default content folder. */
   readonly folder?: string
 }
 
-const programs: readonly Program[] = [
+const generators: readonly SiteGenerator[] = [
   {
     name: 'MkDocs',
     configs: ['mkdocs.yml', 'mkdocs.yaml'],
@@ -57,104 +64,110 @@ const programs: readonly Program[] = [
   { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
   { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
 ]
-const ownProgram: Program = { name: 'custom', configs: ['package.json'] }
+const customGenerator: SiteGenerator = { name: 'custom', configs: ['package.json'] }
 
-export const textFolders: readonly OpenSite[] = programs.map(
-  (program) => (folder) => openProgram(program, folder),
+export const simpleGenerators: readonly OpenSite[] = generators.map(
+  (generator) => (folder) => openGenerator(generator, folder),
 )
 
 /** Requires content in a subfolder, because top-level Markdown may just be a package's documentation. */
-export async function openOwnProgram(folder: SiteFolder): Promise<Site | undefined> {
+export async function openCustomSite(folder: SiteFolder): Promise<Site | undefined> {
   const hasFolders = folder.files.some(({ path }) => path.includes('/'))
-  return hasFolders ? openProgram(ownProgram, folder) : undefined
+  return hasFolders ? openGenerator(customGenerator, folder) : undefined
 }
 
-async function openProgram(program: Program, folder: SiteFolder): Promise<Site | undefined> {
-  const found = await firstOf(folder, program.configs)
+async function openGenerator(
+  generator: SiteGenerator,
+  folder: SiteFolder,
+): Promise<Site | undefined> {
+  const found = await readFirstFile(folder, generator.configs)
   if (found === undefined) return undefined
   const config = /\.ya?ml$/.test(found.path)
     ? (await readConfig(folder, [found.path]))?.table
     : undefined
-  const root = plainFolder(textAt(config, 'docs_dir') ?? program.folder)
-  const rendered = textsAt(tableAt(config, 'project'), 'render')
-  const withReason = hidingTexts(found.text, config)
+  const root = normalizeFolder(getString(config, 'docs_dir') ?? generator.folder)
+  const rendered = getStrings(getTable(config, 'project'), 'render')
+  const applyExclusions = createExclusionFilter(found.text, config)
   // Quarto's `execute` setting controls whether code is shown.
   const execute = config?.get('execute')
   const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
-  const hasBlog = folder.files.some(({ path }) => isOfBlog(pathBelow(root, path) ?? ''))
+  const hasBlog = folder.files.some(({ path }) => isInBlogFolder(relativeTo(root, path) ?? ''))
   return {
-    ...program,
-    seen: { origin: found.path, text: `detected a ${program.name} site` },
+    ...generator,
+    seen: { origin: found.path, text: `detected a ${generator.name} site` },
     place: (text) => {
-      const path = pathBelow(root, text.path)
-      if (path === undefined || !isRendered(text.path, rendered)) return leftOut.outside
-      const at = placed({ ...text, path }, hasBlog, program.name)
-      return typeof at === 'string'
-        ? at
-        : { ...at, head: withReason(path, withDefaults(at.head, defaults)) }
+      const path = relativeTo(root, text.path)
+      if (path === undefined || !isRendered(text.path, rendered)) return skipReasons.outside
+      const classified = classifyFile({ ...text, path }, hasBlog, generator.name)
+      return typeof classified === 'string'
+        ? classified
+        : { ...classified, head: applyExclusions(path, withDefaults(classified.head, defaults)) }
     },
   }
 }
 
 /** Repository boilerplate files. */
-const aboutSources =
+const repositoryFile =
   /^(?:readme|changelog|contribut\w*|code_of_conduct|licen[cs]e|security|support|authors|todo|roadmap|agents|claude)(?:[._-]|$)/
 
-const isOfBlog = (path: string): boolean =>
+const isInBlogFolder = (path: string): boolean =>
   path.split('/').slice(0, -1).slice(0, 2).some(isBlogFolder)
 
 /** @param patterns - Quarto's render targets, such as `posts/**` and `!drafts/`. `*.qmd` matches in every folder. */
 function isRendered(path: string, patterns: readonly string[]): boolean {
   const isIn = (pattern: string): boolean => {
-    const whole = pattern.endsWith('/') ? `${pattern}**` : pattern
-    return fits(whole, path) || (!whole.includes('/') && fits(`**/${whole}`, path))
+    const glob = pattern.endsWith('/') ? `${pattern}**` : pattern
+    return matchesGlob(glob, path) || (!glob.includes('/') && matchesGlob(`**/${glob}`, path))
   }
   const wanted = patterns.filter((pattern) => !pattern.startsWith('!'))
   if (patterns.some((pattern) => pattern.startsWith('!') && isIn(pattern.slice(1)))) return false
   return wanted.length === 0 || wanted.some(isIn)
 }
 
-function placed(
-  { path, head: own, body }: SiteText,
+function classifyFile(
+  { path, head: declared, body }: SiteFile,
   hasBlog: boolean,
-  program: string,
-): ClassifiedText | string {
+  generator: string,
+): ClassifiedFile | string {
   const folders = path.split('/').slice(0, -1)
-  const name = withoutEnding(path.slice(path.lastIndexOf('/') + 1)).toLowerCase()
-  const head = own ?? new Map()
-  if (name.startsWith('_')) return leftOut.parts
-  const isTemplates = folders.some((each) =>
-    /^_(?:layouts|components|partials|includes)$/.test(each),
+  const name = stripExtension(path.slice(path.lastIndexOf('/') + 1)).toLowerCase()
+  const head = declared ?? new Map()
+  if (name.startsWith('_')) return skipReasons.parts
+  const isTemplates = folders.some((item) =>
+    /^_(?:layouts|components|partials|includes)$/.test(item),
   )
-  if (isTemplates || (body.trim() === '' && !head.has('title'))) return leftOut.templates
-  if (name === '404') return leftOut.errors
-  const isAboutFolder = program === ownProgram.name && !folders.some(isBlogFolder)
-  if (own === undefined && name === 'readme' && isAboutFolder) return leftOut.outside
+  if (isTemplates || (body.trim() === '' && !head.has('title'))) return skipReasons.templates
+  if (name === '404') return skipReasons.errors
+  const isAboutFolder = generator === customGenerator.name && !folders.some(isBlogFolder)
+  if (declared === undefined && name === 'readme' && isAboutFolder) return skipReasons.outside
   if (folders.length === 0) {
-    if (own === undefined && aboutSources.test(name)) return leftOut.outside
-    const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((each) => head.has(each))
-    if (/^(?:index|readme)$/.test(name) && (isList || body.trim() === '')) return leftOut.lists
+    if (declared === undefined && repositoryFile.test(name)) return skipReasons.outside
+    const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((item) => head.has(item))
+    if (/^(?:index|readme)$/.test(name) && (isList || body.trim() === '')) return skipReasons.lists
   }
   // If the site has no blog folder, its notes become the posts.
   const isPost = folders.length > 0 && !hasBlog
   return {
     head,
-    kind: isPost ? 'post' : kindOf(folders, path, head),
+    kind: isPost ? 'post' : inferContentType(folders, path, head),
     path,
-    address: (facts) =>
-      (program === 'MkDocs' ? addressOfPost(path, facts) : undefined) ??
-      withoutEnding(path).replace(/(?:^|\/)(?:index|readme)$/i, ''),
+    address: (permalinkValues) =>
+      (generator === 'MkDocs' ? buildMkDocsUrl(path, permalinkValues) : undefined) ??
+      stripExtension(path).replace(/(?:^|\/)(?:index|readme)$/i, ''),
   }
 }
 
 /** The addresses of the blog in Material for MkDocs: `blog/2024/01/31/hello`. */
-function addressOfPost(path: string, { slug, title, written }: AddressFacts): string | undefined {
+function buildMkDocsUrl(
+  path: string,
+  { slug, title, written }: PermalinkValues,
+): string | undefined {
   const [, blog] = /^((?:[^/]+\/)?)posts\//.exec(path) ?? []
   if (blog === undefined || written === undefined) return undefined
   return `${blog}${written.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
 }
 
-const lists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
+const exclusionLists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
 
 /**
  * Applies the settings that exclude content from a site:
@@ -165,28 +178,28 @@ const lists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
  *
  * @returns a function that adds the reason to the front matter of an excluded file.
  */
-function hidingTexts(
+function createExclusionFilter(
   script: string,
-  config: HeadTable | undefined,
-): (path: string, head: HeadTable) => HeadTable {
-  const quoted = [...script.matchAll(lists)].flatMap(([, list = '']) =>
+  config: MetadataTable | undefined,
+): (path: string, head: MetadataTable) => MetadataTable {
+  const quoted = [...script.matchAll(exclusionLists)].flatMap(([, list = '']) =>
     [...list.matchAll(/["'`]([^"'`]+)["'`]/g)].map(([, pattern = '']) => pattern),
   )
   const lines = ['exclude_docs', 'draft_docs'].flatMap((name) =>
-    (textAt(config, name) ?? '').split('\n'),
+    (getString(config, name) ?? '').split('\n'),
   )
   const patterns = [...quoted, ...lines]
     .map((pattern) => pattern.trim().replace(/^\/+|\/+$/g, ''))
     .filter((pattern) => pattern !== '' && !/^[#!]/.test(pattern))
-  const areChosen = /^[^/\n]*\bExplicitPublish\(/m.test(script)
+  const isOptIn = /^[^/\n]*\bExplicitPublish\(/m.test(script)
   return (path, head) => {
-    const named = patterns.find((pattern) =>
-      [pattern, `**/${pattern}`, `${pattern}/**`, `**/${pattern}/**`].some((each) =>
-        fits(each, path),
+    const matched = patterns.find((pattern) =>
+      [pattern, `**/${pattern}`, `${pattern}/**`, `**/${pattern}/**`].some((item) =>
+        matchesGlob(item, path),
       ),
     )
-    if (named !== undefined) return withReason(head, `the site excludes ${named}`)
-    return areChosen ? onlyIfChosen(head) : head
+    if (matched !== undefined) return markUnpublished(head, `the site excludes ${matched}`)
+    return isOptIn ? requirePublishFlag(head) : head
   }
 }
 
@@ -200,31 +213,31 @@ const translated =
   /^i18n\/([\w-]+)\/docusaurus-plugin-content-(blog|docs|pages)(?:\/current)?\/(.+)$/
 
 export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await firstOf(
+  const found = await readFirstFile(
     folder,
-    ['js', 'ts', 'mjs', 'cjs'].map((ending) => `docusaurus.config.${ending}`),
+    ['js', 'ts', 'mjs', 'cjs'].map((extension) => `docusaurus.config.${extension}`),
   )
   if (found === undefined) return undefined
-  const files = ['yml', 'yaml', 'json'].map((ending) => `blog/authors.${ending}`)
+  const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
   return {
     seen: { origin: found.path, text: 'detected a Docusaurus site' },
-    place: ({ path, head }): ClassifiedText | string => {
+    place: ({ path, head }): ClassifiedFile | string => {
       const [, language, type, inner = ''] = translated.exec(path) ?? []
       const postPath = type === 'blog' ? inner : blogPath.exec(path)?.[1]
       const pagePath =
         postPath === undefined ? (/^(?:docs|src\/pages)\/(.+)$/.exec(path)?.[1] ?? inner) : ''
-      const own = postPath ?? pagePath
-      if (own === '') return leftOut.outside
-      if (own.split('/').some((part) => part.startsWith('_'))) return leftOut.parts
+      const contentPath = postPath ?? pagePath
+      if (contentPath === '') return skipReasons.outside
+      if (contentPath.split('/').some((part) => part.startsWith('_'))) return skipReasons.parts
       return {
         head: withAuthorNames(head ?? new Map(), authors),
         kind: postPath === undefined ? 'page' : 'post',
-        path: own,
+        path: contentPath,
         language: language?.toLowerCase(),
         address: ({ slug }) => {
-          const day = dateOfPath(own)?.slice(0, 10).replaceAll('-', '/')
-          const name = slug || [day ?? [], slugOfFile(own)].flat().join('/')
+          const day = dateFromPath(contentPath)?.slice(0, 10).replaceAll('-', '/')
+          const name = slug || [day ?? [], slugFromFile(contentPath)].flat().join('/')
           return [language ?? [], postPath === undefined ? [] : 'blog', name].flat().join('/')
         },
       }

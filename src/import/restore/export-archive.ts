@@ -14,7 +14,7 @@ import { counted } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Sha256 } from '../../kernel/ids.ts'
 
-export interface OwnArchive extends ArchiveReader {
+export interface ExportArchive extends ArchiveReader {
   readonly manifest: Manifest
   /** Messages describing missing or modified files. */
   readonly damage: readonly string[]
@@ -29,13 +29,17 @@ export interface OwnArchive extends ArchiveReader {
  * @returns undefined if it is not a Ringpost export.
  * @throws ArchiveError if this version cannot read the export, or a system error if the path does not exist.
  */
-export async function openOwnArchive(path: string): Promise<OwnArchive | undefined> {
+export async function openExportArchive(path: string): Promise<ExportArchive | undefined> {
   const archive = await openArchive(path)
   try {
     const read = await manifestIn(archive)
     if (read.kind === 'refused') throw new ArchiveError(read.reason)
     if (read.kind === 'manifest') {
-      return { ...archive, manifest: read.manifest, ...(await checkSums(archive, read.manifest)) }
+      return {
+        ...archive,
+        manifest: read.manifest,
+        ...(await verifyChecksums(archive, read.manifest)),
+      }
     }
   } catch (error) {
     await archive.close()
@@ -46,7 +50,7 @@ export async function openOwnArchive(path: string): Promise<OwnArchive | undefin
 }
 
 /** Whether the path is a Ringpost export. An unreadable zip counts as one, so that the error explains the problem. */
-export async function isOwnExport(path: string): Promise<boolean> {
+export async function isRingpostExport(path: string): Promise<boolean> {
   try {
     if (/\.zip$/i.test(path)) {
       const zip = (await stat(path)).isFile()
@@ -65,14 +69,14 @@ export async function isOwnExport(path: string): Promise<boolean> {
 }
 
 /** Media are not read here, as each is verified when it is imported. */
-async function checkSums(
+async function verifyChecksums(
   archive: ArchiveReader,
   manifest: Manifest,
-): Promise<Pick<OwnArchive, 'damage' | 'records' | 'edited'>> {
+): Promise<Pick<ExportArchive, 'damage' | 'records' | 'edited'>> {
   const damage = [...archive.strange]
   let unlisted = 0
-  const tell = (what: string): void => {
-    if (damage.length < limits.bringNamedMax) damage.push(what)
+  const report = (message: string): void => {
+    if (damage.length < limits.bringNamedMax) damage.push(message)
     else unlisted += 1
   }
   const records: string[] = []
@@ -84,7 +88,7 @@ async function checkSums(
   for await (const { number, text } of linesOf(hashed(sums, hash))) {
     const sum = readSumLine(text)
     if (sum === undefined) {
-      tell(`${sumsName}, line ${number}: not a valid checksum entry`)
+      report(`${sumsName}, line ${number}: not a valid checksum entry`)
       continue
     }
     if (number > limits.exportFilesMax) {
@@ -95,17 +99,17 @@ async function checkSums(
     // A hostile list could make a large file be read again and again.
     // defence: files-listed-again
     if (seen.has(sum.name)) {
-      tell(`${sumsName}, line ${number}: duplicate entry for ${sum.name}`)
+      report(`${sumsName}, line ${number}: duplicate entry for ${sum.name}`)
       continue
     }
     seen.add(sum.name)
-    const fault = await faultOf(archive, sum)
+    const fault = await verifyFile(archive, sum)
     if (isPage) {
       // A missing `index.md` does not delete the post, whose records are complete.
       if (fault === changed) edited.push(sum.name)
       continue
     }
-    if (fault !== undefined) tell(`${sum.name}: ${fault}`)
+    if (fault !== undefined) report(`${sum.name}: ${fault}`)
     if (fault !== missing) records.push(sum.name)
   }
   if (hash.digest() !== manifest.sums) {
@@ -118,7 +122,7 @@ async function checkSums(
 const missing = 'it is missing'
 const changed = 'checksum mismatch'
 
-async function faultOf(
+async function verifyFile(
   archive: ArchiveReader,
   sum: { readonly hash: string; readonly name: string },
 ): Promise<string | undefined> {

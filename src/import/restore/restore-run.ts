@@ -21,23 +21,23 @@ import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, RestoreOutcome, ExportRecord, ExportRecordType } from '../../store/blog/blog.ts'
-import { isAboutOnePost, logEntry, type LogEntry } from '../run/import-target.ts'
-import type { OwnArchive } from './own-archive.ts'
+import { isItemError, createLogEntry, type LogEntry } from '../run/import-target.ts'
+import type { ExportArchive } from './export-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
 import { changedFields, readIndex } from '../../export/index-page.ts'
 import { ownNames } from '../../kernel/own-names.ts'
 
 /** The maximum number of records in flight. */
-const bringAtOnce = 48
+const concurrency = 48
 /** The maximum total size of the records in flight. */
-const bringCharsMax = 16_777_216
+const inFlightCharsMax = 16_777_216
 
 export type RestoreCounts = Readonly<Record<RestoreOutcome | 'failed', number>>
 
 /** The categories that the report counts separately. */
 type RecordKind = ExportRecordType | 'subscribers'
 
-const kindOf = ({ type, key }: ExportRecord): RecordKind =>
+const classifyRecord = ({ type, key }: ExportRecord): RecordKind =>
   key.startsWith(`${subscribersPrefix}/`) ? 'subscribers' : type
 
 export interface RestoreReport {
@@ -71,42 +71,42 @@ type RestoreOptions = Omit<ImportOptions, 'listener'> & { readonly listener: Res
 
 /** @throws RestoreStoppedError */
 export async function restoreExport(
-  archive: OwnArchive,
+  archive: ExportArchive,
   options: RestoreOptions,
 ): Promise<RestoreReport> {
-  return new OwnRun(archive, options).toEnd()
+  return new RestoreRun(archive, options).run()
 }
 
-class OwnRun {
-  readonly #archive: OwnArchive
+class RestoreRun {
+  readonly #archive: ExportArchive
   readonly #blog: Blog
   readonly #clock: Clock
   readonly #listener: RestoreListener
   readonly #isDryRun: boolean
   readonly #entry: LogEntry
   readonly #counts = {
-    posts: none(),
-    revisions: none(),
-    drafts: none(),
-    comments: none(),
-    media: none(),
-    sites: none(),
-    subscribers: none(),
-    counters: none(),
-    quarantine: none(),
+    posts: emptyCounts(),
+    revisions: emptyCounts(),
+    drafts: emptyCounts(),
+    comments: emptyCounts(),
+    media: emptyCounts(),
+    sites: emptyCounts(),
+    subscribers: emptyCounts(),
+    counters: emptyCounts(),
+    quarantine: emptyCounts(),
   }
   readonly #damage: string[]
-  readonly #edited = none()
+  readonly #edited = emptyCounts()
   #broken = 0
   readonly #running = new Set<Promise<void>>()
   /** Media files may be large: one is in memory at a time. */
-  readonly #inTurn = atATime(1)
-  #heldChars = 0
+  readonly #serially = atATime(1)
+  #inFlightChars = 0
   #stoppedBy: Error | undefined
 
-  constructor(archive: OwnArchive, { blog, clock, listener, name, isDryRun }: RestoreOptions) {
+  constructor(archive: ExportArchive, { blog, clock, listener, name, isDryRun }: RestoreOptions) {
     this.#isDryRun = isDryRun === true
-    this.#entry = logEntry(blog, clock, name)
+    this.#entry = createLogEntry(blog, clock, name)
     this.#archive = archive
     this.#blog = blog
     this.#clock = clock
@@ -114,15 +114,15 @@ class OwnRun {
     this.#damage = [...archive.damage]
   }
 
-  async toEnd(): Promise<RestoreReport> {
+  async run(): Promise<RestoreReport> {
     this.#listener.found(this.#archive.manifest.counts.posts)
     for (const name of this.#archive.records) {
-      await this.#file(name)
+      await this.#restoreFile(name)
       if (this.#stoppedBy !== undefined) break
     }
     await Promise.all(this.#running)
-    if (this.#stoppedBy === undefined) this.#compare()
-    for (const name of this.#archive.edited) await this.#edit(name)
+    if (this.#stoppedBy === undefined) this.#checkCounts()
+    for (const name of this.#archive.edited) await this.#applyEdit(name)
     if (this.#stoppedBy === undefined) await this.#entry.end()
     if (this.#stoppedBy === undefined && !this.#isDryRun) await this.#announce()
     const report = {
@@ -136,24 +136,24 @@ class OwnRun {
     throw new RestoreStoppedError(report, this.#stoppedBy)
   }
 
-  async #file(name: string): Promise<void> {
+  async #restoreFile(name: string): Promise<void> {
     let before: Promise<void>[] = []
     try {
       const chunks = await this.#archive.read(name)
       if (chunks === undefined) return
       for await (const { number, text } of linesOf(chunks)) {
-        const copy = readRecord(text)
-        if (typeof copy === 'string') {
+        const record = readRecord(text)
+        if (typeof record === 'string') {
           this.#broken += 1
-          this.#listener.failed(`${name}, line ${number}`, copy)
+          this.#listener.failed(`${name}, line ${number}`, record)
           continue
         }
         // A post's revisions immediately precede it in the file.
-        const waitsFor = copy.type === 'posts' ? before : []
-        if (copy.type !== 'revisions') before = []
-        const task = this.#start(copy, waitsFor)
-        if (copy.type === 'revisions') before.push(task)
-        await this.#waitForRoom()
+        const waitsFor = record.type === 'posts' ? before : []
+        if (record.type !== 'revisions') before = []
+        const task = this.#start(record, waitsFor)
+        if (record.type === 'revisions') before.push(task)
+        await this.#waitForCapacity()
         if (this.#stoppedBy !== undefined) return
       }
     } catch (error) {
@@ -165,51 +165,51 @@ class OwnRun {
     }
   }
 
-  #start(copy: ExportRecord, waitsFor: readonly Promise<void>[]): Promise<void> {
-    this.#heldChars += copy.json.length
+  #start(record: ExportRecord, waitsFor: readonly Promise<void>[]): Promise<void> {
+    this.#inFlightChars += record.json.length
     const task = Promise.all(waitsFor)
-      .then(() => this.#restore(copy))
+      .then(() => this.#restore(record))
       .finally(() => {
-        this.#heldChars -= copy.json.length
+        this.#inFlightChars -= record.json.length
         this.#running.delete(task)
       })
     this.#running.add(task)
     return task
   }
 
-  async #waitForRoom(): Promise<void> {
+  async #waitForCapacity(): Promise<void> {
     const isFull = (): boolean =>
-      this.#running.size >= bringAtOnce || this.#heldChars >= bringCharsMax
+      this.#running.size >= concurrency || this.#inFlightChars >= inFlightCharsMax
     while (isFull()) await Promise.race(this.#running)
   }
 
   /** Never rejects. */
-  async #restore(copy: ExportRecord): Promise<void> {
+  async #restore(record: ExportRecord): Promise<void> {
     if (this.#stoppedBy !== undefined) return
     try {
-      const outcome = await this.#bring(copy)
-      this.#counts[kindOf(copy)][outcome] += 1
+      const outcome = await this.#merge(record)
+      this.#counts[classifyRecord(record)][outcome] += 1
     } catch (error) {
-      this.#fail(`${copy.type}/${copy.key}`, error, this.#counts[kindOf(copy)])
+      this.#fail(`${record.type}/${record.key}`, error, this.#counts[classifyRecord(record)])
     }
-    if (copy.type === 'posts') this.#listener.done(total(this.#counts.posts))
+    if (record.type === 'posts') this.#listener.done(total(this.#counts.posts))
   }
 
-  #bring(copy: ExportRecord): Promise<RestoreOutcome> {
+  #merge(record: ExportRecord): Promise<RestoreOutcome> {
     const { copies } = this.#blog
-    if (this.#isDryRun) return retryWhileBusy(this.#clock, () => copies.compare(copy))
-    if (copy.type === 'media') return this.#inTurn(() => this.#media(copy))
-    return retryWhileBusy(this.#clock, () => copies.bring(copy, this.#entry.note))
+    if (this.#isDryRun) return retryWhileBusy(this.#clock, () => copies.compare(record))
+    if (record.type === 'media') return this.#serially(() => this.#restoreMedia(record))
+    return retryWhileBusy(this.#clock, () => copies.bring(record, this.#entry.note))
   }
 
-  async #media(copy: ExportRecord): Promise<RestoreOutcome> {
-    const parsed = mediaBucket.parse(new TextEncoder().encode(copy.json))
+  async #restoreMedia(record: ExportRecord): Promise<RestoreOutcome> {
+    const parsed = mediaBucket.parse(new TextEncoder().encode(record.json))
     if (parsed.kind === 'unreadable') throw new ArchiveError(parsed.reason)
     const name = mediaName(parsed.value, this.#archive.manifest.layout)
     const chunks = await this.#archive.read(name)
     if (chunks === undefined) throw new ArchiveError(`${name} is missing`)
     const bytes = await bytesOf(chunks, limits.mediaBytesMax)
-    return retryWhileBusy(this.#clock, () => this.#blog.copies.bringMedia(copy, bytes))
+    return retryWhileBusy(this.#clock, () => this.#blog.copies.bringMedia(record, bytes))
   }
 
   /**
@@ -223,13 +223,13 @@ class OwnRun {
     }).catch((error: unknown) => this.#fail('finishing the import', error, this.#edited))
   }
 
-  async #edit(name: string): Promise<void> {
+  async #applyEdit(name: string): Promise<void> {
     if (this.#stoppedBy !== undefined) return
     try {
       const chunks = await this.#archive.read(name)
       const text = chunks === undefined ? '' : await readSmallFile(chunks)
-      const bring = (): Promise<RestoreOutcome> => saveEditedPage(this.#blog, this.#entry, text)
-      this.#edited[this.#isDryRun ? 'updated' : await retryWhileBusy(this.#clock, bring)] += 1
+      const save = (): Promise<RestoreOutcome> => saveEditedPage(this.#blog, this.#entry, text)
+      this.#edited[this.#isDryRun ? 'updated' : await retryWhileBusy(this.#clock, save)] += 1
     } catch (error) {
       this.#fail(name, error, this.#edited)
     }
@@ -237,7 +237,7 @@ class OwnRun {
 
   /** An error that is not specific to this record stops the run. */
   #fail(what: string, error: unknown, counts: { failed: number }): void {
-    if (error instanceof ArchiveError || isAboutOnePost(error)) {
+    if (error instanceof ArchiveError || isItemError(error)) {
       counts.failed += 1
       const issues = error instanceof InvalidInputError ? error.issues : [error]
       this.#listener.failed(what, issues.map(({ message }) => message).join('; '))
@@ -245,7 +245,7 @@ class OwnRun {
   }
 
   /** Compares the number of records with the manifest. */
-  #compare(): void {
+  #checkCounts(): void {
     const { counts } = this.#archive.manifest
     for (const type of ['posts', 'revisions', 'drafts', 'comments', 'media'] as const) {
       const found = total(this.#counts[type])
@@ -257,7 +257,7 @@ class OwnRun {
 
 const total = (counts: RestoreCounts): number => Object.values(counts).reduce((a, b) => a + b)
 
-function none(): Record<keyof RestoreCounts, number> {
+function emptyCounts(): Record<keyof RestoreCounts, number> {
   return { created: 0, updated: 0, unchanged: 0, failed: 0 }
 }
 

@@ -4,12 +4,12 @@ import { escapeText } from '../html/escape-html.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { OldRecord, OldTerm } from '../old-blog/old-post.ts'
 import type { SqlRow } from './sql-rows.ts'
-import { rowOf, type Row, type Column } from '../text/csv.ts'
+import { buildRow, type Row, type Column } from '../text/csv.ts'
 
 /** Space-separated column names, keyed by table name without the installation's prefix. */
 type Schema = Readonly<Record<string, string>>
 
-export interface Program {
+export interface CmsAdapter {
   readonly name: string
   /** The posts table, and a column in it that identifies this CMS. */
   readonly texts: readonly [table: string, column: string]
@@ -37,7 +37,7 @@ export class Tables<S extends Schema> {
 
   rows<T extends keyof S & string>(table: T): readonly Row<S[T]>[] {
     return this.#rows(table).map((row) =>
-      rowOf(this.#schema[table] as S[T], (column) => row.get(column)),
+      buildRow(this.#schema[table] as S[T], (column) => row.get(column)),
     )
   }
 
@@ -47,9 +47,9 @@ export class Tables<S extends Schema> {
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,
   ): Lookup<S[T]> {
-    const found = this.all(table, column, where)
-    const empty = rowOf(this.#schema[table] as S[T], () => '')
-    return (key) => found(key).at(-1) ?? empty
+    const findAll = this.all(table, column, where)
+    const empty = buildRow(this.#schema[table] as S[T], () => '')
+    return (key) => findAll(key).at(-1) ?? empty
   }
 
   /** Returns a lookup for all rows with a given value in `column`. */
@@ -64,10 +64,10 @@ export class Tables<S extends Schema> {
 }
 
 /** @param names - plain-text names, each optionally paired with a slug. */
-export const termsOf = (
+export const toTerms = (
   names: readonly (string | readonly [name: string, slug: string])[],
 ): readonly OldTerm[] =>
   names
-    .map((each) => (typeof each === 'string' ? ([each, ''] as const) : each))
+    .map((item) => (typeof item === 'string' ? ([item, ''] as const) : item))
     .filter(([name]) => name !== '')
     .map(([name, slug]) => ({ name: escapeText(name), slug }))

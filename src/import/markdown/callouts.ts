@@ -27,28 +27,28 @@ const alerts: readonly (readonly [names: RegExp, alert: string])[] = [
     'NOTE',
   ],
 ]
-const unseen = 'unseen'
+const hidden = 'unseen'
 const foldable = /^(?:details|collapse|spoiler|toggle)$/
 
 const fencedBox = /^( *):{3,} *([^\s:].*?) *:*$/
 const boxEnd = /^ *:{3,} *:*$/
 const indentedBox = /^( *)(!!!|\?\?\?\+?|===) +(\S.*)$/
-const callout = /^((?: {0,3}> ?)+)\[!([\w-]{1,40})\]([+-]?)[ \t]*(.*)$/gm
+const obsidianCallout = /^((?: {0,3}> ?)+)\[!([\w-]{1,40})\]([+-]?)[ \t]*(.*)$/gm
 const openMax = 16
 
 /** Quarto can restrict content to one output format. */
-const isForPrint = (info: string): boolean => {
+const isHiddenInHtml = (info: string): boolean => {
   const isOther = /when-format="(?!html)|unless-format="html/.test(info)
   return /\.hidden\b/.test(info) || (isOther ? /\.content-visible/ : /\.content-hidden/).test(info)
 }
 
-interface Box {
+interface Callout {
   readonly name: string
   readonly title: string
   readonly isFolded: boolean
 }
 
-interface Open extends Box {
+interface OpenCallout extends Callout {
   /** The raw opening line, which is restored if the callout is never closed. */
   readonly line: string
   /** The indentation of the opening line. */
@@ -60,29 +60,39 @@ interface Open extends Box {
   readonly lines: string[]
 }
 
-export function withAlerts(text: string): string {
-  const named = text.includes('[!') ? text.replace(callout, calloutOf) : text
-  return /^ *(?::::|!!!|\?\?\?|===)/m.test(named) ? withoutBoxes(named) : named
+export function convertCallouts(text: string): string {
+  const converted = text.includes('[!')
+    ? text.replace(obsidianCallout, convertObsidianCallout)
+    : text
+  return /^ *(?::::|!!!|\?\?\?|===)/m.test(converted) ? convertContainers(converted) : converted
 }
 
-function calloutOf(line: string, marks: string, name: string, fold: string, title: string): string {
-  const alert = alertOf(name.toLowerCase()) ?? 'NOTE'
+function convertObsidianCallout(
+  line: string,
+  quotePrefix: string,
+  name: string,
+  fold: string,
+  title: string,
+): string {
+  const alert = findAlertType(name.toLowerCase()) ?? 'NOTE'
   if (title === '' && fold === '' && name.toUpperCase() === alert) return line
-  const words = title.trim()
-  return `${marks}[!${alert}]${words === '' ? '' : `\n${marks}**${words}**\n${marks.trimEnd()}`}`
+  const label = title.trim()
+  return `${quotePrefix}[!${alert}]${label === '' ? '' : `\n${quotePrefix}**${label}**\n${quotePrefix.trimEnd()}`}`
 }
 
-function withoutBoxes(text: string): string {
+function convertContainers(text: string): string {
   const code = fencedRanges(text, 'indented')
-  const whole: string[] = []
-  const open: Open[] = []
+  const output: string[] = []
+  const open: OpenCallout[] = []
   /** Returns the lines of the innermost open callout. */
-  const into = (): string[] => open.at(-1)?.lines ?? whole
+  const currentLines = (): string[] => open.at(-1)?.lines ?? output
   const end = (): void => {
     const box = open.pop()
     if (box === undefined) return
-    const shown = boxLines(box, box.lines).map((line) => (line === '' ? '' : box.indent + line))
-    for (const line of shown) into().push(line)
+    const rendered = renderCallout(box, box.lines).map((line) =>
+      line === '' ? '' : box.indent + line,
+    )
+    for (const line of rendered) currentLines().push(line)
   }
   const lines = text.split('\n')
   let at = 0
@@ -90,61 +100,64 @@ function withoutBoxes(text: string): string {
     const isCode = isInside(code, at)
     at += line.length + 1
     if (!isCode && line.trim() !== '') {
-      while (indentOf(line) < (open.findLast(({ isIndented }) => isIndented)?.column ?? 0)) end()
+      while (measureIndent(line) < (open.findLast(({ isIndented }) => isIndented)?.column ?? 0))
+        end()
     }
     const last = open.at(-1)
     const column = last?.column ?? 0
-    const own = line.slice(Math.min(indentOf(line), column))
-    const isEnd = !isCode && boxEnd.test(own)
+    const dedented = line.slice(Math.min(measureIndent(line), column))
+    const isEnd = !isCode && boxEnd.test(dedented)
     if (isEnd && last?.isIndented === false) {
       end()
       continue
     }
     const mayBegin = !isCode && !isEnd && open.length < openMax
-    const begun = mayBegin ? begunBy(own, column, isIndentedBelow(lines, index)) : undefined
+    const opened = mayBegin
+      ? parseOpening(dedented, column, isIndentedBelow(lines, index))
+      : undefined
     // VuePress uses `@tab` inside `::: tabs`.
     const [, tab] =
-      isCode || open.length === 0 ? [] : (/^ *@tab(?::active)? +([^#]+)/.exec(own) ?? [])
-    if (tab !== undefined) into().push('', `**${tab.trim()}**`, '')
-    else if (begun === undefined) into().push(own)
-    else open.push(begun)
+      isCode || open.length === 0 ? [] : (/^ *@tab(?::active)? +([^#]+)/.exec(dedented) ?? [])
+    if (tab !== undefined) currentLines().push('', `**${tab.trim()}**`, '')
+    else if (opened === undefined) currentLines().push(dedented)
+    else open.push(opened)
   }
   for (let box = open.at(-1); box !== undefined; box = open.at(-1)) {
     if (box.isIndented) end()
     else {
       open.pop()
-      for (const each of [box.line, ...box.lines]) into().push(each)
+      for (const item of [box.line, ...box.lines]) currentLines().push(item)
     }
   }
-  return whole.join('\n')
+  return output.join('\n')
 }
 
 /** Parses the callout that a line opens, if any. @param hasContent - whether the following lines are indented. */
-function begunBy(line: string, column: number, hasContent: boolean): Open | undefined {
-  const [isFenced, within = '', stated = ''] = fencedBox.exec(line) ?? []
+function parseOpening(line: string, column: number, hasContent: boolean): OpenCallout | undefined {
+  const [isFenced, within = '', raw = ''] = fencedBox.exec(line) ?? []
   if (isFenced !== undefined) {
     const at = { line, indent: within, column: column + within.length }
-    return { ...named(stated), ...at, isIndented: false, lines: [] }
+    return { ...parseInfo(raw), ...at, isIndented: false, lines: [] }
   }
   const [, indent = '', mark = '', info = ''] = indentedBox.exec(line) ?? []
   if (info === '' || !hasContent) return undefined
-  const { name, title } = named(info)
+  const { name, title } = parseInfo(info)
   const box = { name: mark === '===' ? '' : name, title, isFolded: mark === '???' }
   return { ...box, line, indent, column: column + indent.length + 4, isIndented: true, lines: [] }
 }
 
-const indentOf = (line: string): number => /^ */.exec(line)?.[0].length ?? 0
+const measureIndent = (line: string): number => /^ */.exec(line)?.[0].length ?? 0
 
 function isIndentedBelow(lines: readonly string[], index: number): boolean {
   const next = lines.slice(index + 1, index + 4).find((line) => line.trim() !== '')
-  return next !== undefined && indentOf(next) >= indentOf(lines[index] ?? '') + 4
+  return next !== undefined && measureIndent(next) >= measureIndent(lines[index] ?? '') + 4
 }
 
 /** Reads `tip Title`, `tip "Title"`, `tip[Title]`, `tip{title="Title"}` and `{.callout-tip title="Title"}`. */
-function named(stated: string): Box {
+function parseInfo(raw: string): Callout {
   // Zenn has `message alert`, Qiita `note warn`.
-  const info = stated.replace(/^(?:message|note) (?=(?:info|warn|alert)$)/, '')
-  if (isForPrint(info)) return { name: unseen, title: '', isFolded: false }
+  const info = raw.replace(/^(?:message|note) (?=(?:info|warn|alert)$)/, '')
+  if (isHiddenInHtml(info)) return { name: hidden, title: '', isFolded: false }
   const [, name = ''] = /^\{?[.#]?(?:callout-)?([\w-]*)/.exec(info) ?? []
   const [, quoted] = /(?:\btitle=|^[^=]*)"([^"]*)"/.exec(info) ?? /^[\w-]+\[(.*)\]/.exec(info) ?? []
   const rest = info.startsWith('{')
@@ -155,38 +168,38 @@ function named(stated: string): Box {
 }
 
 /** @param name - in lower case. */
-export const isAlertName = (name: string): boolean => alertOf(name) !== undefined
+export const isAlertName = (name: string): boolean => findAlertType(name) !== undefined
 
-function alertOf(name: string): string | undefined {
+function findAlertType(name: string): string | undefined {
   return alerts.find(([names]) => names.test(name))?.[1]
 }
 
-function boxLines(
-  { name, title: stated, isFolded }: Box,
+function renderCallout(
+  { name, title: raw, isFolded }: Callout,
   all: readonly string[],
 ): readonly string[] {
-  if (name === unseen) return []
+  if (name === hidden) return []
   // Quarto writes the title as a heading.
-  const [first = '', ...rest] = fromFirstWords(all)
+  const [first = '', ...rest] = dropLeadingBlanks(all)
   const [, heading] =
-    stated === '' && alertOf(name) ? (/^#{1,6}[ \t]+(.+?)[ \t#]*$/.exec(first) ?? []) : []
-  const title = heading ?? stated
+    raw === '' && findAlertType(name) ? (/^#{1,6}[ \t]+(.+?)[ \t#]*$/.exec(first) ?? []) : []
+  const title = heading ?? raw
   const lines = heading === undefined ? all : rest
   if (isFolded) {
     // Markdown does not work in a summary, so a link is reduced to its words.
-    const words = title.replace(/\[([^[\]]*)\]\([^()]*\)/g, '$1')
-    const summary = `<summary>${escapeText(words || 'Details')}</summary>`
+    const label = title.replace(/\[([^[\]]*)\]\([^()]*\)/g, '$1')
+    const summary = `<summary>${escapeText(label || 'Details')}</summary>`
     return [`<details>${summary}`, '', ...lines, '', '</details>', '']
   }
-  const alert = alertOf(name)
+  const alert = findAlertType(name)
   const bold = title === '' ? [] : [`**${title}**`, '']
   // Any other container is only for layout.
   if (alert === undefined) return ['', ...bold, ...lines, '']
-  const content = [`[!${alert}]`, ...bold, ...fromFirstWords(lines)].join('\n').trimEnd()
+  const content = [`[!${alert}]`, ...bold, ...dropLeadingBlanks(lines)].join('\n').trimEnd()
   return ['', ...content.split('\n').map((line) => `> ${line}`.trimEnd()), '']
 }
 
-function fromFirstWords(lines: readonly string[]): readonly string[] {
+function dropLeadingBlanks(lines: readonly string[]): readonly string[] {
   const first = lines.findIndex((line) => line.trim() !== '')
   return lines.slice(Math.max(0, first))
 }

@@ -1,27 +1,27 @@
 /** Classifies the files of a folder or zip by name: content, data or images. */
 
 import { compareText } from '../../kernel/text.ts'
-import { isPicture } from '../text/links.ts'
+import { isImagePath } from '../text/links.ts'
 
 /**
  * The Markdown extensions of Jekyll, Hugo, Hexo and Pelican, plus reStructuredText and notebooks, which are converted.
  */
-const markdownEnding =
+const markdownExtension =
   'mdx?|markdown|markdn|mkdn?|mkdown|mdown|mdwn|mdtxt|mdtext|mdn|text|rmd|rmarkdown|qmd|re?st|ipynb'
 /** These files are posts only if they have front matter. `lr` is Lektor's extension. */
-const otherEnding = 'html?|xhtml|njk|liquid|txt|lr'
+const otherExtension = 'html?|xhtml|njk|liquid|txt|lr'
 
 /** Some sites write `hello.html.md`. */
-const anyEnding = new RegExp(`(?:\\.html?)?\\.(?:${markdownEnding}|${otherEnding})$`, 'i')
+const anyExtension = new RegExp(`(?:\\.html?)?\\.(?:${markdownExtension}|${otherExtension})$`, 'i')
 /** Templates for non-HTML output, such as `feed.xml.njk`. */
-const forPrograms = /\.(?:css|js|json|xml|svg|webmanifest)\.(?:njk|liquid)$/i
-const markdown = new RegExp(`\\.(?:${markdownEnding})$`, 'i')
-const mentioned = new RegExp(`\\.(?:${markdownEnding})(?![a-z])`, 'i')
+const nonHtmlTemplate = /\.(?:css|js|json|xml|svg|webmanifest)\.(?:njk|liquid)$/i
+const markdown = new RegExp(`\\.(?:${markdownExtension})$`, 'i')
+const mentioned = new RegExp(`\\.(?:${markdownExtension})(?![a-z])`, 'i')
 const html = /\.(?:html?|xhtml|njk|liquid)$/i
 export const database = 'a database'
 export const drawing = 'a drawing'
 /** Authoring formats that cannot be imported. */
-const foreignFormats: readonly (readonly [pattern: RegExp, name: string])[] = [
+const unsupportedFormats: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\.org$/i, 'Org mode'],
   [/\.(?:adoc|asciidoc|asc)$/i, 'AsciiDoc'],
   [/\.textile$/i, 'Textile'],
@@ -46,16 +46,16 @@ export function isHtmlName(path: string): boolean {
   return html.test(path)
 }
 
-export function isTableName(path: string): boolean {
+export function isCsvName(path: string): boolean {
   return /\.[ct]sv$/i.test(path)
 }
 
 export function isTextName(path: string): boolean {
-  return anyEnding.test(path) && !forPrograms.test(path)
+  return anyExtension.test(path) && !nonHtmlTemplate.test(path)
 }
 
-export function withoutEnding(path: string): string {
-  return path.replace(anyEnding, '')
+export function stripExtension(path: string): string {
+  return path.replace(anyExtension, '')
 }
 
 export interface SourceFile {
@@ -67,7 +67,7 @@ export interface SourceFile {
   readonly twinOf?: string
 }
 
-export interface Listed {
+export interface FolderListing {
   /** Sorted by path. */
   readonly files: readonly SourceFile[]
   /** Format names of unsupported files, keyed by path. */
@@ -79,33 +79,36 @@ export interface Listed {
 }
 
 /** @param name - a file's or folder's name, without its path. */
-export function isLeftOut(name: string): boolean {
+export function isIgnoredName(name: string): boolean {
   // `_site` is the build output of Jekyll, Eleventy and Quarto.
   return name.startsWith('.') || name === 'node_modules' || name === '_site'
 }
 
-/** @param names - paths of regular files. @param odd - further files, which are reported. */
-export function listed(names: Iterable<string>, odd: readonly SourceFile[] = []): Listed {
-  const files = [...odd]
-  const foreign = new Map<string, string>()
+/** @param names - paths of regular files. @param unreadable - further files, which are reported. */
+export function classifyFiles(
+  names: Iterable<string>,
+  unreadable: readonly SourceFile[] = [],
+): FolderListing {
+  const files = [...unreadable]
+  const unsupported = new Map<string, string>()
   const dataFiles = new Set<string>()
-  const pictures = new Map<string, string>()
+  const images = new Map<string, string>()
   for (const path of names) {
-    const [, format] = foreignFormats.find(([pattern]) => pattern.test(path)) ?? []
+    const [, format] = unsupportedFormats.find(([pattern]) => pattern.test(path)) ?? []
     if (isTextName(path)) files.push({ path })
-    else if (isTableName(path) || /\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
-    else if (format !== undefined) foreign.set(path, format)
-    else if (isPicture(path)) {
+    else if (isCsvName(path) || /\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
+    else if (format !== undefined) unsupported.set(path, format)
+    else if (isImagePath(path)) {
       const name = path.replace(/^.*\//, '')
-      pictures.set(name, pictures.has(name) ? '' : path)
+      images.set(name, images.has(name) ? '' : path)
     }
   }
   files.sort((a, b) => compareText(a.path, b.path))
-  return { files: withoutTwins(files), foreign, dataFiles, pictures }
+  return { files: flagDuplicates(files), foreign: unsupported, dataFiles, pictures: images }
 }
 
 /** Two names that differ only in Unicode normalisation have the same post id. Git keeps both where a Mac wrote one. */
-function withoutTwins(files: readonly SourceFile[]): readonly SourceFile[] {
+function flagDuplicates(files: readonly SourceFile[]): readonly SourceFile[] {
   const known = new Map<string, string>()
   const problem = "another file's name differs only in Unicode normalisation: rename one of them"
   return files.map((file) => {

@@ -12,48 +12,48 @@
  * Runs in linear time. Code is left unchanged.
  */
 
-import { fencedRanges, isInside, replaceOutside, edited, type Edit } from './fences.ts'
+import { fencedRanges, isInside, replaceOutside, applyEdits, type Edit } from './fences.ts'
 
 const opening =
   /^ {0,3}<(table|div|ul|ol|dl|details|figure|section|article|aside|center)\b([^<>\n]*)>/gim
 /** A line that ends an HTML block and is directly followed by Markdown. */
-const alone =
+const blockEnd =
   /^ {0,3}(?:<(?:hr|br)\b[^<>\n]*>|<(?:p|h[1-6])\b[^\n]*<\/(?:p|h[1-6])>|<\/(?:table|div|ul|ol|dl|details|figure|section|article|aside|center)>)[ \t]*\n(?=[ \t]*[^\s<])/gim
 /** The attribute that marks an element's content as Markdown. */
-const marked = /\smarkdown(?:=["']?(?:1|block|span)["']?)?(?=[\s/]|$)/i
+const markdownAttribute = /\smarkdown(?:=["']?(?:1|block|span)["']?)?(?=[\s/]|$)/i
 
 /** @param convertsAll - if false, only elements with a `markdown` attribute are converted. */
-export function withWholeBlocks(text: string, areWhole: boolean): string {
-  if (!areWhole && text.search(opening) < 0) return text
+export function convertHtmlBlocks(text: string, convertsAll: boolean): string {
+  if (!convertsAll && text.search(opening) < 0) return text
   const code = fencedRanges(text)
   const outside = (start: number, end?: number): string =>
     text
       .slice(start, end)
-      .replace(alone, (line, at: number) =>
-        areWhole && !isInside(code, start + at) ? `${line}\n` : line,
+      .replace(blockEnd, (line, at: number) =>
+        convertsAll && !isInside(code, start + at) ? `${line}\n` : line,
       )
-  const endless = new Set<string>()
-  let made = ''
+  const unclosed = new Set<string>()
+  let output = ''
   let from = 0
   for (const found of text.matchAll(opening)) {
     const [tag, name = '', attributes = ''] = found
-    if (found.index < from || endless.has(name) || isInside(code, found.index)) continue
-    const isMarkdown = marked.test(attributes)
-    if (!isMarkdown && !areWhole) continue
+    if (found.index < from || unclosed.has(name) || isInside(code, found.index)) continue
+    const isMarkdown = markdownAttribute.test(attributes)
+    if (!isMarkdown && !convertsAll) continue
     const start = found.index + tag.length
-    const end = endOf(text, start, name)
+    const end = findClosingTag(text, start, name)
     if (end === undefined) {
-      endless.add(name)
+      unclosed.add(name)
       continue
     }
     const inner = text.slice(start, end)
-    made += outside(from, found.index)
-    made += isMarkdown
-      ? `${tag.replace(marked, '')}\n\n${asMarkdown(inner)}\n\n`
+    output += outside(from, found.index)
+    output += isMarkdown
+      ? `${tag.replace(markdownAttribute, '')}\n\n${asMarkdown(inner)}\n\n`
       : tag + asHtml(inner)
     from = end
   }
-  return made + outside(from)
+  return output + outside(from)
 }
 
 const markdownBelowTag =
@@ -70,27 +70,27 @@ export function withMarkdownInHtml(text: string): string {
 }
 
 /** A picture or a film alone on its line. */
-const shown = /^[ \t]*(?:!\[[^\n]*\)|\[!\[[^\n]*\)|<https?:[^\s<>]+>)[ \t]*$/gm
+const mediaLine = /^[ \t]*(?:!\[[^\n]*\)|\[!\[[^\n]*\)|<https?:[^\s<>]+>)[ \t]*$/gm
 
 /** Inserts a blank line before code, images and videos that directly follow HTML, which would otherwise absorb them. */
-export function withOwnBlocks(text: string): string {
+export function separateFromHtml(text: string): string {
   const code = fencedRanges(text)
-  const pictures = Array.from(text.matchAll(shown), ({ index }) => index).filter(
+  const images = Array.from(text.matchAll(mediaLine), ({ index }) => index).filter(
     (at) => !isInside(code, at),
   )
-  const starts = [...code.map(([at]) => at), ...pictures].sort((a, b) => a - b)
+  const starts = [...code.map(([at]) => at), ...images].sort((a, b) => a - b)
   const edits = starts.map((start): Edit => {
-    const isBehindTag = /<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(
+    const followsTag = /<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(
       text.slice(Math.max(0, start - 300), start),
     )
     const [indent = ''] = /^[ \t]*(?=[!<[])/.exec(text.slice(start, start + 100)) ?? []
-    return [start, start + indent.length, isBehindTag ? '\n' : undefined]
+    return [start, start + indent.length, followsTag ? '\n' : undefined]
   })
-  return edited(text, edits)
+  return applyEdits(text, edits)
 }
 
 /** @returns the offset of the closing tag, or undefined if there is none. */
-function endOf(text: string, start: number, name: string): number | undefined {
+function findClosingTag(text: string, start: number, name: string): number | undefined {
   const tags = new RegExp(`<(/?)${name}\\b`, 'gi')
   tags.lastIndex = start
   let depth = 1

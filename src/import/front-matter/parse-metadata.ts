@@ -9,17 +9,17 @@ import { TomlError, parse as parseToml } from 'smol-toml'
 import { parseDocument } from 'yaml'
 
 /** A string, a list or a table. Numbers, booleans and dates are strings, as written. */
-export type HeadValue = string | readonly HeadValue[] | HeadTable
+export type MetadataValue = string | readonly MetadataValue[] | MetadataTable
 /** Keys are lower-cased. */
-export type HeadTable = ReadonlyMap<string, HeadValue>
+export type MetadataTable = ReadonlyMap<string, MetadataValue>
 
-export type HeadLanguage = 'YAML' | 'TOML' | 'JSON'
+export type MetadataLanguage = 'YAML' | 'TOML' | 'JSON'
 
 /** A file split into front matter and body. */
 export type FrontMatter =
   | {
       readonly kind: 'head'
-      readonly head: HeadTable
+      readonly head: MetadataTable
       readonly body: string
       /** Lines that are not valid YAML, and were read leniently. */
       readonly odd?: readonly string[]
@@ -38,26 +38,29 @@ interface BrokenHead {
   readonly isTooMuch: boolean
 }
 
-export type ReadHead =
+export type ParsedMetadata =
   | Omit<Extract<FrontMatter, { kind: 'head' }>, 'body'>
   | { readonly kind: 'prose' }
   | BrokenHead
 
-export function isTable(value: HeadValue | undefined): value is HeadTable {
+export function isTable(value: MetadataValue | undefined): value is MetadataTable {
   return value instanceof Map
 }
 
 /** Larger than any real front matter. YAML of this size parses in milliseconds. */
 const headCharsMax = 262_144
 
-export function readHead(source: string, language: HeadLanguage): ReadHead {
+export function parseMetadata(source: string, language: MetadataLanguage): ParsedMetadata {
   if (source.length > headCharsMax) {
     return broken(`${language} front matter of ${source.length} characters is too long`, true)
   }
   const text = source.replace(/^\uFEFF/, '')
   try {
     if (language !== 'TOML') return language === 'JSON' ? parseJson(text) : parseYaml(text)
-    return { kind: 'head', head: tableOf(parseToml(text, { integersAsBigInt: 'asNeeded' })) }
+    return {
+      kind: 'head',
+      head: toMetadataTable(parseToml(text, { integersAsBigInt: 'asNeeded' })),
+    }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     if (error instanceof TomlError) {
@@ -65,40 +68,42 @@ export function readHead(source: string, language: HeadLanguage): ReadHead {
       return broken(`invalid TOML front matter, line ${error.line + 1}: ${sentence}`, isDeep(text))
     }
     // A RangeError is a stack overflow, from deeply nested lists.
-    const words = error instanceof RangeError ? tooDeep : message
-    return broken(`invalid ${language} front matter: ${words}`, !(error instanceof SyntaxError))
+    const detail = error instanceof RangeError ? tooDeep : message
+    return broken(`invalid ${language} front matter: ${detail}`, !(error instanceof SyntaxError))
   }
 }
 
-function parseJson(source: string): ReadHead {
+function parseJson(source: string): ParsedMetadata {
   const value: unknown = JSON.parse(source)
-  if (typeof value === 'object' && value !== null) return { kind: 'head', head: tableOf(value) }
+  if (typeof value === 'object' && value !== null)
+    return { kind: 'head', head: toMetadataTable(value) }
   return broken('the JSON front matter is not an object', false)
 }
 
-function parseYaml(source: string): ReadHead {
+function parseYaml(source: string): ParsedMetadata {
   if (isDeep(source)) return broken(`invalid YAML front matter: ${tooDeep}`, true)
   const plain = source
     .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
     .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
-  const value = strictYaml(plain)
+  const value = parseStrictYaml(plain)
   if (Array.isArray(value)) return broken('the YAML front matter is a list, not a mapping', false)
-  if (value === '' || typeof value === 'object') return { kind: 'head', head: tableOf(value || {}) }
-  return looseYaml(plain)
+  if (value === '' || typeof value === 'object')
+    return { kind: 'head', head: toMetadataTable(value || {}) }
+  return parseLenientYaml(plain)
 }
 
 /** Keys are case-insensitive, and the first occurrence wins. */
-export function tableOf(value: object): HeadTable {
-  const table = new Map<string, HeadValue>()
-  for (const [name, given] of Object.entries(value)) {
+export function toMetadataTable(value: object): MetadataTable {
+  const table = new Map<string, MetadataValue>()
+  for (const [name, raw] of Object.entries(value)) {
     const key = name.trim().toLowerCase()
-    const read = toHeadValue(given)
+    const read = toHeadValue(raw)
     if (read !== undefined && !table.has(key)) table.set(key, read)
   }
   return table
 }
 
-function broken(reason: string, isTooMuch: boolean): ReadHead {
+function broken(reason: string, isTooMuch: boolean): ParsedMetadata {
   return { kind: 'broken', reason, isTooMuch }
 }
 
@@ -114,15 +119,15 @@ const depthMax = 100
 /** Counts open brackets, also within quotes. */
 function isDeep(source: string): boolean {
   let depth = 0
-  for (const [sign] of source.matchAll(/[[\]{}]/g)) {
-    depth = Math.max(0, depth + (sign === '[' || sign === '{' ? 1 : -1))
+  for (const [char] of source.matchAll(/[[\]{}]/g)) {
+    depth = Math.max(0, depth + (char === '[' || char === '{' ? 1 : -1))
     if (depth > depthMax) return true
   }
   return /(?:[-?:] ){100}/.test(source)
 }
 
 /** @returns undefined for invalid YAML. @throws where aliases expand without bound. */
-function strictYaml(source: string): unknown {
+function parseStrictYaml(source: string): unknown {
   const document = parseDocument(source, { schema: 'failsafe', logLevel: 'error' })
   if (document.errors.length > 0) return undefined
   const value: unknown = document.toJS({ maxAliasCount: 100 })
@@ -136,7 +141,7 @@ function looksLikeHead(source: string): boolean {
 }
 
 /** With more invalid lines than this, the input is not treated as YAML. */
-const oddLinesMax = 1_000
+const invalidLinesMax = 1_000
 
 /** If one of these keys is repeated, both values are kept, so that nothing is published by mistake. */
 const publicationName = /^(?:draft|published|private|status)$/
@@ -145,16 +150,16 @@ const publicationName = /^(?:draft|published|private|status)$/
  * Parses invalid YAML key by key. A value that is valid on its own is parsed as YAML; any other is taken literally. The
  * last value of a repeated key wins, as in Jekyll.
  */
-function looseYaml(source: string): ReadHead {
+function parseLenientYaml(source: string): ParsedMetadata {
   if (!looksLikeHead(source)) return { kind: 'prose' }
-  const table = new Map<string, HeadValue>()
-  const odd: string[] = []
+  const table = new Map<string, MetadataValue>()
+  const invalidLines: string[] = []
   for (const { name, first, lines } of lenientEntries(source)) {
-    const value = strictYaml([`x: ${first}`, ...lines].join('\n'))
-    const read = value === undefined ? undefined : tableOf(value as object).get('x')
-    if (value === undefined) odd.push(`${name}: ${first}`)
-    else if (table.has(name)) odd.push(`duplicate key ${name}`)
-    if (odd.length > oddLinesMax)
+    const value = parseStrictYaml([`x: ${first}`, ...lines].join('\n'))
+    const read = value === undefined ? undefined : toMetadataTable(value as object).get('x')
+    if (value === undefined) invalidLines.push(`${name}: ${first}`)
+    else if (table.has(name)) invalidLines.push(`duplicate key ${name}`)
+    if (invalidLines.length > invalidLinesMax)
       return broken('invalid YAML front matter: too many malformed lines', true)
     const found = value === undefined ? toHeadValue(lenientValue(first, lines)) : read
     const before = table.get(name)
@@ -163,22 +168,21 @@ function looseYaml(source: string): ReadHead {
     } else if (found === undefined) table.delete(name)
     else table.set(name, found)
   }
-  return { kind: 'head', head: table, odd }
+  return { kind: 'head', head: table, odd: invalidLines }
 }
 
 /** @returns undefined for empty values: null, `""`, YAML's `~`. */
-function toHeadValue(given: unknown): HeadValue | undefined {
-  if (typeof given === 'string') {
-    const isNothing = given.trim() === '' || given === '~' || given === 'null'
-    return isNothing ? undefined : given
+function toHeadValue(raw: unknown): MetadataValue | undefined {
+  if (typeof raw === 'string') {
+    const isNothing = raw.trim() === '' || raw === '~' || raw === 'null'
+    return isNothing ? undefined : raw
   }
   // smol-toml's `toISOString` adds no time zone to a local date.
-  if (given instanceof Date) return given.toISOString()
-  if (Array.isArray(given)) return given.map(toHeadValue).filter((item) => item !== undefined)
-  if (typeof given === 'object' && given !== null) return tableOf(given)
-  const isScalar =
-    typeof given === 'number' || typeof given === 'boolean' || typeof given === 'bigint'
-  return isScalar ? String(given) : undefined
+  if (raw instanceof Date) return raw.toISOString()
+  if (Array.isArray(raw)) return raw.map(toHeadValue).filter((item) => item !== undefined)
+  if (typeof raw === 'object' && raw !== null) return toMetadataTable(raw)
+  const isScalar = typeof raw === 'number' || typeof raw === 'boolean' || typeof raw === 'bigint'
+  return isScalar ? String(raw) : undefined
 }
 
 interface LenientEntry {
@@ -229,7 +233,7 @@ function lenientValue(first: string, lines: readonly string[]): string | readonl
       if (line.startsWith('-')) items.push(line.slice(1).trim())
       else items.push(`${items.pop() ?? ''} ${line}`)
     }
-    return items.map(unquoted)
+    return items.map(unquote)
   }
   const text = [/^[|>][+-]?$/.test(first) ? '' : first, ...rest].join(' ').trim()
   const isFlow = /^\[[^\]]*\]?$/.test(text)
@@ -237,12 +241,12 @@ function lenientValue(first: string, lines: readonly string[]): string | readonl
     ? text
         .replace(/^\[|\]$/g, '')
         .split(',')
-        .map(unquoted)
-    : unquoted(text)
+        .map(unquote)
+    : unquote(text)
 }
 
 /** Removes enclosing quotes, or an unmatched opening quote. */
-function unquoted(text: string): string {
+function unquote(text: string): string {
   const plain = text.trim()
   const [quote = ''] = plain
   if (quote !== '"' && quote !== "'") return plain

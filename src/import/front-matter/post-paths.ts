@@ -6,48 +6,54 @@
  * `redirects`, an explicit URL with several segments, and `wordpress_id` (`/?p=42`).
  */
 
-import { queryOf, pathOf } from '../text/slugs.ts'
+import { extractIdQuery, extractPath } from '../text/slugs.ts'
 import { slugOfName } from '../../../buckets/names.ts'
-import { isTable, type HeadTable, type HeadValue } from './head-values.ts'
-import { withoutEnding } from '../source/text-names.ts'
+import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
+import { stripExtension } from '../source/file-names.ts'
 import { upperFirst } from '../../kernel/text.ts'
 
-export interface Addresses {
+export interface PostPaths {
   /** Empty if neither the front matter nor the file name provides one. The title is used in that case. */
   readonly slug: string
   /** Whether the front matter sets the slug. It still gets a numeric suffix on a collision. */
-  readonly isStated: boolean
+  readonly isExplicit: boolean
   /** Whether the front matter sets the full old URL. */
   readonly isWhole: boolean
   /** Old paths without a slash at either end, sorted, unique. */
   readonly aliases: readonly string[]
 }
 
-export function addressesOf(head: HeadTable, path: string): Addresses {
+export function derivePostPaths(head: MetadataTable, path: string): PostPaths {
   const aliases = new Set<string>()
   for (const name of ['aliases', 'alias', 'redirect_from', 'redirectfrom', 'redirects']) {
-    for (const text of aliasesIn(head.get(name))) addAlias(aliases, text)
+    for (const text of readAliases(head.get(name))) addAlias(aliases, text)
   }
   const number = head.get('wordpress_id')
   // Sites converted from WordPress: old links and Disqus threads use its post numbers.
   if (typeof number === 'string' && /^\d{1,12}$/.test(number)) aliases.add(`?p=${number}`)
-  let stated = ''
-  let isWhole = false
+  let explicitSlug = ''
+  let hasPermalink = false
   for (const name of ['slug', 'permalink', 'url', 'path']) {
     const value = head.get(name)
     // Skip patterns such as `/:year/:title/`, and `false`, which tells Eleventy not to generate a page.
-    if (typeof value !== 'string' || /:[a-z_]+|[{}]|^false$/i.test(pathOf(value))) continue
-    const parts = pathOf(value).split('/')
-    isWhole ||= name !== 'slug'
-    if (parts.length > 1 || queryOf(value) !== undefined) addAlias(aliases, value)
-    if (stated === '') stated = slugOfName(withoutEnding(parts.at(-1) ?? '').replace(/\.php$/i, ''))
+    if (typeof value !== 'string' || /:[a-z_]+|[{}]|^false$/i.test(extractPath(value))) continue
+    const parts = extractPath(value).split('/')
+    hasPermalink ||= name !== 'slug'
+    if (parts.length > 1 || extractIdQuery(value) !== undefined) addAlias(aliases, value)
+    if (explicitSlug === '')
+      explicitSlug = slugOfName(stripExtension(parts.at(-1) ?? '').replace(/\.php$/i, ''))
   }
-  const slug = stated === '' ? slugOfFile(path) : stated
-  return { slug, isStated: stated !== '', isWhole, aliases: [...aliases].sort() }
+  const slug = explicitSlug === '' ? slugFromFile(path) : explicitSlug
+  return {
+    slug,
+    isExplicit: explicitSlug !== '',
+    isWhole: hasPermalink,
+    aliases: [...aliases].sort(),
+  }
 }
 
 /** Returns the full URL set in the front matter, or an empty string. */
-export function statedAddress(head: HeadTable): string {
+export function readPermalink(head: MetadataTable): string {
   for (const name of ['permalink', 'url', 'path']) {
     const value = head.get(name)
     if (typeof value === 'string' && !/:[a-z_]+|[{}]/i.test(value)) return value
@@ -56,33 +62,33 @@ export function statedAddress(head: HeadTable): string {
 }
 
 /** Hashnode names its files after an opaque id. */
-const key = /^c[a-z\d]{24}$/
+const hashnodeId = /^c[a-z\d]{24}$/
 
 /** `2013/03/11-Hello World.md` → `hello-world`. */
-export function slugOfFile(path: string): string {
-  const slug = slugOfName(nameOfFile(path))
-  return key.test(slug) ? '' : slug
+export function slugFromFile(path: string): string {
+  const slug = slugOfName(getBaseName(path))
+  return hashnodeId.test(slug) ? '' : slug
 }
 
 /** Whether a file name is an opaque id, or a time of day as Micro.blog uses for short posts. */
-export const saysNothing = (name: string): boolean =>
-  /^\d{5,}$/.test(name) || key.test(name.toLowerCase())
+export const isOpaqueName = (name: string): boolean =>
+  /^\d{5,}$/.test(name) || hashnodeId.test(name.toLowerCase())
 
 /** `2013-03-11-first_steps.md` → `First steps`. A name that does not look like a slug is left unchanged. */
-export function titleOfFile(path: string): string {
-  const name = nameOfFile(path)
+export function titleFromFile(path: string): string {
+  const name = getBaseName(path)
   if (/\s/.test(name) || !/\p{L}/u.test(name)) return name.trim()
-  const words = name.replace(/[-_]+/g, ' ').trim()
-  return /\p{Lu}/u.test(words) ? words : upperFirst(words)
+  const label = name.replace(/[-_]+/g, ' ').trim()
+  return /\p{Lu}/u.test(label) ? label : upperFirst(label)
 }
 
 /** Returns the file name without its date and extension. `index.md` and `README.md` use their folder's name. */
-function nameOfFile(path: string): string {
+function getBaseName(path: string): string {
   const parts = path.split('/')
-  const name = withoutEnding(parts.pop() ?? '')
+  const name = stripExtension(parts.pop() ?? '')
   const isFolderPage = /^_?index$|^readme$/i.test(name) && parts.length > 0
-  const own = isFolderPage ? (parts.at(-1) ?? name) : name
-  const undated = own
+  const stem = isFolderPage ? (parts.at(-1) ?? name) : name
+  const undated = stem
     .replace(/^\d{4}[-_.]?\d{2}[-_.]?\d{2}[-_. ]+(?=.)/, '')
     .replace(/^\d{4}-\d{1,2}-\d{1,2}-(?=.)/, '')
     .replace(/^\d{4}[-_]\d{2}[-_ ]+(?=\D)/, '')
@@ -91,12 +97,12 @@ function nameOfFile(path: string): string {
 }
 
 function addAlias(aliases: Set<string>, text: string): void {
-  const path = queryOf(text) ?? pathOf(text)
+  const path = extractIdQuery(text) ?? extractPath(text)
   const isPath = path !== '' && !path.split('/').includes('..') && path.length <= 1_000
   if (isPath) aliases.add(path)
 }
 
-function aliasesIn(value: HeadValue | undefined): readonly string[] {
+function readAliases(value: MetadataValue | undefined): readonly string[] {
   if (typeof value === 'string') return value.split(/[,\s]+/).filter((text) => text !== '')
   if (value === undefined || isTable(value)) return []
   const items = value.map((item) => (isTable(item) ? item.get('from') : item))

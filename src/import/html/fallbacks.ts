@@ -8,72 +8,72 @@
 import { replaceEnclosed, type Range } from '../text/fences.ts'
 
 /** @param code - Markdown code ranges, which are left unchanged. */
-export function withShownInstead(text: string, code: readonly Range[] = []): string {
+export function applyFallbacks(text: string, code: readonly Range[] = []): string {
   if (!/<noscript|<img\b[^<>]{0,4000}(?:emoji|smil)/i.test(text)) return text
   const bounds = [0, ...code.flat(), text.length]
   const parts = bounds.slice(1).map((end, at) => text.slice(bounds[at], end))
-  return parts.map((part, at) => (at % 2 === 0 ? shownIn(part) : part)).join('')
+  return parts.map((part, at) => (at % 2 === 0 ? convertSegment(part) : part)).join('')
 }
 
-function shownIn(html: string): string {
-  const signs = /emoji|smil/i.test(html)
-    ? html.replace(/<img\b[^<>]{1,4000}>/gi, (tag) => signOf(tag) ?? tag)
+function convertSegment(html: string): string {
+  const withEmoji = /emoji|smil/i.test(html)
+    ? html.replace(/<img\b[^<>]{1,4000}>/gi, (tag) => emojiFromImage(tag) ?? tag)
     : html
-  return /<noscript/i.test(signs) ? withoutNoscript(signs) : signs
+  return /<noscript/i.test(withEmoji) ? withoutNoscript(withEmoji) : withEmoji
 }
 
-const attributeOf = (tag: string, name: string): string => {
+const readAttribute = (tag: string, name: string): string => {
   const [, double, single] =
     new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, 'i').exec(tag) ?? []
   return double ?? single ?? ''
 }
 
 /** WordPress, Twitter, GitHub, Google and forums name an emoji image after its code points. */
-function signOf(tag: string): string | undefined {
-  const source = attributeOf(tag, 'src')
-  const isSign =
-    /(?:^|\s)(?:emoji|g-emoji|twemoji|wp-smiley)(?:\s|$)/.test(attributeOf(tag, 'class')) ||
+function emojiFromImage(tag: string): string | undefined {
+  const source = readAttribute(tag, 'src')
+  const isEmoji =
+    /(?:^|\s)(?:emoji|g-emoji|twemoji|wp-smiley)(?:\s|$)/.test(readAttribute(tag, 'class')) ||
     /\/(?:images\/)?(?:core\/emoji|emoji|emoji\.php|twemoji|notoemoji|smilies|smileys)\//.test(
       source,
     )
-  if (!isSign) return undefined
-  const alt = attributeOf(tag, 'alt')
+  if (!isEmoji) return undefined
+  const alt = readAttribute(tag, 'alt')
   if (/[^\x00-\x7f]/.test(alt)) return alt
   const [, codes] =
     /\/(?:emoji_u)?([\da-f]{4,5}(?:[-_][\da-f]{2,5})*)(?:\/\d+)?\.(?:svg|png|gif)/i.exec(source) ??
     []
-  const sign = codes?.split(/[-_]/).map((code) => String.fromCodePoint(Number.parseInt(code, 16)))
-  return sign?.join('') ?? (alt === '' ? undefined : alt)
+  const chars = codes?.split(/[-_]/).map((code) => String.fromCodePoint(Number.parseInt(code, 16)))
+  return chars?.join('') ?? (alt === '' ? undefined : alt)
 }
 
-const picture = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
+const mediaTag = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
 
 /** Drops fallbacks that duplicate a lazy-loaded image or contain only a tracking pixel. */
 function withoutNoscript(html: string): string {
   const replaced = (replace: (inner: string) => string): string =>
     replaceEnclosed(html, /<noscript\b[^<>]{0,400}>/gi, '</noscript>', replace)
   const outside = new Set(
-    (replaced(() => '').match(picture) ?? []).flatMap((tag) =>
+    (replaced(() => '').match(mediaTag) ?? []).flatMap((tag) =>
       Array.from(tag.matchAll(/=\s*["']([^"']*)/g), ([, value = '']) => value)
         .flatMap((value) => value.split(/,?\s+/))
-        .map(fileIn),
+        .map(baseFileName),
     ),
   )
   return replaced((inner) => {
-    const shown = (inner.match(picture) ?? []).filter((tag) => !isCounter(tag))
-    const isNew = shown.some((tag) => !outside.has(fileIn(attributeOf(tag, 'src'))))
-    const isLink = shown.length === 0 && /<a\s/i.test(inner) && !/javascript|<img/i.test(inner)
+    const media = (inner.match(mediaTag) ?? []).filter((tag) => !isTrackingPixel(tag))
+    const isNew = media.some((tag) => !outside.has(baseFileName(readAttribute(tag, 'src'))))
+    const isLink = media.length === 0 && /<a\s/i.test(inner) && !/javascript|<img/i.test(inner)
     return isNew || isLink ? inner : ''
   })
 }
 
 /** `https://a.example/sea-300x200.jpg?w=9` → `sea.jpg`, so that different sizes of an image compare equal. */
-const fileIn = (address: string): string =>
-  address
+const baseFileName = (url: string): string =>
+  url
     .replace(/[?#].*$/, '')
     .replace(/^.*\//, '')
     .replace(/-\d+x\d+(?=\.\w+$)/, '')
 
-const isCounter = (tag: string): boolean =>
+const isTrackingPixel = (tag: string): boolean =>
   /display:\s*none/.test(tag) ||
-  ['width', 'height'].some((side) => /^[01]$/.test(attributeOf(tag, side)))
+  ['width', 'height'].some((side) => /^[01]$/.test(readAttribute(tag, side)))
