@@ -1,5 +1,3 @@
-/** A copy of a node's disk while the node runs on it. */
-
 import { describe, expect, test } from 'vitest'
 
 import { encodeVclock } from '../objects/vclock.ts'
@@ -25,7 +23,7 @@ async function valuesOf(node: EmbeddedRiakNode, key: string): Promise<readonly s
   return read.object.values.map(({ value }) => text(value)).sort()
 }
 
-/** @returns the causal context after it. */
+/** @returns the causal context after the put. */
 async function put(node: EmbeddedRiakNode, key: string, value: string, context?: Uint8Array) {
   const indexes = [{ field: 'v_bin', value: bytes(value) }]
   const seen = context === undefined ? {} : { vclock: context }
@@ -56,8 +54,8 @@ async function vnodeIds(disk: Disk): Promise<readonly string[]> {
   return ids
 }
 
-describe('a checkpoint', () => {
-  test('has objects, index entries, bucket types and properties, as they were when it began', async () => {
+describe('copyDisk (checkpoint)', () => {
+  test('copies objects, index entries, bucket types and properties as of the start of the copy', async () => {
     const { node, disk } = await openEmbedded()
     await withType(node, 'posts', { allow_mult: true })
     for (let n = 0; n < 200; n++) await put(node, `k${n}`, `v${n}`)
@@ -81,7 +79,7 @@ describe('a checkpoint', () => {
     expect(keys).toEqual(['k7'])
   })
 
-  test('holds no empty value, even of a disk that does: LevelDB never frees the memory of one', async () => {
+  test('replaces empty values, which leak memory in LevelDB', async () => {
     const { node, disk } = await openEmbedded()
     await withType(node, 'posts')
     await put(node, 'k', 'v')
@@ -98,7 +96,7 @@ describe('a checkpoint', () => {
     expect(copied).toEqual(written.filter(({ key }) => !isIdentity(key)))
   })
 
-  test('is opened by vnodes with identities of their own', async () => {
+  test('omits vnode IDs, so that the copy gets new ones', async () => {
     const { node, disk } = await openEmbedded()
     await withType(node, 'posts')
     const into = new MemoryDisk()
@@ -110,7 +108,7 @@ describe('a checkpoint', () => {
     expect(after.filter((id) => before.includes(id))).toEqual([])
   })
 
-  test('gone back to, loses no write to one that a client knows of the time that is gone', async () => {
+  test('a restored node does not lose a write when a client sends a context from after the checkpoint', async () => {
     const { node, disk } = await openEmbedded()
     await withType(node, 'posts', { allow_mult: true, dvv_enabled: true })
     const early = await put(node, 'k', 'one')

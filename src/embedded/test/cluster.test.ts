@@ -12,7 +12,7 @@ import { encodeObject } from '../objects/object-codec.ts'
 import { service } from '../peers/peers.ts'
 
 const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`)
-/** Each takes some seconds on two quiet cores. */
+/** Each test takes a few seconds on two idle cores. */
 const patient = 120_000
 let cluster: LabCluster
 
@@ -21,7 +21,7 @@ beforeEach(async () => {
 })
 afterEach(() => cluster.close())
 
-/** Every primary holds the same, and nobody else anything. */
+/** Asserts that every primary, and no other vnode, holds these values. */
 async function expectAtHome(key: string, texts: readonly string[]): Promise<void> {
   const preflist = cluster.at(0).node.preflist(labBucket, bytes(key))
   const home = preflist.map(({ node, partition }) => ({ node, partition, texts }))
@@ -29,7 +29,7 @@ async function expectAtHome(key: string, texts: readonly string[]): Promise<void
 }
 
 describe('requests across the nodes of a cluster', () => {
-  test('what one node stored every node reads, lists and finds by index', async () => {
+  test('every node can read, list and query objects written through any node', async () => {
     for (const [n, key] of keys.entries()) {
       const indexes = [{ field: 'n_int', value: bytes(String(n)) }]
       const content = { value: bytes(`value of ${key}`), indexes }
@@ -50,19 +50,19 @@ describe('requests across the nodes of a cluster', () => {
     }
   })
 
-  test('a coordinator that falls silent is passed over: the put is stored by another', async () => {
+  test('a put fails over to another coordinator when the first one times out', async () => {
     const [first, second] = cluster.names
     const key = keys.find((each) => {
       const preflist = cluster.at(0).node.preflist(labBucket, bytes(each))
       return preflist.every(({ node }) => node !== first) && preflist[0]?.node === second
     })
-    if (key === undefined) throw new Error('some key has its primaries elsewhere')
+    if (key === undefined) throw new Error('no key has the required preflist')
     cluster.at(1).peers.lag(60_000)
     await cluster.put(0, key, 'v', { timeoutMs: 5_000 })
     expect(await cluster.read(0, key)).toEqual(['v'])
   })
 
-  test('a listing fails rather than to miss keys when nodes are away', async () => {
+  test('key listing fails instead of returning partial results when too many nodes are unreachable', async () => {
     cluster.cut(1)
     const listing = async (): Promise<number> => {
       let keysFound = 0
@@ -73,7 +73,7 @@ describe('requests across the nodes of a cluster', () => {
     await expect(listing()).rejects.toMatchObject({ text: 'insufficient_vnodes_available' })
   })
 
-  test('buckets are listed from the vnodes that are up, whoever is away', async () => {
+  test('bucket listing uses the reachable vnodes during a partition', async () => {
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all' })
     cluster.cut(1)
     const found: string[] = []
@@ -83,7 +83,7 @@ describe('requests across the nodes of a cluster', () => {
     expect(found).toEqual([text(labBucket.bucket)])
   })
 
-  test('a preference list names the owners, also those that are away', () => {
+  test('the preflist lists primaries even when they are unreachable', () => {
     const lists = () => keys.map((key) => cluster.at(0).node.preflist(labBucket, bytes(key)))
     const before = lists()
     cluster.cut(1)
@@ -91,7 +91,7 @@ describe('requests across the nodes of a cluster', () => {
     expect(before.flat().every(({ isPrimary }) => isPrimary)).toBe(true)
   })
 
-  test('a job on a key whose owners are all away fails: that is no "not found"', async () => {
+  test('a job fails with preflist_exhausted when all primaries of a key are unreachable', async () => {
     cluster.cut(1)
     const [first] = cluster.names
     const key = keys.find((each) =>
@@ -112,7 +112,7 @@ describe('requests across the nodes of a cluster', () => {
 })
 
 describe('handoff', { timeout: patient }, () => {
-  test('both sides of a cut take writes; after it every primary has both, and no fallback any (N=3, 2 | 3 nodes)', async () => {
+  test('moves writes from both sides of a healed partition to the primaries and empties the fallbacks (N=3, 2 | 3 nodes)', async () => {
     cluster.cut(2)
     for (const [n, key] of keys.entries()) {
       await cluster.put(n % 2, key, 'left')
@@ -124,7 +124,7 @@ describe('handoff', { timeout: patient }, () => {
     await vi.waitFor(
       async () => {
         for (const key of keys) {
-          // A read repairs what handoff alone would bring later: only reads past quorums here.
+          // Inspect the vnodes directly, since a quorum read would trigger read repair.
           await expectAtHome(key, ['left', 'right'])
         }
       },
@@ -132,7 +132,7 @@ describe('handoff', { timeout: patient }, () => {
     )
   })
 
-  test('a ring that gets two more owners: every key readable all the time, at home in the end', async () => {
+  test('keeps every key readable while transferring partitions to two new owners', async () => {
     await cluster.close()
     cluster = await LabCluster.open({ owners: ['a@lab', 'b@lab', 'c@lab'] })
     for (const key of keys) await cluster.put(0, key, 'before')
@@ -158,7 +158,7 @@ describe('handoff', { timeout: patient }, () => {
     )
   })
 
-  test('what a coming owner was sent stays with it, however long the ring names the old one', async () => {
+  test('a future owner keeps transferred data while the ring still names the old owner', async () => {
     await cluster.close()
     cluster = await LabCluster.open({ owners: ['a@lab', 'b@lab', 'c@lab'] })
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all', dw: 'all' })
@@ -172,7 +172,7 @@ describe('handoff', { timeout: patient }, () => {
     }
     const held = await copies()
     expect(held).toBeGreaterThan(3 * keys.length)
-    // Far longer than a fallback keeps what is another's.
+    // Wait much longer than a fallback waits before hinted handoff.
     const seen = cluster.names.map((name) => cluster.ticks.get(name) ?? 0)
     await vi.waitFor(
       () => {
@@ -193,14 +193,14 @@ describe('handoff', { timeout: patient }, () => {
   })
 })
 
-describe('the receiver of handoffs', { timeout: patient }, () => {
+describe('handoff receiver', { timeout: patient }, () => {
   const begin = (from: number, partition: number): Promise<void> => {
     const [, receiver = ''] = cluster.names
     const { peers } = cluster.at(from)
     return peers.call(receiver, service('handoff.begin', z.int()), partition, 30_000)
   }
 
-  test('the place of a sender that died is free at once, for those who have hints (one at a time)', async () => {
+  test('releases the slot of a failed sender immediately', async () => {
     await cluster.close()
     cluster = await LabCluster.open({ nodes: 3, timers: { handoffConcurrency: 1 } })
     await begin(0, 5)
@@ -209,13 +209,13 @@ describe('the receiver of handoffs', { timeout: patient }, () => {
     await begin(2, 6)
   })
 
-  test('an object of a type that its owner has not heard of holds nothing up', async () => {
+  test('accepts an object whose bucket type it does not know', async () => {
     const [, holder = '', owner = ''] = cluster.names
     const partition = cluster.ring().owners.indexOf(owner)
     const at = { type: bytes('unheard'), bucket: bytes('b'), key: bytes('k') }
     await cluster.put(0, 'key', 'v')
     const found = await cluster.at(0).node.get(labBucket, bytes('key'), {})
-    if (found.kind !== 'found') throw new Error('it was stored')
+    if (found.kind !== 'found') throw new Error('the stored object was not found')
     const settings = {
       allowMult: true,
       lastWriteWins: false,
@@ -243,7 +243,7 @@ describe('the receiver of handoffs', { timeout: patient }, () => {
 })
 
 describe('anti-entropy', { timeout: patient }, () => {
-  test('a node that lost its disk has every object again without a read (N=3, 5 nodes)', async () => {
+  test('restores every object on a wiped node without client reads (N=3, 5 nodes)', async () => {
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all', dw: 'all' })
     await cluster.lose(2)
     await vi.waitFor(
@@ -254,7 +254,7 @@ describe('anti-entropy', { timeout: patient }, () => {
     )
   })
 
-  test('a converged cluster that is idle writes nothing', async () => {
+  test('writes nothing on an idle, converged cluster', async () => {
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all', dw: 'all' })
     await vi.waitFor(
       () => {

@@ -18,7 +18,7 @@ import {
 } from '../../../test/support/open-embedded.ts'
 
 const of = bucketId('posts', 'site')
-/** Turns of the event loop: writes of one turn share a batch. */
+/** Runs the event loop long enough for batched writes to be flushed. */
 const turns = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((next) => setImmediate(next))
 }
@@ -29,7 +29,7 @@ interface Acked {
   readonly vclock: Vclock
 }
 
-/** Puts one after another, some with context, until the power goes. */
+/** Runs puts sequentially, some with a causal context, until the disk crashes. */
 async function work(node: EmbeddedRiakNode, steps: readonly { key: number; blind: boolean }[]) {
   const acked: Acked[] = []
   const superseded = new Set<string>()
@@ -49,14 +49,14 @@ async function work(node: EmbeddedRiakNode, steps: readonly { key: number; blind
       acked.push({ key, value, vclock: object?.vclock ?? [] })
     }
     const end = await Promise.race([step().then(() => 'done'), turns().then(() => 'hangs')])
-    if (end === 'hangs') return { acked, superseded, isCut: true, lost: seenBy(steps, n) }
+    if (end === 'hangs') return { acked, superseded, crashed: true, lost: seenBy(steps, n) }
   }
-  return { acked, superseded, isCut: false, lost: '' }
+  return { acked, superseded, crashed: false, lost: '' }
 }
 const seenBy = (steps: readonly { key: number; blind: boolean }[], n: number): string =>
   steps[n]?.blind === false ? `k${steps[n].key}` : ''
 
-/** Every index entry is an object's, and every object's entry is there; objects are whole. */
+/** Asserts that all objects decode and that the index entries match them exactly. */
 async function checkDisk(disk: MemoryDisk): Promise<void> {
   for (let partition = 0; partition < 8; partition++) {
     const expected = new Set<string>()
@@ -80,8 +80,8 @@ async function checkDisk(disk: MemoryDisk): Promise<void> {
   }
 }
 
-describe('power lost at a write', () => {
-  test('whatever was acknowledged is there after opening again, and indexes match objects', async () => {
+describe('crash recovery', () => {
+  test('acknowledged writes survive a crash, and indexes match the objects', async () => {
     const step = fc.record({ key: fc.nat(2), blind: fc.boolean() })
     await fc.assert(
       fc.asyncProperty(
@@ -103,7 +103,7 @@ describe('power lost at a write', () => {
             if (read.kind !== 'found') continue
             expect(descends(read.object.vclock, vclock)).toBe(true)
             const isThere = read.object.values.some((v) => text(v.value) === value)
-            // A write that was cut off, unacknowledged, may have superseded it all the same.
+            // The interrupted write may have superseded it without being acknowledged.
             const mayBeGone = superseded.has(`${key}=${value}`) || lost === key
             expect(isThere || mayBeGone).toBe(true)
           }
@@ -113,7 +113,7 @@ describe('power lost at a write', () => {
     )
   })
 
-  test('a node that lost power while it was first opened opens again', async () => {
+  test('a node that crashed during its first start can be reopened', async () => {
     for (const cut of ['before', 'after'] as const) {
       for (const at of [1, 2]) {
         const disk = new FaultyDisk()
@@ -130,7 +130,7 @@ describe('power lost at a write', () => {
     }
   })
 
-  test('a put is one batch: all three replicas and their index entries, or none of them', async () => {
+  test('a put writes all three replicas and their index entries in one batch', async () => {
     const disk = new FaultyDisk()
     const { node } = await openEmbedded({ disk, ringSize: 8 })
     await withType(node, 'posts')
@@ -142,9 +142,9 @@ describe('power lost at a write', () => {
   })
 
   test.each([
-    ['three with sync', true, 3],
-    ['one for eight without', false, 7],
-  ])('fifty puts of one turn share batches: %s', async (_, sync, batchesMax) => {
+    ['at most three with sync', true, 3],
+    ['at most seven without sync', false, 7],
+  ])('fifty concurrent puts share disk batches: %s', async (_, sync, batchesMax) => {
     const disk = new FaultyDisk()
     const { node } = await openEmbedded({ disk, sync })
     await withType(node, 'posts')
@@ -156,7 +156,7 @@ describe('power lost at a write', () => {
     expect(disk.writes - before).toBeLessThanOrEqual(batchesMax)
   })
 
-  test('epochs handed out before a crash are never handed out again', async () => {
+  test('actor epochs are never reused after a crash', async () => {
     const disk = new FaultyDisk()
     const first = (await openEmbedded({ disk })).node
     await withType(first, 'posts')

@@ -10,7 +10,7 @@ import { bucketId, bytes, openEmbedded, text } from '../../../test/support/open-
 const name = 'dev1@127.0.0.1'
 const posts = bucketId('posts', 'blog')
 
-/** A disk as format 1 left it: one type, one bucket with properties of its own. */
+/** Creates a format 1 disk with one bucket type and one bucket with custom properties. */
 async function oldDisk(ringSize = 64): Promise<MemoryDisk> {
   const disk = new MemoryDisk()
   const json = (value: unknown) => Buffer.from(JSON.stringify(value))
@@ -24,8 +24,8 @@ async function oldDisk(ringSize = 64): Promise<MemoryDisk> {
   return disk
 }
 
-describe('a disk of format 1', () => {
-  test('opens with its ring, its types in their order, and its properties; a second time as well', async () => {
+describe('upgrading a format 1 disk', () => {
+  test('preserves the ring, bucket types and properties across two starts', async () => {
     const disk = await oldDisk(16)
     for (let start = 0; start < 2; start++) {
       const { node } = await openEmbedded({ disk })
@@ -38,7 +38,7 @@ describe('a disk of format 1', () => {
     }
   })
 
-  test('keeps its objects', async () => {
+  test('leaves the node able to store and read objects', async () => {
     const disk = await oldDisk()
     const { node } = await openEmbedded({ disk })
     await node.put(posts, bytes('k'), { value: bytes('v') }, {})
@@ -47,7 +47,7 @@ describe('a disk of format 1', () => {
   })
 
   test.each(['before', 'after'] as const)(
-    'is still whole where the power goes just %s it is upgraded',
+    'survives a crash just %s the upgrade write',
     async (cut) => {
       const disk = new FaultyDisk(await oldDisk())
       disk.crashAt(1, cut)

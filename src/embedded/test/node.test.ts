@@ -32,13 +32,13 @@ async function opened(options: Parameters<typeof openEmbedded>[0] = {}) {
   if (kind === 'undefined') await withType(all.node, 'posts')
   return all
 }
-/** Turns of the event loop: writes of one turn share a batch. */
+/** Runs the event loop long enough for batched writes to be flushed. */
 const turns = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((next) => setImmediate(next))
 }
 
 describe('get and put', () => {
-  test('what was acknowledged is read at once, with all that came with it', async () => {
+  test('an acknowledged put is immediately readable with all its metadata', async () => {
     const { node } = await opened()
     const content = {
       value: bytes('{"a":1}'),
@@ -67,14 +67,14 @@ describe('get and put', () => {
     expect(value?.lastModified.seconds).toBe(Date.parse('2026-11-23T12:00:00Z') / 1_000)
   })
 
-  test('a put without key is given one in base 62', async () => {
+  test('a put without a key generates a base-62 key', async () => {
     const { node } = await opened()
     const { key } = await node.put(posts, undefined, { value: bytes('v') }, {})
     expect(text(key)).toMatch(/^[0-9A-Za-z]{20,27}$/)
     expect(texts(await node.get(posts, key, {}))).toEqual(['v'])
   })
 
-  test('returnBody gives all siblings, returnHead the same without values, neither nothing', async () => {
+  test('a put returns siblings with returnBody, metadata with returnHead, and otherwise no object', async () => {
     const { node } = await opened()
     expect((await put(node, 'one')).object).toBeUndefined()
     const { object } = await put(node, 'two', { returnBody: true })
@@ -87,7 +87,7 @@ describe('get and put', () => {
     ])
   })
 
-  test('a put with the context of what was read replaces it; without, it is a sibling', async () => {
+  test('a put with the current context replaces the value, and a stale context creates a sibling', async () => {
     const { node } = await opened()
     await put(node, 'one')
     const read = await node.get(posts, bytes('k'), {})
@@ -97,21 +97,21 @@ describe('get and put', () => {
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['stale', 'two'])
   })
 
-  test('the default type keeps one value: the newest', async () => {
+  test('the default bucket type keeps only the newest value', async () => {
     const { node } = await opened()
     await put(node, 'one', {}, raw)
     await put(node, 'two', {}, raw)
     expect(texts(await node.get(raw, bytes('k'), {}))).toEqual(['two'])
   })
 
-  test('a hundred puts of one key at once all stay, none twice (allow_mult, no context)', async () => {
+  test('100 concurrent puts without a context create 100 distinct siblings', async () => {
     const { node } = await opened()
     const names = Array.from({ length: 100 }, (_, n) => `v${String(n).padStart(2, '0')}`)
     await Promise.all(names.map((name) => put(node, name)))
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(names)
   })
 
-  test('two tags and dates of one millisecond differ, and follow a clock that is set back', async () => {
+  test('vtags are unique within a millisecond, and timestamps follow a clock that is set back', async () => {
     const { node, clock } = await opened()
     const stamps: string[] = []
     const stamp = async (): Promise<void> => {
@@ -135,7 +135,7 @@ describe('get and put', () => {
     expect((seconds[0] ?? 0) - (object?.values[0]?.lastModified.seconds ?? 0)).toBe(3_600)
   })
 
-  test('an unknown or inactive type is no_type', async () => {
+  test('an unknown or inactive bucket type fails with no_type', async () => {
     const { node } = await opened()
     await node.bucketTypes.create('sleeping', new Map())
     for (const type of ['nosuch', 'sleeping']) {
@@ -146,7 +146,7 @@ describe('get and put', () => {
     }
   })
 
-  test('a context that is none is an internal error, before anything is stored', async () => {
+  test('an invalid vector clock is rejected and nothing is stored', async () => {
     const { node } = await opened()
     await expect(put(node, 'v', { vclock: bytes('zzz') })).rejects.toThrow(VclockError)
     const bomb = Buffer.from('636018050000', 'hex')
@@ -154,7 +154,7 @@ describe('get and put', () => {
     expect((await node.get(posts, bytes('k'), {})).kind).toBe('notfound')
   })
 
-  test("an index field that cannot be is the precommit hook's refusal (captures/pb-client-2)", async () => {
+  test('an invalid index field fails with precommit_fail (captures/pb-client-2)', async () => {
     const { node } = await opened()
     const bad = node.put(
       posts,
@@ -181,8 +181,8 @@ describe('get and put', () => {
   })
 })
 
-describe('conditional puts (32)', () => {
-  test('if_none_match: match_found where something is, else stored', async () => {
+describe('conditional puts (scenario 32)', () => {
+  test('if_none_match fails with match_found only if the key exists', async () => {
     const { node } = await opened()
     await put(node, 'one', { ifNoneMatch: true })
     await expect(put(node, 'two', { ifNoneMatch: true })).rejects.toThrow('match_found')
@@ -191,7 +191,7 @@ describe('conditional puts (32)', () => {
     expect(texts(await node.get(posts, bytes('k'), {}))).toContain('three')
   })
 
-  test('if_not_modified: notfound, modified, or stored', async () => {
+  test('if_not_modified succeeds only if the key exists and its vector clock matches', async () => {
     const { node } = await opened()
     await expect(put(node, 'v', { ifNotModified: true })).rejects.toThrow('notfound')
     await put(node, 'one')
@@ -201,7 +201,7 @@ describe('conditional puts (32)', () => {
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['two'])
   })
 
-  test('conditional puts at once: what was acknowledged is there, at most as siblings', async () => {
+  test('concurrent conditional puts keep every acknowledged value as a sibling', async () => {
     const { node } = await opened()
     const all = await Promise.allSettled(
       Array.from({ length: 10 }, (_, n) => put(node, `v${n}`, { ifNoneMatch: true })),
@@ -213,13 +213,13 @@ describe('conditional puts (32)', () => {
 })
 
 describe('delete', () => {
-  test('an absent key is deleted without a trace', async () => {
+  test('writes no tombstone for a missing key', async () => {
     const { node } = await opened()
     await node.delete(posts, bytes('none'), {})
     expect((await node.get(posts, bytes('none'), {})).kind).toBe('notfound')
   })
 
-  test('as captured: deleted with a clock, written over, single again (pb-raw-2)', async () => {
+  test('leaves a tombstone whose vector clock the next put continues (captures/pb-raw-2)', async () => {
     const { node } = await opened()
     await put(node, 'v', {}, raw)
     await node.delete(raw, bytes('k'), {})
@@ -231,7 +231,7 @@ describe('delete', () => {
     expect(object?.vclock.map((e) => e.counter)).toEqual([3])
   })
 
-  test("after 2 ms and the delete mode's 3 s nothing is left, on no replica", async () => {
+  test('reaps the tombstone from all replicas after the delete_mode delay', async () => {
     const { node, clock, disk } = await opened()
     await put(node, 'v')
     await node.delete(posts, bytes('k'), {})
@@ -246,7 +246,7 @@ describe('delete', () => {
     }
   })
 
-  test('covers what its clock has seen, and leaves what was written beside it', async () => {
+  test('preserves a concurrent write', async () => {
     const { node } = await opened()
     await put(node, 'one')
     const read = await node.get(posts, bytes('k'), {})
@@ -259,7 +259,7 @@ describe('delete', () => {
     [{ rw: 4 }, '{n_val_violation,3}'],
     [{ r: 4 }, '{n_val_violation,3}'],
     [{ w: 4 }, '{n_val_violation,3}'],
-  ])('quorums beyond N are refused: %o', async (options, expected) => {
+  ])('rejects a quorum greater than N: %o', async (options, expected) => {
     const { node } = await opened()
     await put(node, 'v')
     await expect(node.delete(posts, bytes('k'), options)).rejects.toThrow(expected)
@@ -267,8 +267,8 @@ describe('delete', () => {
   })
 })
 
-describe('a stored object that cannot be read', () => {
-  test('counts as absent on that replica, is logged, repaired by a read and covered by a write', async () => {
+describe('a corrupt replica', () => {
+  test('is logged, treated as missing, and replaced by read repair or a put', async () => {
     const log: string[] = []
     const disk = new MemoryDisk()
     const start = () => opened({ disk, log: { write: (_, event) => void log.push(event) } })
@@ -293,8 +293,8 @@ describe('a stored object that cannot be read', () => {
   })
 })
 
-describe('overload and stopping', () => {
-  test('requests beyond the limit are answered overload, and counted', async () => {
+describe('overload and shutdown', () => {
+  test('requests beyond fsmLimit fail with overload and are counted', async () => {
     const { node } = await opened({ fsmLimit: 3 })
     const all = await Promise.allSettled(Array.from({ length: 10 }, (_, n) => put(node, `v${n}`)))
     const refused = all.filter((result) => result.status === 'rejected')
@@ -304,7 +304,7 @@ describe('overload and stopping', () => {
     await put(node, 'later')
   })
 
-  test('stop lets what is under way end, then refuses', async () => {
+  test('stop completes in-flight requests and rejects new ones', async () => {
     const disk = new MemoryDisk()
     const { node } = await opened({ disk })
     const under = put(node, 'v')
@@ -315,7 +315,7 @@ describe('overload and stopping', () => {
     await node.stop()
   })
 
-  test('a disk that refuses writes fails puts, and nothing else', async () => {
+  test('disk write errors fail puts but not gets', async () => {
     const disk = new FaultyDisk()
     const { node } = await opened({ disk })
     await put(node, 'v')
@@ -328,10 +328,10 @@ describe('overload and stopping', () => {
   })
 })
 
-describe('opening', () => {
+describe('node startup and statistics', () => {
   const options = (disk: MemoryDisk, more = {}) => openEmbedded({ disk, ...more })
 
-  test('another name, another ring size, or a newer format are refused in words', async () => {
+  test('rejects a disk with a different node name or ring size, or a newer format', async () => {
     const disk = new MemoryDisk()
     await options(disk, { ringSize: 16 })
     await expect(options(disk, { name: 'dev2@127.0.0.1' })).rejects.toThrow(
@@ -344,11 +344,11 @@ describe('opening', () => {
     await expect(options(disk)).rejects.toThrow('written by a newer version (format 99')
   })
 
-  test.each([0, 7, 12, 2_048])('a ring of %i partitions is refused', async (ringSize) => {
+  test.each([0, 7, 12, 2_048])('rejects a ring size of %i', async (ringSize) => {
     await expect(options(new MemoryDisk(), { ringSize })).rejects.toThrow('power of two')
   })
 
-  test("the ring is the node's alone, and stats say so", async () => {
+  test('a standalone node reports its request counts and owns the entire ring', async () => {
     const { node } = await opened()
     expect(node.ring()).toMatchObject({ size: 64, members: ['dev1@127.0.0.1'] })
     await put(node, 'v')
@@ -370,7 +370,7 @@ describe('opening', () => {
     })
   })
 
-  test("a minute later the minute's numbers are gone, the totals stay", async () => {
+  test('one-minute statistics expire while totals remain', async () => {
     const { node, clock } = await opened()
     await put(node, 'v')
     clock.advance(61_000)

@@ -20,21 +20,21 @@ const counters = fc
   )
   .map((entries) => counterFrom(entries.filter(({ up, down }) => up + down > 0n)))
 
-describe('the bytes of a counter', () => {
-  test('a typed one is tag, version, module name and term, as riak_kv_crdt writes it', () => {
+describe('counter codec', () => {
+  test('encodes a typed counter as tag, version, module name and term, like riak_kv_crdt', () => {
     const bytes = encodeCounter('counter', [{ actor, up: 5n, down: 0n }])
     const term = `836c0000000168036d0000000c${hex(actor)}610561006a`
     const name = hex(Buffer.from('riak_dt_pncounter'))
     expect(hex(bytes)).toBe(`450200000011${name}4702${term}`)
   })
 
-  test('an old one holds increments and decrements apart, as riak_kv_pncounter writes it', () => {
+  test('encodes a legacy counter with separate increments and decrements, like riak_kv_pncounter', () => {
     const bytes = encodeCounter('old', [{ actor, up: 3n, down: 0n }])
     const ups = `4601836c0000000168026d0000000c${hex(actor)}61036a`
     expect(hex(bytes)).toBe(`450147010000001e${ups}000000044601836a`)
   })
 
-  test.each<CounterForm>(['counter', 'old'])('what is written is read back: %s', (form) => {
+  test.each<CounterForm>(['counter', 'old'])('round-trips the %s form', (form) => {
     fc.assert(
       fc.property(counters, (counter) => {
         expect(decodeData(encodeCounter(form, counter))).toEqual({ form, state: counter })
@@ -42,7 +42,7 @@ describe('the bytes of a counter', () => {
     )
   })
 
-  test('a term that Riak stored compressed is read', () => {
+  test('decodes a compressed term', () => {
     const many = Array.from({ length: 40 }, (_, n) => ({
       actor: Buffer.concat([actor.subarray(0, 11), Buffer.of(n)]),
       up: 1n,
@@ -59,14 +59,14 @@ describe('the bytes of a counter', () => {
     expect(decodeData(bytes)).toEqual({ form: 'counter', state: many })
   })
 
-  test('a compressed term that claims gigabytes is no counter, and nothing is unfolded', () => {
+  test('rejects a compressed term that declares a size of gigabytes', () => {
     const head = encodeCounter('counter', []).subarray(0, 25)
     const claims = Buffer.from('8350ffffffff', 'hex')
     const bytes = Buffer.concat([head, claims, deflateSync(Buffer.alloc(10_000_000))])
     expect(decodeData(bytes)).toBeUndefined()
   })
 
-  test('any other bytes are no counter, and never an exception', () => {
+  test('rejects truncated input and never throws on corrupt input', () => {
     const whole = encodeCounter('counter', [{ actor, up: 5n, down: 7n }])
     const old = encodeCounter('old', [{ actor, up: 5n, down: 7n }])
     for (const bytes of [whole, old]) {

@@ -1,4 +1,4 @@
-/** Counters over replicas that are away, lost or stale: three nodes' vnodes under one ring. */
+/** Counters on a three-node ring with unreachable, wiped and stale replicas. */
 
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
@@ -29,7 +29,7 @@ const held = (): Promise<(bigint | undefined)[]> =>
 const names = (): string[] => cluster.preflist('k').map(({ node }) => node)
 
 describe('a counter on three replicas', () => {
-  test('all hold the same bytes after an increment', async () => {
+  test('is byte-identical on all replicas after an increment', async () => {
     await cluster.count('k', 5, { dw: 3 })
     const bytes = await Promise.all(cluster.preflist('k').map((vnode) => cluster.bytes(vnode, 'k')))
     expect(bytes[0]?.length).toBeGreaterThan(0)
@@ -37,13 +37,13 @@ describe('a counter on three replicas', () => {
     expect(bytes[2]).toEqual(bytes[0])
   })
 
-  test('increments through each of its nodes add up, as one value', async () => {
+  test('sums increments from different coordinators without siblings', async () => {
     for (const [n, by] of names().entries()) await cluster.count('k', 10 ** n, { by, dw: 3 })
     expect(await held()).toEqual([111n, 111n, 111n])
     expect(found(await cluster.get('k')).values.length).toBe(1)
   })
 
-  test('increments at once through each of its nodes add up once all have stored them', async () => {
+  test('sums concurrent increments from different coordinators', async () => {
     const work = names().flatMap((by) =>
       Array.from({ length: 20 }, () => cluster.count('k', 1, { by, dw: 3 })),
     )
@@ -52,7 +52,7 @@ describe('a counter on three replicas', () => {
     expect(found(await cluster.get('k', { r: 3 })).values.length).toBe(1)
   })
 
-  test('counts on while a replica is away; a read brings the replica up to date', async () => {
+  test('accepts increments while a replica is down, and read-repairs it afterwards', async () => {
     await cluster.count('k', 5, { dw: 3 })
     const away = names()[2]!
     cluster.stop(away)
@@ -66,7 +66,7 @@ describe('a counter on three replicas', () => {
     expect(await held()).toEqual([7n, 7n, 7n])
   })
 
-  test('split in two, both sides count; healed, a read shows the sum and no sibling', async () => {
+  test('sums the increments from both sides of a partition without siblings', async () => {
     await cluster.count('k', 100, { dw: 3 })
     const [one, two, three] = names() as [string, string, string]
     cluster.stop(one)
@@ -81,7 +81,7 @@ describe('a counter on three replicas', () => {
     expect(found(await cluster.get('k', { r: 3 })).values.length).toBe(1)
   })
 
-  test('a coordinator that lost its copy counts under a new name: nothing is lost or doubled', async () => {
+  test('neither loses nor duplicates increments after the coordinator is wiped', async () => {
     const [first] = names()
     await cluster.count('k', 5, { by: first!, dw: 3 })
     await cluster.wipe(first!)
@@ -92,14 +92,14 @@ describe('a counter on three replicas', () => {
     expect(await held()).toEqual([7n, 7n, 7n])
   })
 
-  test('an increment is on the disk when it is answered', async () => {
+  test('keeps an acknowledged increment across a restart', async () => {
     await cluster.count('k', 5, { dw: 3 })
     for (const node of names()) await cluster.restart(node)
     expect(await read(3)).toBe(5n)
   })
 })
 
-describe('counters among the values of an object', () => {
+describe('counter siblings', () => {
   const actor = (n: number): Uint8Array => Buffer.of(1, 1, 1, 1, 0, 0, 0, n)
   const dot = { actor: actor(9), counter: 1, timestamp: 1 }
   const carrier = (value: Uint8Array, micros: number, more: object = {}): CrdtSibling => ({
@@ -112,20 +112,20 @@ describe('counters among the values of an object', () => {
   const counter = (form: 'counter' | 'old', who: number, up: number, micros = up): CrdtSibling =>
     carrier(encodeCounter(form, [{ actor: actor(who), up: BigInt(up), down: 0n }]), micros)
 
-  test('become one, with the tag and date of the newest', () => {
+  test('merge into one value with the vtag of the newest', () => {
     const merged = mergeDataValues([counter('counter', 1, 5), counter('counter', 2, 7)])
     expect(merged.length).toBe(1)
     expect(readCounterValue(merged, 'counter')).toBe(12n)
     expect(merged[0]).toMatchObject({ vtag: 'tag7', contentType: 'application/riak_counter' })
   })
 
-  test('a client value that looks like a counter is left alone by a merge: it has a dot', () => {
+  test('are not merged with a dotted client value that looks like a counter', () => {
     const client = { ...counter('counter', 2, 7), dot }
     const values = [counter('counter', 1, 5), client]
     expect(mergeDataValues(values)).toEqual(values)
   })
 
-  test('an increment takes in all counters of the object, and leaves other values where they are', () => {
+  test('are all merged by an increment, which leaves other values unchanged', () => {
     const other = carrier(Buffer.from('E, a text'), 3)
     const raised = updateDataValues(
       [other, counter('counter', 1, 5), { ...counter('counter', 2, 7), dot }],
@@ -137,14 +137,14 @@ describe('counters among the values of an object', () => {
     expect(readCounterValue(raised, 'counter')).toBe(-8n)
   })
 
-  test('old and typed counters are two counters', () => {
+  test('stay separate if one is a legacy counter and the other is typed', () => {
     const values = [counter('counter', 1, 5), counter('old', 1, 7)]
     expect(mergeDataValues(values).length).toBe(2)
     expect(readCounterValue(values, 'old')).toBe(7n)
     expect(readCounterValue([], 'old')).toBe(0n)
   })
 
-  test('merge to the same bytes in whatever order they are met', () => {
+  test('merge to the same bytes in any order', () => {
     const entries = fc.array(fc.record({ who: fc.nat(3), up: fc.nat(50), micros: fc.nat(3) }), {
       minLength: 2,
       maxLength: 6,

@@ -1,4 +1,4 @@
-/** Sets, maps, hyperloglogs and growing sets, changed apart on three replicas. */
+/** Sets, maps, HyperLogLogs and G-sets, updated concurrently on three replicas. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -45,7 +45,7 @@ const changes = {
 } satisfies Partial<Record<DataForm, fc.Arbitrary<Term>>>
 type Form = keyof typeof changes
 
-/** Three replicas' states after changes, some with another replica's context, and merges. */
+/** Generates three replica states from random updates and merges. Some updates use another replica's context. */
 function histories<F extends Form>(form: F): fc.Arbitrary<readonly DataStates[F][]> {
   const { empty, merge, update } = dataTypes[form]
   const replica = fc.nat(2)
@@ -65,16 +65,19 @@ function histories<F extends Form>(form: F): fc.Arbitrary<readonly DataStates[F]
 
 const stamp = { dot: undefined, vtag: 'tag', lastModified: { seconds: 1, micros: 0 } }
 
-describe.each(Object.keys(changes) as Form[])('a merge: %s', (form) => {
+describe.each(Object.keys(changes) as Form[])('%s merge', (form) => {
   const { merge, encode } = dataTypes[form] as (typeof dataTypes)['set']
   const states = histories(form) as fc.Arbitrary<readonly DataStates['set'][]>
-  /** Compares what clients see of a map: with removals that wait, riak_dt may note more or fewer of them (`pairwise_equals`). */
+  /**
+   * Maps are compared by their client-visible value, because their deferred removals may differ (`pairwise_equals` in
+   * riak_dt).
+   */
   const shown = (state: DataStates['set']): unknown => {
     const value = encode(state)
     return form === 'map' ? readCrdtResult([{ ...stamp, value }], form) : value.toString('latin1')
   }
 
-  test('gives the same in any order, however often, and it is read back from its bytes', () => {
+  test('is commutative, associative and idempotent, and its result round-trips', () => {
     fc.assert(
       fc.property(states, ([a, b, c]) => {
         const all = merge(merge(a!, b!), c!)
@@ -113,7 +116,7 @@ describe('a set', () => {
     expect(valueOf(merge(added, removed))).toEqual(['x'])
   })
 
-  test('removes by its context alone what it has not got yet, once that arrives', () => {
+  test('defers a removal until the addition in its context arrives', () => {
     const removed = update(empty, by('remove_all', 'x'), {
       actor: 'b',
       micros: 2,
@@ -122,14 +125,14 @@ describe('a set', () => {
     expect(valueOf(merge(removed, both))).toEqual(['y'])
   })
 
-  test('without a context refuses to remove what is not there, in the words of Riak', () => {
+  test('rejects removing a missing element without a context', () => {
     const removal = (): unknown => update(both, by('remove_all', 'zzz'), { actor: 'a', micros: 2 })
     expect(removal).toThrow(new NotPresentError(Buffer.from('zzz')))
     expect(removal).toThrow('{precondition,{not_present,<<"zzz">>}}')
   })
 })
 
-test('a field of a map that is updated while it is removed keeps the update alone', () => {
+test('a map field that is concurrently updated and removed keeps only the update', () => {
   const { empty, merge, update, encode } = dataTypes.map
   const adding = (element: string): Term => [
     fieldUpdate({ kind: 'set', name: 'tags' }, [setOperation('add_all', [Buffer.from(element)])]),
@@ -144,7 +147,7 @@ test('a field of a map that is updated while it is removed keeps the update alon
   ])
 })
 
-test('a hyperloglog estimates as a real Riak does while registers are empty, beyond it within 1 %', () => {
+test('a HyperLogLog matches Riak exactly at low cardinalities, and within 1% at high ones', () => {
   const estimate = (count: number, precision?: number): number => {
     const added = Array.from({ length: count }, (_, n) => Buffer.from(`e${n + 1}`))
     return hyperLogLogValue(addToHyperLogLog(emptyHyperLogLog(precision), added))
@@ -154,7 +157,7 @@ test('a hyperloglog estimates as a real Riak does while registers are empty, bey
   expect(Math.abs(estimate(50_000) - 49_877)).toBeLessThan(500)
 })
 
-test('bytes that were damaged are no data type or another one, and never an exception', () => {
+test('decodeData never throws on corrupt input', () => {
   const inner = [fieldUpdate({ kind: 'counter', name: 'n' }, 5)]
   const fields = [fieldUpdate({ kind: 'map', name: 'm' }, inner)]
   const change = { actor: 'actor', micros: 1 }
@@ -180,7 +183,7 @@ test('bytes that were damaged are no data type or another one, and never an exce
   )
 })
 
-test('only the data type that is changed changes: others and plain values of the object stay', () => {
+test('updateDataValues leaves other data types and plain siblings unchanged', () => {
   const plain = { ...stamp, value: Buffer.from('E, a text'), dot: 1 }
   const set = { ...stamp, value: dataTypes.set.encode(dataTypes.set.empty) }
   const gset = { ...stamp, value: dataTypes.gset.encode(new Set(['a'])) }

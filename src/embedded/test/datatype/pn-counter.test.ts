@@ -24,12 +24,12 @@ const counters: fc.Arbitrary<PnCounter> = fc
   )
   .map(counterFrom)
 
-describe('a counter merge', () => {
+describe('mergeCounters', () => {
   mergeLaws(mergeCounters, counters)
 })
 
-describe('a counter', () => {
-  test('its value is the sum of all increments, whoever made them and in what order', () => {
+describe('PN-counter', () => {
+  test('equals the sum of all increments, regardless of actor and order', () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 0, max: 4 }), amounts), { maxLength: 30 })
     fc.assert(
       fc.property(steps, (made) => {
@@ -43,7 +43,7 @@ describe('a counter', () => {
     )
   })
 
-  test('replicas that count apart and merge lose nothing and count nothing twice', () => {
+  test('counts each concurrent increment exactly once after merging', () => {
     const steps = fc.array(
       fc.tuple(fc.integer({ min: 0, max: 2 }), amounts, fc.integer({ min: 0, max: 2 })),
       { maxLength: 30 },

@@ -21,7 +21,7 @@ interface World {
   readonly threads: FakeThreads
   readonly engine: JavascriptEngine
   readonly logged: string[]
-  /** Ask for a call that is known by its source. */
+  /** Submits a call. Its source serves as its name in assertions. */
   readonly ask: (source: string, options?: { timeoutMs?: number; job?: object }) => Asked
 }
 
@@ -55,13 +55,13 @@ function createWorld(workers = 2): World {
   }
 }
 
-/** Promises that are due settle. */
+/** Flushes pending promises. */
 const settle = (): Promise<void> => new Promise((turn) => setImmediate(turn))
 
 const done = { lines: 'L[1]\n', end: 'done', reason: '', isReusable: true }
 const stopped = { lines: '', end: 'stopped', reason: 'interrupted', isReusable: true }
 
-/** What the thread was given last. */
+/** Returns the source of the last call sent to the thread. */
 function sourceIn(thread: FakeThread | undefined): string | undefined {
   const what = (thread?.posted.at(-1) as SandboxCall | undefined)?.what
   return what?.kind === 'source' ? what.source : undefined
@@ -75,8 +75,8 @@ async function say(thread: FakeThread | undefined, message: unknown): Promise<vo
 const list = [{ kind: 'list', json: '[1]' }]
 const failed = (fault: string): object => [{ kind: 'error', fault }]
 
-describe('threads of JavaScript phases', () => {
-  test('none is started before the first call; one runs many calls', async () => {
+describe('JavaScript thread pool', () => {
+  test('starts a thread on the first call and reuses it', async () => {
     const { threads, ask } = createWorld()
     expect(threads.started.length).toBe(0)
     const first = ask('one')
@@ -88,7 +88,7 @@ describe('threads of JavaScript phases', () => {
     expect(threads.started.length).toBe(1)
   })
 
-  test('as many run at once as there are workers; the next call waits', async () => {
+  test('queues a call when all workers are busy', async () => {
     const { threads, ask } = createWorld()
     for (const source of ['one', 'two', 'three']) ask(source)
     for (const thread of threads.started) await say(thread, 'ready')
@@ -97,7 +97,7 @@ describe('threads of JavaScript phases', () => {
     expect(threads.started.map(sourceIn)).toEqual(['one', 'three'])
   })
 
-  test('the calls of a job go to the thread that knows it', async () => {
+  test('sends a call to the thread that last ran its job', async () => {
     const { threads, ask } = createWorld()
     const [a, b] = [{}, {}]
     ask('a', { job: a })
@@ -112,7 +112,7 @@ describe('threads of JavaScript phases', () => {
     expect(names).toEqual([['job 1', 'job 1'], ['job 2']])
   })
 
-  test('threads without a call are ended after a while, and started again for the next', async () => {
+  test('terminates idle threads and starts new ones on demand', async () => {
     const { clock, threads, ask } = createWorld()
     ask('one')
     await say(threads.started[0], 'ready')
@@ -127,7 +127,7 @@ describe('threads of JavaScript phases', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('one that does not start is given up, and the call told', async () => {
+  test('fails the call when a thread does not start in time', async () => {
     const { clock, threads, ask, logged } = createWorld()
     const asked = ask('one')
     clock.advance(javascriptStartMsMax)
@@ -137,7 +137,7 @@ describe('threads of JavaScript phases', () => {
     expect(logged).toEqual(['JavaScript worker terminated'])
   })
 
-  test('one that breaks is replaced: its call fails, the next runs', async () => {
+  test('replaces a crashed thread and fails only its current call', async () => {
     const { threads, ask } = createWorld(1)
     const broken = ask('one')
     const next = ask('two')
@@ -150,7 +150,7 @@ describe('threads of JavaScript phases', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('one that broke while it was idle is not used again', async () => {
+  test('does not reuse a thread that crashed while idle', async () => {
     const { threads, ask } = createWorld(1)
     ask('one')
     await say(threads.started[0], 'ready')
@@ -162,7 +162,7 @@ describe('threads of JavaScript phases', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('one that is not fit any more is replaced after its answer', async () => {
+  test('replaces a thread that reports it is not reusable', async () => {
     const { threads, ask } = createWorld(1)
     const first = ask('one')
     await say(threads.started[0], 'ready')
@@ -175,8 +175,8 @@ describe('threads of JavaScript phases', () => {
   })
 })
 
-describe('time of a JavaScript call', () => {
-  test('a call that runs too long ends as a timeout, after the results before it', async () => {
+describe('JavaScript call timeouts', () => {
+  test('a call that exceeds its limit returns its partial results and a timeout', async () => {
     const { clock, threads, ask } = createWorld()
     const asked = ask('loop')
     await say(threads.started[0], 'ready')
@@ -186,7 +186,7 @@ describe('time of a JavaScript call', () => {
     expect(threads.started[0]?.isTerminated).toBe(false)
   })
 
-  test('the time that a thread takes to start is not the call’s', async () => {
+  test('thread startup does not count towards the call limit', async () => {
     const { clock, threads, ask } = createWorld()
     const asked = ask('one')
     clock.advance(javascriptCallMsMax + javascriptGraceMs)
@@ -195,7 +195,7 @@ describe('time of a JavaScript call', () => {
     expect(asked.results).toEqual(list)
   })
 
-  test('a thread that does not stop when told is terminated, and its call is a timeout', async () => {
+  test('a thread that ignores an interrupt is terminated and its call times out', async () => {
     const { clock, threads, ask } = createWorld()
     const asked = ask('deaf')
     await say(threads.started[0], 'ready')
@@ -208,7 +208,7 @@ describe('time of a JavaScript call', () => {
     expect(asked.results).toMatchObject(failed('timeout'))
   })
 
-  test('a job’s deadline ends its call at once (running, waiting, and while a thread starts)', async () => {
+  test('the job deadline fails a call that is running, queued or waiting for a thread to start', async () => {
     const { clock, threads, ask } = createWorld(1)
     const starting = ask('starting', { timeoutMs: 10 })
     clock.advance(10)
@@ -226,7 +226,7 @@ describe('time of a JavaScript call', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('a job that is over ends its calls, running and waiting, and nobody else’s', async () => {
+  test('endJob cancels the running and queued calls of that job only', async () => {
     const { threads, engine, ask } = createWorld(1)
     const [over, other] = [{}, {}]
     const ended = [ask('running', { job: over }), ask('waiting', { job: over })]
@@ -242,7 +242,7 @@ describe('time of a JavaScript call', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('an answer that comes after the end of its thread changes nothing', async () => {
+  test('a result that arrives after the deadline is ignored', async () => {
     const { clock, threads, ask } = createWorld()
     const asked = ask('late', { timeoutMs: 10 })
     await say(threads.started[0], 'ready')
@@ -253,8 +253,8 @@ describe('time of a JavaScript call', () => {
   })
 })
 
-describe('slow calls and fresh ones', () => {
-  test('slow calls on all threads: the one that ran least gives way to a fresh call', async () => {
+describe('preemption of slow JavaScript calls', () => {
+  test('the most recently started slow call is preempted for a new call', async () => {
     const { clock, threads, ask } = createWorld()
     ask('slow 1')
     await say(threads.started[0], 'ready')
@@ -272,12 +272,12 @@ describe('slow calls and fresh ones', () => {
     expect(second.results).toEqual(list)
   })
 
-  test('ten endless calls leave one thread to the others', async () => {
+  test('ten infinite loops leave one thread available for other calls', async () => {
     const { clock, threads, ask } = createWorld()
     const endless = Array.from({ length: 10 }, (_each, n) => ask(`endless ${n}`))
     for (const thread of threads.started) await say(thread, 'ready')
     const fresh = ask('fresh')
-    // Each is found out in its quarter of a second, on the thread that serves fresh calls.
+    // Each loop is classified as slow after a quarter of a second on the thread that serves new calls.
     for (let n = 0; n < 10 && sourceIn(threads.started[1]) !== 'fresh'; n++) {
       clock.advance(javascriptQuickMs)
       await say(threads.started[1], stopped)
@@ -291,7 +291,7 @@ describe('slow calls and fresh ones', () => {
     expect(next.results).toEqual(list)
   })
 
-  test('a stream of fresh calls does not keep a slow one from ending', async () => {
+  test('a stream of new calls does not starve a slow call', async () => {
     const { clock, threads, ask } = createWorld()
     const slow = ask('slow')
     ask('other')
@@ -307,7 +307,7 @@ describe('slow calls and fresh ones', () => {
     expect(sourceIn(threads.started[0])).toBe('other')
   })
 
-  test('a slow call that ends just as it should give way has ended', async () => {
+  test('a call that completes while being preempted is not restarted', async () => {
     const { clock, threads, ask } = createWorld(1)
     const slow = ask('slow')
     await say(threads.started[0], 'ready')
@@ -318,7 +318,7 @@ describe('slow calls and fresh ones', () => {
     expect(sourceIn(threads.started[0])).toBe('fresh')
   })
 
-  test('a slow call whose thread does not give way is begun again on another', async () => {
+  test('a call that ignores preemption is restarted on a new thread', async () => {
     const { clock, threads, ask } = createWorld(1)
     const slow = ask('deaf')
     await say(threads.started[0], 'ready')
@@ -336,8 +336,8 @@ describe('slow calls and fresh ones', () => {
   })
 })
 
-describe('the bounds of the engine', () => {
-  test('more waiting calls than the limit are overload', async () => {
+describe('JavaScript engine limits and shutdown', () => {
+  test('rejects calls with overload when the queue is full', async () => {
     const { ask } = createWorld(1)
     for (let n = 0; n <= javascriptCallsMax; n++) ask('wait')
     const refused = ask('too many')
@@ -345,7 +345,7 @@ describe('the bounds of the engine', () => {
     expect(refused.results).toMatchObject(failed('overload'))
   })
 
-  test('closing ends what runs and what waits, and refuses what comes; twice is once', async () => {
+  test('close fails running, queued and later calls, and is idempotent', async () => {
     const { threads, engine, ask, clock, logged } = createWorld(1)
     const asked = [ask('running'), ask('waiting')]
     await say(threads.started[0], 'ready')

@@ -8,7 +8,7 @@ beforeAll(async () => {
   sandbox = await openSandboxPool()
 })
 
-/** The list that the built-in returns; the error's message where it returns none. */
+/** Returns the built-in's result, or its error message. */
 function call(name: string, ...given: readonly unknown[]): unknown {
   const { lines } = sandbox.run(
     { what: { kind: 'name', name }, argumentLists: [JSON.stringify(given)] },
@@ -27,21 +27,21 @@ const object = (...data: readonly unknown[]): unknown => ({
 const missing = { not_found: { bucket: 'posts', key: 'gone', keydata: 'undefined' } }
 
 describe('built-in map functions', () => {
-  test('mapValues gives the first value as it is', () => {
+  test('mapValues returns the first sibling unchanged', () => {
     expect(call('Riak.mapValues', object('{"a":1}', 'second'), null, null)).toEqual(['{"a":1}'])
   })
 
-  test('mapValues gives the elements of a value that is a list', () => {
+  test('mapValues returns the elements of an array value', () => {
     expect(call('Riak.mapValues', object(['a', 'b']), null, null)).toEqual(['a', 'b'])
   })
 
-  test('mapValuesJson gives what the first value says in JSON', () => {
+  test('mapValuesJson parses the first sibling as JSON', () => {
     expect(call('Riak.mapValuesJson', object('{"a":[1,"ü"]}'), null, null)).toEqual([
       { a: [1, 'ü'] },
     ])
   })
 
-  test('mapValuesJson fails on a value that is no JSON', () => {
+  test('mapValuesJson fails on invalid JSON', () => {
     expect(call('Riak.mapValuesJson', object('no json'), null, null)).toMatch(/^SyntaxError/)
   })
 
@@ -59,7 +59,7 @@ describe('built-in map functions', () => {
     [null, true],
     [{ status: 'draft' }, false],
     [{ nothing: 1 }, false],
-  ])('mapByFields with %j gives the object (%s)', (fields, isMatch) => {
+  ])('mapByFields with %j matches: %s', (fields, isMatch) => {
     const value = { status: 'published', n: 7 }
     const given = call('Riak.mapByFields', object(JSON.stringify(value)), null, fields)
     expect(given).toEqual(isMatch ? [value] : [])
@@ -69,22 +69,22 @@ describe('built-in map functions', () => {
 describe('built-in reduce functions', () => {
   test.each([
     ['numbers', [1, 2, 3.5], [6.5]],
-    ['texts, joined', ['a', 'b'], ['ab']],
+    ['strings by concatenation', ['a', 'b'], ['ab']],
     ['nothing', [], [0]],
-    ['what was found', [1, missing, 2], [3]],
-    ['only missing objects', [missing], [0]],
+    ['numbers and skips missing objects', [1, missing, 2], [3]],
+    ['up to 0 when all objects are missing', [missing], [0]],
   ])('reduceSum adds %s', (_what, values, sum) => {
     expect(call('Riak.reduceSum', values, null)).toEqual(sum)
   })
 
-  test('reduceMin and reduceMax give the one value, and none of none', () => {
+  test('reduceMin and reduceMax return one value, or nothing for an empty list', () => {
     expect(call('Riak.reduceMin', [3, 1, 2], null)).toEqual([1])
     expect(call('Riak.reduceMax', [3, 1, 2], null)).toEqual([3])
     expect(call('Riak.reduceMin', [], null)).toEqual([])
     expect(call('Riak.reduceMax', [], null)).toEqual([])
   })
 
-  test('reduceSort without a comparator sorts as texts', () => {
+  test('reduceSort sorts lexicographically without a comparator', () => {
     expect(call('Riak.reduceSort', [10, 9, 'b', 'a'], null)).toEqual([10, 9, 'a', 'b'])
   })
 
@@ -94,7 +94,7 @@ describe('built-in reduce functions', () => {
   })
 
   test.each(['no JavaScript (', '42', 'function () { throw new Error("no") }'])(
-    'reduceSort sorts as texts where the comparator is %j',
+    'reduceSort sorts lexicographically with the invalid comparator %j',
     (source) => {
       expect(call('Riak.reduceSort', [10, 9], source)).toEqual([10, 9])
     },
@@ -104,17 +104,17 @@ describe('built-in reduce functions', () => {
     expect(call('Riak.reduceNumericSort', [10, 9, 100], null)).toEqual([9, 10, 100])
   })
 
-  test('reduceLimit gives one value less than it is told, as it always has', () => {
+  test('reduceLimit(n) returns n - 1 values, as in Riak', () => {
     expect(call('Riak.reduceLimit', [1, 2, 3, 4], 3)).toEqual([1, 2])
     expect(call('Riak.reduceLimit', [1, 2], 10)).toEqual([1, 2])
   })
 
-  test('reduceSlice gives from … up to …, and everything where the end lies beyond it', () => {
+  test('reduceSlice returns the range, or everything if the end is out of bounds', () => {
     expect(call('Riak.reduceSlice', [1, 2, 3, 4], [1, 3])).toEqual([2, 3])
     expect(call('Riak.reduceSlice', [1, 2, 3, 4], [1, 5])).toEqual([1, 2, 3, 4])
   })
 
-  test('filterNotFound keeps what was found, null too', () => {
+  test('filterNotFound removes missing objects and keeps null', () => {
     expect(call('Riak.filterNotFound', [1, missing, null, { a: 1 }], null)).toEqual([
       1,
       null,
@@ -130,7 +130,7 @@ describe('built-ins inside other functions', () => {
     return result?.kind === 'list' ? (JSON.parse(result.json) as unknown) : result?.message
   }
 
-  test('getClassName names the maker of a value', () => {
+  test('getClassName returns the constructor name', () => {
     const names = run(`function () {
       function Post() {}
       return [[], {}, 'a', 1, true, new Post(), null, undefined, ''].map(function (each) {
@@ -151,7 +151,7 @@ describe('built-ins inside other functions', () => {
     ])
   })
 
-  test('a job may put its own in their place, for itself', () => {
+  test('overwriting a built-in does not affect other jobs', () => {
     expect(run('function () { Riak = { a: 1 }; return [Riak.a, typeof Riak.mapValues] }')).toEqual([
       1,
       'undefined',
@@ -162,7 +162,7 @@ describe('built-ins inside other functions', () => {
     ])
   })
 
-  test('a name that is not there is told as Riak told it', () => {
+  test('an unknown function name fails with the same message as in Riak', () => {
     expect(call('Riak.nope', 1)).toBe('uncaught exception: Riak.nope not defined')
     expect(call('Nope.mapValues', 1)).toBe('ReferenceError: Nope is not defined')
     expect(call('nope', 1)).toBe('uncaught exception: nope not defined')

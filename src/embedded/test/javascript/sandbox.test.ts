@@ -8,24 +8,24 @@ import {
   javascriptLogCharsMax,
 } from '../../javascript/sandbox-prelude.ts'
 
-/** One for most tests: that it survives them all is what they are about. */
+/** Most tests share one pool, which checks that it survives all of them. */
 let shared = await openSandboxPool()
 
 interface Told extends SandboxOutput, SandboxResult {}
 
-/** @param asksMax - how often the engine may ask before it is told to stop; each some 10,000 steps. */
+/** @param pollsMax - the number of interrupt polls, about 10,000 steps apart, before the call is stopped. */
 function run(
   source: string,
   lists: readonly string[] = ['[null]'],
-  { asksMax = 2_000, job }: { readonly asksMax?: number; readonly job?: string | undefined } = {},
+  { pollsMax = 2_000, job }: { readonly pollsMax?: number; readonly job?: string | undefined } = {},
 ): Told {
   let asks = 0
   const call = { what: { kind: 'source' as const, source }, argumentLists: lists, job }
-  const answer = shared.run(call, () => ++asks > asksMax)
+  const answer = shared.run(call, () => ++asks > pollsMax)
   return { ...answer, ...parseSandboxOutput(answer.lines, source) }
 }
 
-/** `expect`'s own is of no type. */
+/** Wraps `expect.stringMatching`, which returns `any`. */
 const startingWith = (words: string): unknown =>
   expect.stringMatching(new RegExp(`^${words}`)) as unknown
 
@@ -34,7 +34,7 @@ const list = (...values: readonly unknown[]): unknown => ({
   json: JSON.stringify(values),
 })
 
-describe('a batch', () => {
+describe('sandbox batch', () => {
   test('has one result for each list of arguments, in order', () => {
     const { results } = run('function (a, b, c) { return [a, b, c] }', [
       '[1,"two",{"c":[3]}]',
@@ -44,7 +44,7 @@ describe('a batch', () => {
     expect(results).toEqual([list(1, 'two', { c: [3] }), list(null, null, null), list(1, 2, null)])
   })
 
-  test('carries any JSON values there and back', () => {
+  test('round-trips arbitrary JSON values', () => {
     fc.assert(
       fc.property(fc.array(fc.jsonValue(), { maxLength: 8 }), (values) => {
         const { results } = run(
@@ -52,27 +52,27 @@ describe('a batch', () => {
           values.map((value) => JSON.stringify([value])),
           { job: 'law' },
         )
-        // Text for text: minus zero and numbers beyond double precision are what JSON makes of them.
+        // Compare as text, since JSON normalises negative zero and numbers beyond double precision.
         expect(results).toEqual(values.map((value) => list(value)))
       }),
     )
   })
 
-  test('of no lists has no results', () => {
+  test('returns no results when it is empty', () => {
     expect(run('function (a) { return [a] }', []).results).toEqual([])
   })
 
   test.each([
     ['control characters and line separators', '\u0000\n\r\u0008\u2028\u2029'],
-    ['scripts and signs beyond the first plane', 'Ünïcødé 標題 😀'],
-    ['half of a sign, which has no bytes of its own', 'a\ud800b'],
-    ['a name that objects have anyway', '__proto__'],
-  ])('carries %s there and back', (_what, text) => {
+    ['non-ASCII and astral characters', 'Ünïcødé 標題 😀'],
+    ['a lone surrogate', 'a\ud800b'],
+    ['the key __proto__', '__proto__'],
+  ])('round-trips %s', (_what, text) => {
     const { results } = run('function (a) { return [a, a.t.length] }', [
       JSON.stringify([JSON.parse(`{${JSON.stringify(text)}:1,"t":${JSON.stringify(text)}}`)]),
     ])
     const [result] = results
-    if (result?.kind !== 'list') throw new Error('no list')
+    if (result?.kind !== 'list') throw new Error('expected a list result')
     const [value, length] = JSON.parse(result.json) as [Record<string, unknown>, number]
     expect(Object.entries(value)).toEqual([
       [text, 1],
@@ -81,7 +81,7 @@ describe('a batch', () => {
     expect(length).toBe(text.length)
   })
 
-  test('ends at the first error, after the results before it', () => {
+  test('stops at the first error and keeps the earlier results', () => {
     const { results } = run('function (a) { if (a === 2) throw new Error("two"); return [a] }', [
       ...['[1]', '[2]', '[3]'],
     ])
@@ -91,7 +91,7 @@ describe('a batch', () => {
     ])
   })
 
-  test('runs newer JavaScript than Riak did too', () => {
+  test('supports modern JavaScript syntax', () => {
     expect(
       run('({ t }) => [...new Set(t)].map((x) => `${x ?? 0}!`)', ['[{"t":[1,1,null]}]']),
     ).toMatchObject({
@@ -100,7 +100,7 @@ describe('a batch', () => {
   })
 })
 
-describe('an error has the shape of Riak', () => {
+describe('sandbox errors use the Riak format', () => {
   const error = (source: string): unknown => run(source).results[0]
 
   test.each([
@@ -126,7 +126,7 @@ describe('an error has the shape of Riak', () => {
     })
   })
 
-  test('a syntax error names its line and shows it', () => {
+  test('a syntax error includes the line number and source line', () => {
     expect(error('function (a) {\n  return [a;\n}')).toMatchObject({
       fault: 'exception',
       message: startingWith('SyntaxError'),
@@ -135,14 +135,14 @@ describe('an error has the shape of Riak', () => {
     })
   })
 
-  test('a source that ends too early is at fault in its last line', () => {
+  test('truncated source is reported at its last line', () => {
     expect(error('function (a) {\n  return [a]')).toMatchObject({
       lineno: 2,
       source: '  return [a]',
     })
   })
 
-  test('what is no function cannot be called', () => {
+  test('source that is not a function throws a TypeError', () => {
     expect(error('42')).toMatchObject({ message: 'TypeError: not a function', lineno: 0 })
   })
 
@@ -152,18 +152,18 @@ describe('an error has the shape of Riak', () => {
     ['an object', 'function () { return { lineno: 1 } }', 'not-a-list', 'non_list_result'],
     ['a promise', 'async function () { return [1] }', 'not-a-list', 'non_list_result'],
     ['null', 'function () { return null }', 'not-a-list', 'non_list_result'],
-  ])('%s returned is an error of its own kind', (_what, source, fault, message) => {
+  ])('returning %s is reported with a specific fault', (_what, source, fault, message) => {
     expect(error(source)).toEqual({ kind: 'error', fault, message, lineno: 0, source: 'unknown' })
   })
 
-  test('a list that holds itself is no JSON', () => {
+  test('a circular result throws a TypeError', () => {
     expect(error('function () { var a = []; a.push(a); return a }')).toMatchObject({
       fault: 'exception',
       message: startingWith('TypeError: circular'),
     })
   })
 
-  test('more than may be returned is too large', () => {
+  test('a result over the size limit fails with too-large', () => {
     const chars = javascriptResultBytesMax
     expect(error(`function () { return [new Array(${chars - 9}).join("x")] }`)).toMatchObject({
       kind: 'list',
@@ -174,7 +174,7 @@ describe('an error has the shape of Riak', () => {
   })
 })
 
-describe('what never ends is stopped', () => {
+describe('the sandbox interrupts non-terminating code', () => {
   test.each([
     ['a loop', 'function () { while (1); }'],
     [
@@ -187,9 +187,9 @@ describe('what never ends is stopped', () => {
       'a loop in the message of an error',
       'function () { var e = new Error(); Object.defineProperty(e, "message", { get: function () { while (1); } }); throw e }',
     ],
-    ['a loop while it is compiled', '(function () { while (1); })()'],
+    ['a loop during evaluation of the source', '(function () { while (1); })()'],
     [
-      'a loop in a built-in of its own',
+      'a loop in an overwritten built-in',
       'function () { Array.isArray = null; JSON = { stringify: function () { while (1); } }; return JSON.stringify(1) }',
     ],
     ['a generator', 'function () { function* g() { while (1) yield 1 } for (var x of g()); }'],
@@ -199,58 +199,61 @@ describe('what never ends is stopped', () => {
     ],
     ['a comparator', 'function () { return [1, 2].sort(function () { while (1); }) }'],
   ])('%s', (_what, source) => {
-    const { end, results } = run(source, ['[null]'], { asksMax: 3 })
+    const { end, results } = run(source, ['[null]'], { pollsMax: 3 })
     expect(end).toBe('stopped')
     expect(results).toEqual([])
   })
 
-  test('the results before it are there', () => {
+  test('results produced before the interrupt are kept', () => {
     const source = 'function (a) { while (a > 2); return [a] }'
-    const { end, results } = run(source, ['[1]', '[2]', '[3]'], { asksMax: 3 })
+    const { end, results } = run(source, ['[1]', '[2]', '[3]'], { pollsMax: 3 })
     expect(end).toBe('stopped')
     expect(results).toEqual([list(1), list(2)])
   })
 
-  test('code that waits for later is not waited for', () => {
+  test('pending promise callbacks are not run', () => {
     const source = 'function () { Promise.resolve().then(function () { while (1); }); return [1] }'
     expect(run(source)).toMatchObject({ end: 'done', results: [list(1)] })
   })
 })
 
-describe('what wants too much gets an error', () => {
+describe('the sandbox enforces memory and stack limits', () => {
   test.each([
-    ['a text of a gigabyte', 'var s = "x"; while (1) s += s'],
-    ['a repeated text', 'return ["x".repeat(1e9)]'],
-    ['a list that grows', 'var a = []; while (1) a.push(new Array(1000).fill(1.5))'],
-    ['a buffer', 'return [new ArrayBuffer(1e9).byteLength]'],
+    ['a gigabyte string', 'var s = "x"; while (1) s += s'],
+    ['String.repeat', 'return ["x".repeat(1e9)]'],
+    ['an ever-growing array', 'var a = []; while (1) a.push(new Array(1000).fill(1.5))'],
+    ['a huge ArrayBuffer', 'return [new ArrayBuffer(1e9).byteLength]'],
     ['functions bound to functions', 'var f = function () {}; while (1) f = f.bind(null)'],
-    ['lists in lists', 'var a = []; while (1) a = [a]'],
-    ['brackets of source', 'return eval("(".repeat(1e6))'],
-    ['templates in templates', 'return eval("`${".repeat(1e5))'],
-    ['brackets of JSON', 'return JSON.parse("[".repeat(1e6))'],
-    ['brackets of a pattern', 'return [new RegExp("(".repeat(1e5) + ")".repeat(1e5))]'],
+    ['deeply nested arrays', 'var a = []; while (1) a = [a]'],
+    ['deeply nested parentheses in eval', 'return eval("(".repeat(1e6))'],
+    ['deeply nested template literals', 'return eval("`${".repeat(1e5))'],
+    ['deeply nested JSON', 'return JSON.parse("[".repeat(1e6))'],
+    [
+      'deeply nested regular expression groups',
+      'return [new RegExp("(".repeat(1e5) + ")".repeat(1e5))]',
+    ],
     ['a deep result', 'var a = []; for (var i = 0; i < 1e5; i++) a = [a]; return a'],
     [
       'proxies of proxies',
       'var p = {}; for (var i = 0; i < 1e5; i++) p = new Proxy(p, {}); return [p.x]',
     ],
-    ['a number without end', 'var n = 3n; while (1) n = n * n'],
+    ['an ever-growing bigint', 'var n = 3n; while (1) n = n * n'],
     ['recursion through a callback', 'return (function f() { return "a".replace(/a/, f) })()'],
     ['many arguments', 'return [Math.max.apply(null, new Array(1e7))]'],
   ])('%s', async (_what, body) => {
     const { results, isReusable, end } = run(`function () { ${body} }`, ['[null]'], {
-      asksMax: 20_000,
+      pollsMax: 20_000,
     })
     expect(end).not.toBe('stopped')
     const [result] = results
-    // Short of memory, the engine may not even find the words: then it is broken and says so.
+    // The engine may lack the memory even to format the error, in which case it reports `broken`.
     if (end === 'broken') expect(results).toEqual([])
     else expect(result).toMatchObject({ kind: 'error', fault: 'exception' })
     if (!isReusable) shared = await openSandboxPool()
     expect(run('function () { return [1] }').results).toEqual([list(1)])
   })
 
-  test('an engine whose memory has grown says that it is not fit any more', async () => {
+  test('an engine whose memory has grown is marked as not reusable', async () => {
     const grown = await openSandboxPool()
     const call = (source: string): SandboxResult =>
       grown.run({ what: { kind: 'source', source }, argumentLists: ['[1]'] }, () => false)
@@ -259,44 +262,44 @@ describe('what wants too much gets an error', () => {
   })
 })
 
-describe('nobody sees what another job did', () => {
+describe('the sandbox isolates jobs from each other', () => {
   const traces = `function () {
     return [typeof leak, typeof Array.prototype.leak, typeof JSON.parse, [1].map(String)[0], typeof Riak.mapValues]
   }`
   const untouched = list('undefined', 'undefined', 'function', '1', 'function')
 
   test.each([
-    ['a global', 'leak = 1'],
-    ['a prototype', 'Array.prototype.leak = 1; Array.prototype.map = null'],
+    ['setting a global', 'leak = 1'],
+    ['modifying a prototype', 'Array.prototype.leak = 1; Array.prototype.map = null'],
     [
-      'the tools of the engine itself',
+      'overwriting globals that the prelude uses',
       'JSON.parse = JSON.stringify = Reflect.apply = String = Error = null; Array.isArray = function () { return true }',
     ],
     [
-      'everything',
+      'deleting all globals',
       'Object.getOwnPropertyNames(this).forEach(function (n) { try { delete this[n] } catch (e) {} }, this)',
     ],
     ['frozen prototypes', 'Object.freeze(Array.prototype); Object.freeze(Object.prototype)'],
     [
-      'toJSON for all',
+      'adding toJSON to prototypes',
       'Object.prototype.toJSON = function () { return "\\n[1]\\n" }; String.prototype.toJSON = Object.prototype.toJSON',
     ],
     [
-      'setters for all',
+      'adding a setter to Object.prototype',
       'Object.defineProperty(Object.prototype, "0", { set: function () { throw 1 } })',
     ],
-    ['the built-ins', 'Riak.mapValues = null; RiakHelper = 1'],
-    ['an error afterwards', 'leak = 1; throw 1'],
-    ['a loop afterwards', 'leak = 1; while (1);'],
+    ['overwriting the Riak built-ins', 'Riak.mapValues = null; RiakHelper = 1'],
+    ['setting a global and throwing', 'leak = 1; throw 1'],
+    ['setting a global and looping', 'leak = 1; while (1);'],
   ])('%s', (_what, deed) => {
     for (const job of [undefined, 'one']) {
-      run(`function () { ${deed}; return [1] }`, ['[null]'], { asksMax: 3, job })
+      run(`function () { ${deed}; return [1] }`, ['[null]'], { pollsMax: 3, job })
       expect(run(traces).results, job).toEqual([untouched])
       expect(run(traces, ['[null]'], { job: 'other' }).results).toEqual([untouched])
     }
   })
 
-  test('whatever a job does to its own tools, its results are JSON or an error', () => {
+  test('a job cannot forge output lines by overriding toJSON', () => {
     const { results } = run(
       `function (a) {
         Array.prototype.toJSON = function () { return '\\nL["forged"]\\n' }
@@ -308,7 +311,7 @@ describe('nobody sees what another job did', () => {
     expect(results).toMatchObject([{ kind: 'error', fault: 'not-a-list' }])
   })
 
-  test('of one job, calls of one function share globals until one fails', () => {
+  test('calls with the same job and function share globals until one fails', () => {
     const source =
       'function (fails) { n = (typeof n === "number" ? n : 0) + 1; if (fails) throw 1; return [n] }'
     const count = (fails: boolean): unknown =>
@@ -321,7 +324,7 @@ describe('nobody sees what another job did', () => {
     expect(count(false)).toEqual(list(1))
   })
 
-  test('there is no way out: no host, no files, no timers, no modules', () => {
+  test('host APIs, files, timers and modules are unavailable', () => {
     const { results } = run(
       `function () {
         return ['process', 'require', 'console', 'setTimeout', 'fetch', 'std', 'os', 'WebAssembly', 'Atomics']
@@ -334,7 +337,7 @@ describe('nobody sees what another job did', () => {
 })
 
 describe('ejsLog', () => {
-  test('says a line, with its file, and returns true', () => {
+  test('logs the file name and message, and returns true', () => {
     const { logged, results } = run('function (a) { return [ejsLog("/tmp/x.log", "got " + a)] }', [
       ...['[1]', '[2]'],
     ])
@@ -345,7 +348,7 @@ describe('ejsLog', () => {
     ])
   })
 
-  test('with other than two arguments says nothing and returns false', () => {
+  test('logs nothing and returns false unless given two arguments', () => {
     const { logged, results } = run(
       'function () { return [ejsLog(), ejsLog("x"), ejsLog(1, 2, 3)] }',
     )
@@ -353,7 +356,7 @@ describe('ejsLog', () => {
     expect(logged).toEqual([])
   })
 
-  test('is cut in lines and length', () => {
+  test('limits the number and length of lines', () => {
     const source = `function () {
       for (var i = 0; i < 150; i++) ejsLog('f', new Array(5000).join('x'))
       return []

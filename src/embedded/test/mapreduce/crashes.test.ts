@@ -21,9 +21,9 @@ const keys = [
   ['num', '3'],
 ]
 
-/** Each what Riak 3.2 answers. */
-describe('a job that Riak would crash on', () => {
-  test('names a failure of a full batch by the input that filled it, and one at the end by its reason', async () => {
+/** The expected values are the responses of Riak 3.2. */
+describe('MapReduce job errors', () => {
+  test('a reduce failure includes the last input for a full batch, but not for the final call', async () => {
     await open()
     const bySize = { arg: { reduce_phase_batch_size: 2 } }
     const full = { inputs: keys, query: [{ reduce: builtIn('reduce_string_to_integer', bySize) }] }
@@ -39,7 +39,7 @@ describe('a job that Riak would crash on', () => {
     expect(told['error']).toBe('{function_clause,[]}')
   })
 
-  test('calls a throw by its name in a full batch, and a bad return value at the end', async () => {
+  test('a reduce throw has type throw for a full batch, and is a bad_return_value for the final call', async () => {
     await open()
     const query = (arg: object) => [
       { map: builtIn('map_identity') },
@@ -61,31 +61,40 @@ describe('a job that Riak would crash on', () => {
   test.each([
     ['not kept', {}, null],
     ['kept', { keep: true }, '3'],
-  ])('hands a map what is no key, from a reduce phase that is %s', async (_how, more, input) => {
-    await open()
-    const query = [
-      { reduce: builtIn('reduce_count_inputs', more) },
-      { map: builtIn('map_object_value') },
-    ]
-    const told = toldOf(await failureOf(node, { inputs: keys, query }))
-    expect(told).toMatchObject({ phase: 0, input })
-    expect(told['error']).toMatch(
-      input === null ? /^\{function_clause,\[\]\}$/ : /^function_clause$/,
-    )
-  })
+  ])(
+    'a job fails when a reduce phase (%s) passes a non-key to a map phase',
+    async (_how, more, input) => {
+      await open()
+      const query = [
+        { reduce: builtIn('reduce_count_inputs', more) },
+        { map: builtIn('map_object_value') },
+      ]
+      const told = toldOf(await failureOf(node, { inputs: keys, query }))
+      expect(told).toMatchObject({ phase: 0, input })
+      expect(told['error']).toMatch(
+        input === null ? /^\{function_clause,\[\]\}$/ : /^function_clause$/,
+      )
+    },
+  )
 
   test.each([
     ['not kept', {}, /^\{ok,\{r_object,<<"num">>,<<"1">>/],
     ['kept', { keep: true }, /^<<"1">>$/],
-  ])('hands a map what is no key, from a map phase that is %s', async (_how, more, input) => {
-    await open()
-    const query = [{ map: builtIn('map_object_value', more) }, { map: builtIn('map_object_value') }]
-    const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query }))
-    expect(told).toMatchObject({ phase: 0, error: 'function_clause', type: 'error' })
-    expect(told['input']).toMatch(input)
-  })
+  ])(
+    'a job fails when a map phase (%s) passes a non-key to another map phase',
+    async (_how, more, input) => {
+      await open()
+      const query = [
+        { map: builtIn('map_object_value', more) },
+        { map: builtIn('map_object_value') },
+      ]
+      const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query }))
+      expect(told).toMatchObject({ phase: 0, error: 'function_clause', type: 'error' })
+      expect(told['input']).toMatch(input)
+    },
+  )
 
-  test('without any input a reduce phase may hand a map what is no key: nothing comes of it', async () => {
+  test('a non-key from a reduce phase without inputs is dropped unless the phase is kept', async () => {
     await open()
     const query = [{ reduce: builtIn('reduce_sum') }, { map: builtIn('map_object_value') }]
     expect(await runJob(node, { inputs: 'none', query })).toEqual({})
@@ -99,7 +108,7 @@ describe('a job that Riak would crash on', () => {
     })
   })
 
-  test('tells a failure of reducing ahead as one of the map phase', async () => {
+  test('a prereduce failure is attributed to the map phase', async () => {
     await open()
     const query = [
       { map: builtIn('map_object_value', { arg: { do_prereduce: true } }) },
@@ -111,7 +120,7 @@ describe('a job that Riak would crash on', () => {
     })
   })
 
-  test('looks up any pair that a map hands to the next one, and does not find what is no name', async () => {
+  test('an invalid pair passed between map phases is treated as not found', async () => {
     await open()
     const query = [
       { map: builtIn('map_object_value', { arg: 'include_notfound' }) },
@@ -124,51 +133,51 @@ describe('a job that Riak would crash on', () => {
     ['a map', [{ map: builtIn('nosuch') }, { map: builtIn('map_identity') }], '{xform_map,0}'],
     ['a reduce', [{ reduce: builtIn('nosuch') }, { map: builtIn('map_identity') }], '{reduce,0}'],
     [
-      'a reduce ahead',
+      'a prereduce',
       [
         { map: builtIn('map_identity', { arg: { do_prereduce: true } }) },
         { reduce: builtIn('nosuch') },
       ],
       '{prereduce,0}',
     ],
-    ['the last one', [{ map: builtIn('map_identity') }, { reduce: builtIn('nosuch') }], '1'],
-  ])('names a phase that cannot be by its place in the pipe (%s)', async (_name, query, place) => {
-    await open()
-    const failure = await failureOf(node, { inputs: keys, query })
-    expect(failure.kind === 'refused' && printTerm(failure.phase)).toBe(place)
-  })
-
-  test.each<[string, unknown[]]>([
-    ['a text where a number is due', [['int_to_string']]],
-    ['a key that is no number', [['to_upper'], ['string_to_float']]],
-    ['neither true nor false inside and', [['and', [['to_upper']]]]],
-    ['inside not', [['not', [['to_upper']]]]],
-    ['a token that is not there', [['tokenize', '-', 5]]],
+    ['the last phase', [{ map: builtIn('map_identity') }, { reduce: builtIn('nosuch') }], '1'],
   ])(
-    'fails by a missing clause of the listing where a key filter meets %s',
-    async (_name, key_filters) => {
+    'an invalid phase is identified by its position in the pipeline (%s)',
+    async (_name, query, place) => {
       await open()
-      const job = { inputs: { bucket: 'num', key_filters }, query: [] }
-      expect(toldOf(await failureOf(node, job))).toMatchObject({
-        phase: 'listkeys',
-        error: 'function_clause',
-        type: 'error',
-      })
+      const failure = await failureOf(node, { inputs: keys, query })
+      expect(failure.kind === 'refused' && printTerm(failure.phase)).toBe(place)
     },
   )
+
+  test.each<[string, unknown[]]>([
+    ['a string passed to int_to_string', [['int_to_string']]],
+    ['a key that is not a float', [['to_upper'], ['string_to_float']]],
+    ['a non-boolean operand of and', [['and', [['to_upper']]]]],
+    ['a non-boolean operand of not', [['not', [['to_upper']]]]],
+    ['a token index out of range', [['tokenize', '-', 5]]],
+  ])('a key filter fails listkeys with function_clause on %s', async (_name, key_filters) => {
+    await open()
+    const job = { inputs: { bucket: 'num', key_filters }, query: [] }
+    expect(toldOf(await failureOf(node, job))).toMatchObject({
+      phase: 'listkeys',
+      error: 'function_clause',
+      type: 'error',
+    })
+  })
 })
 
-describe('the default type spelled out', () => {
+describe('job inputs that name the default bucket type explicitly', () => {
   test.each<[string, unknown]>([
     ['a bucket', ['default', 'num']],
     ['key filters', { bucket: ['default', 'num'], key_filters: [['neq', 'x']] }],
     ['an index', { bucket: ['default', 'num'], index: '$bucket', key: 'num' }],
-  ])('is another bucket to Riak, and nothing is in it (%s)', async (_name, inputs) => {
+  ])('refer to a separate, empty bucket, as in Riak (%s)', async (_name, inputs) => {
     await open()
     expect(await runJob(node, { inputs, query: [] })).toEqual({})
   })
 
-  test('so a key of it is not found', async () => {
+  test('do not find an existing key', async () => {
     await open()
     const query = [{ map: builtIn('map_object_value', { arg: 'include_keydata' }) }]
     const inputs = [['num', '1', 'absent', 'default']]

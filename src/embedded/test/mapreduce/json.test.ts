@@ -35,28 +35,28 @@ function readCounting(text: string | Uint8Array): { result: JsonParseResult; sto
 
 const read = (text: string | Uint8Array): JsonParseResult => readCounting(text).result
 
-/** What mochijson2 gave: a term, or that it fails. Its own errors are left out: ours name line and column. */
+/**
+ * Formats a result for comparison with mochijson2. Syntax error details are omitted, since ours give a line and column
+ * instead.
+ */
 function shown(result: JsonParseResult): string {
   if (result.kind === 'term') return prettyTerm(result.term)
   return result.kind === 'bad-utf8' ? 'invalid_utf8' : result.kind
 }
 
-describe("Riak's JSON, read", () => {
-  test.each(golden.decoded)(
-    'gives the term that mochijson2 gives, or fails as it does: $json',
-    (each) => {
-      expect(shown(read(each.json))).toBe(each.term.startsWith("{'EXIT'") ? 'invalid' : each.term)
-    },
-  )
+describe('readJson', () => {
+  test.each(golden.decoded)('matches mochijson2 on $json', (each) => {
+    expect(shown(read(each.json))).toBe(each.term.startsWith("{'EXIT'") ? 'invalid' : each.term)
+  })
 
-  test('an error names its line and column', () => {
+  test('reports the line and column of a syntax error', () => {
     expect(read('{"a": 1,\n  "b" 2}')).toEqual({
       kind: 'invalid',
       reason: tuple(atom('syntax_error'), tuple(atom('line'), 2), tuple(atom('column'), 8)),
     })
   })
 
-  test('any JSON survives as a term and back', () => {
+  test('round-trips arbitrary JSON through writeJson', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 5 }), (text) => {
         const result = read(text)
@@ -67,7 +67,7 @@ describe("Riak's JSON, read", () => {
     )
   })
 
-  test('whatever the bytes are, there is a term, an error or a refusal', () => {
+  test('never throws on arbitrary bytes', () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       fc.string({
@@ -82,7 +82,7 @@ describe("Riak's JSON, read", () => {
     )
   })
 
-  test('a long text is read in pieces, and whole', () => {
+  test('yields periodically while parsing a long document', () => {
     const text = JSON.stringify(
       Array.from({ length: 5_000 }, (_, at) => ['bucket', `key ${at}`, at]),
     )
@@ -91,26 +91,26 @@ describe("Riak's JSON, read", () => {
     expect(result.kind === 'term' && writeJson(result.term)).toBe(text)
   })
 
-  test('nesting beyond the bound is refused, not overflowed (a million brackets)', () => {
+  test('rejects a million nested brackets without overflowing the stack', () => {
     expect(read('['.repeat(1_000_000)).kind).toBe('too-large')
     expect(read('{"a":'.repeat(1_000_000)).kind).toBe('too-large')
   })
 
-  test('more values than a job may have are refused', () => {
+  test('rejects a document with too many values', () => {
     const zeros = `[${'0,'.repeat(mapReduceJsonValuesMax)}0]`
     expect(read(zeros).kind).toBe('too-large')
   })
 
-  test('an endless number and an endless escaped string are refused', () => {
+  test('rejects oversized numbers and escaped strings', () => {
     expect(read('1'.repeat(100_000)).kind).toBe('too-large')
     expect(read(`"\\n${'x'.repeat(mapReduceEscapedBytesMax + 10)}"`).kind).toBe('too-large')
   })
 })
 
-describe("Riak's JSON, written", () => {
+describe('writeJson', () => {
   for (const { term: encoded, text, iolist } of golden.encoded) {
     const term = decodeTerm(Buffer.from(encoded, 'base64'))
-    test(`is the text or the crash of mochijson2: ${prettyTerm(term)}`, () => {
+    test(`matches mochijson2 on ${prettyTerm(term)}`, () => {
       const crash = { EXIT: 'exit', CLAUSE: 'error' }[text]
       if (crash !== undefined) {
         expect(() => writeJson(term)).toThrow(ErlangError)
@@ -126,17 +126,17 @@ describe("Riak's JSON, written", () => {
     })
   }
 
-  test('an error holds what stands where a pair must be: programs know the cause by it', () => {
+  test('includes the offending non-pair in the error, since clients match on it', () => {
     const nodesAway = tuple(atom('struct'), [atom('preflist_exhausted')])
     expect(() => writeJson(nodesAway)).toThrow(
       expect.objectContaining({
         reason: atom('function_clause'),
-        told: [atom('preflist_exhausted')],
+        stackTerms: [atom('preflist_exhausted')],
       }),
     )
   })
 
-  test('is ASCII only, and a value of JSON is written as it was', () => {
+  test('writes only ASCII and preserves JSON values', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
         const json = value as JsonValue
@@ -153,14 +153,14 @@ describe("Riak's JSON, written", () => {
 })
 
 describe('rows between phases', () => {
-  test('a key is [bucket, key], with its data and type where it has them', () => {
+  test('a key converts to [bucket, key], followed by any key data and bucket type', () => {
     const [b, k, d, t] = ['b', 'k', 'd', 't'].map((text) => Buffer.from(text))
     expect(termToJson(tuple(b!, k!))).toEqual(['b', 'k'])
     expect(termToJson(tuple(tuple(b!, k!), d!))).toEqual(['b', 'k', 'd'])
     expect(termToJson(tuple(tuple(tuple(t!, b!), k!), d!))).toEqual(['b', 'k', 'd', 't'])
   })
 
-  test('a not_found of JavaScript is a tuple for the functions of Erlang', () => {
+  test('a JavaScript not_found object converts to an Erlang tuple', () => {
     const text = '{"not_found":{"bucket":"b","key":"k","keydata":"undefined"}}'
     const [term] = asTerms({ kind: 'texts', list: [text] })
     expect(prettyTerm(term!)).toBe('{not_found,{<<"b">>,<<"k">>},<<"undefined">>}')

@@ -29,7 +29,7 @@ function accepts(exprs: readonly JsonValue[], key: string): boolean {
 describe('key filters', () => {
   test.each<[string, JsonValue[], string, boolean]>([
     [
-      'tokens are counted from 1, empty ones are none',
+      'tokenize is one-based and skips empty tokens',
       [
         ['tokenize', '-', 2],
         ['eq', 'b'],
@@ -38,7 +38,7 @@ describe('key filters', () => {
       true,
     ],
     [
-      'several separators',
+      'tokenize accepts several separators',
       [
         ['tokenize', '-_', 3],
         ['eq', 'c'],
@@ -46,18 +46,23 @@ describe('key filters', () => {
       'a-b_c',
       true,
     ],
-    ['a number of a text', [['string_to_int'], ['less_than', 10]], '9', true],
+    ['string_to_int parses a key', [['string_to_int'], ['less_than', 10]], '9', true],
     ['numbers are compared as numbers', [['string_to_int'], ['less_than', 10]], '11', false],
-    ['and back to a text', [['string_to_int'], ['int_to_string'], ['eq', '7']], '7', true],
-    ['a float', [['string_to_float'], ['greater_than', 6.5]], '6.75', true],
     [
-      'a float as text has twenty digits',
+      'int_to_string reverses string_to_int',
+      [['string_to_int'], ['int_to_string'], ['eq', '7']],
+      '7',
+      true,
+    ],
+    ['string_to_float parses a key', [['string_to_float'], ['greater_than', 6.5]], '6.75', true],
+    [
+      'float_to_string prints twenty decimal places',
       [['string_to_float'], ['float_to_string'], ['eq', '1.50000000000000000000e+00']],
       '1.5',
       true,
     ],
     [
-      'what is no text has one character: its print',
+      'similar_to treats an atom as a single character',
       [
         ['eq', '5'],
         ['similar_to', 'tru', 3],
@@ -66,7 +71,7 @@ describe('key filters', () => {
       true,
     ],
     [
-      'which is not alike',
+      'similar_to does not compare the letters of an atom',
       [
         ['eq', '5'],
         ['similar_to', 'tru', 2],
@@ -75,7 +80,7 @@ describe('key filters', () => {
       false,
     ],
     [
-      'and begins with no letter',
+      'starts_with does not match the first letter of an atom',
       [
         ['eq', '5'],
         ['starts_with', 't'],
@@ -84,7 +89,7 @@ describe('key filters', () => {
       false,
     ],
     [
-      'but with itself',
+      'starts_with matches an atom against itself',
       [
         ['eq', '5'],
         ['starts_with', true],
@@ -93,7 +98,7 @@ describe('key filters', () => {
       true,
     ],
     [
-      'and is a token',
+      'tokenize returns an atom as one token',
       [
         ['eq', '5'],
         ['tokenize', '-', 1],
@@ -103,61 +108,86 @@ describe('key filters', () => {
       true,
     ],
     [
-      'letters of it have no other case',
+      'to_upper leaves an atom unchanged',
       [['eq', '5'], ['to_upper'], ['matches', 'rue']],
       '5',
       true,
     ],
     [
-      'or looks no further than the first that is true',
+      'or short-circuits at the first true operand',
       [['or', [['neq', '1']], [['to_upper']]]],
       '5',
       true,
     ],
-    ['both ends of between', [['string_to_int'], ['between', 2, 4]], '4', true],
-    ['between without its ends', [['string_to_int'], ['between', 2, 4, false]], '4', false],
-    ['a text is greater than any number', [['greater_than', 5]], '1', true],
-    ['greater or equal', [['greater_than_eq', 'm']], 'm', true],
-    ['less or equal', [['less_than_eq', 'm']], 'n', false],
-    ['a pattern', [['matches', '^a.c$']], 'abc', true],
-    ['another', [['matches', '^a.c$']], 'abcd', false],
-    ['upper case', [['to_upper'], ['starts_with', 'AB']], 'abc', true],
-    ['lower case', [['to_lower'], ['ends_with', 'bc']], 'ABC', true],
+    ['between is inclusive by default', [['string_to_int'], ['between', 2, 4]], '4', true],
+    ['between can exclude its bounds', [['string_to_int'], ['between', 2, 4, false]], '4', false],
+    ['a string is greater than any number', [['greater_than', 5]], '1', true],
+    ['greater_than_eq accepts an equal key', [['greater_than_eq', 'm']], 'm', true],
+    ['less_than_eq rejects a greater key', [['less_than_eq', 'm']], 'n', false],
+    ['matches accepts a matching key', [['matches', '^a.c$']], 'abc', true],
+    ['matches rejects other keys', [['matches', '^a.c$']], 'abcd', false],
+    ['to_upper converts the key to upper case', [['to_upper'], ['starts_with', 'AB']], 'abc', true],
+    ['to_lower converts the key to lower case', [['to_lower'], ['ends_with', 'bc']], 'ABC', true],
     [
-      'what to_upper makes is a list, and no list is a binary',
+      'to_upper returns a charlist, which never equals a binary',
       [['to_upper'], ['eq', 'ABC']],
       'abc',
       false,
     ],
-    ['percent signs', [['urldecode'], ['starts_with', 'a b/']], 'a+b%2fc', true],
-    ['members', [['set_member', 'a', 'b']], 'b', true],
-    ['no member', [['set_member', 'a', 'b']], 'c', false],
-    ['one letter apart', [['similar_to', 'newark', 1]], 'newerk', true],
-    ['unlike', [['similar_to', 'newark', 1]], 'nowerk', false],
-    ['and', [['and', [['starts_with', 'a']], [['ends_with', 'z']]]], 'abz', true],
-    ['or', [['or', [['starts_with', 'x']], [['ends_with', 'z']]]], 'abz', true],
-    ['not', [['not', [['eq', 'a']]]], 'a', false],
-    ['a chain without a judge accepts nothing', [['to_upper']], 'a', false],
-    ['neq', [['neq', 'a']], 'b', true],
+    [
+      'urldecode decodes plus signs and percent escapes',
+      [['urldecode'], ['starts_with', 'a b/']],
+      'a+b%2fc',
+      true,
+    ],
+    ['set_member accepts a member', [['set_member', 'a', 'b']], 'b', true],
+    ['set_member rejects a non-member', [['set_member', 'a', 'b']], 'c', false],
+    [
+      'similar_to accepts a key within the edit distance',
+      [['similar_to', 'newark', 1]],
+      'newerk',
+      true,
+    ],
+    [
+      'similar_to rejects a key beyond the edit distance',
+      [['similar_to', 'newark', 1]],
+      'nowerk',
+      false,
+    ],
+    [
+      'and accepts a key that passes both chains',
+      [['and', [['starts_with', 'a']], [['ends_with', 'z']]]],
+      'abz',
+      true,
+    ],
+    [
+      'or accepts a key that passes one chain',
+      [['or', [['starts_with', 'x']], [['ends_with', 'z']]]],
+      'abz',
+      true,
+    ],
+    ['not inverts a chain', [['not', [['eq', 'a']]]], 'a', false],
+    ['a chain without a predicate accepts nothing', [['to_upper']], 'a', false],
+    ['neq accepts a different key', [['neq', 'a']], 'b', true],
   ])('%s', (_promise, exprs, key, expected) => {
     expect(accepts(exprs, key)).toBe(expected)
   })
 
-  test('a name that Riak does not know is told', () => {
+  test('an unknown filter name is reported', () => {
     expect(make([['nosuch', 'x']])).toMatchObject({ kind: 'unknown' })
   })
 
   test.each<[string, JsonValue[]]>([
-    ['between with one end', [['between', 1]]],
-    ['eq with nothing', [['eq']]],
-    ['a pattern that is none', [['matches', '(']]],
+    ['between with one bound', [['between', 1]]],
+    ['eq without an argument', [['eq']]],
+    ['an invalid pattern', [['matches', '(']]],
     ['an unknown name inside and', [['and', [['nosuch']]]]],
-    ['not of something else than a list', [['not', 'x']]],
-  ])('arguments no function can be made of are found before any key (%s)', (_name, exprs) => {
+    ['not with a non-list operand', [['not', 'x']]],
+  ])('invalid arguments are detected at compile time (%s)', (_name, exprs) => {
     expect(make(exprs)).toEqual({ kind: 'broken' })
   })
 
-  test('a key that a function has no clause for fails the job', () => {
+  test('a filter throws on a key that it cannot process', () => {
     expect(() => accepts([['string_to_int'], ['eq', 1]], 'abc')).toThrow(ErlangError)
     expect(() => accepts([['string_to_float'], ['eq', 1]], '1')).toThrow(ErlangError)
     expect(() =>
@@ -171,12 +201,12 @@ describe('key filters', () => {
     ).toThrow(ErlangError)
   })
 
-  test('a pattern that backtracks without end ends with an error, and soon', () => {
+  test('catastrophic backtracking fails with an error', () => {
     const key = `${'a'.repeat(60)}!`
     expect(() => accepts([['matches', '^(a+)+$']], key)).toThrow(ErlangError)
   })
 
-  test('the distance is symmetric, zero for equals, and at most the longer text', () => {
+  test('Levenshtein distance is symmetric, zero for equal strings and bounded by their lengths', () => {
     const text = fc.uint8Array({ maxLength: 12 })
     fc.assert(
       fc.property(text, text, (a, b) => {
@@ -189,7 +219,7 @@ describe('key filters', () => {
     )
   })
 
-  test('texts too long to be compared are refused', () => {
+  test('Levenshtein distance rejects oversized strings', () => {
     const long = new Uint8Array(5_000)
     expect(() => levenshtein(long, long)).toThrow(ErlangError)
   })

@@ -52,8 +52,8 @@ async function open(more: { readonly javascript?: JavascriptEngine } = {}): Prom
 
 afterEach(() => node.stop())
 
-describe('a job', () => {
-  test('hands a registered function type, bucket, key, key data and argument', async () => {
+describe('a MapReduce job', () => {
+  test('passes type, bucket, key, key data and argument to a registered function', async () => {
     await open()
     await withType(node, 'sib', { allow_mult: true })
     await node.put(bucketId('sib', 's'), bytes('x'), { value: bytes('1') }, {})
@@ -72,7 +72,7 @@ describe('a job', () => {
     ])
   })
 
-  test('shows every sibling, and says what is not there', async () => {
+  test('passes all siblings to the map function, or undefined for a missing key', async () => {
     await open()
     await withType(node, 'sib', { allow_mult: true })
     for (const value of ['a', 'b', 'c']) {
@@ -89,7 +89,7 @@ describe('a job', () => {
     ])
   })
 
-  test('feeds what a map makes to the next map, with its key data', async () => {
+  test('passes map results and their key data to the next map phase', async () => {
     await open()
     const query = [{ map: erlang('own', 'onward') }, { map: builtIn('map_object_value') }]
     const results = await runJob(node, {
@@ -104,26 +104,29 @@ describe('a job', () => {
 
   test.each<[string, object, string]>([
     ['throws', erlang('own', 'broken'), '{error,<<"this went wrong">>}'],
-    ['answers no list', erlang('own', 'noList'), 'non_list_result'],
-  ])('fails where a registered map %s, in the form of Riak', async (_how, spec, words) => {
-    await open()
-    const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query: [{ map: spec }] }))
-    expect(told).toMatchObject({ phase: 0, error: words })
-    expect(told['input']).toContain('{ok,{r_object,<<"num">>,<<"1">>')
-    expect(JSON.stringify(told)).not.toMatch(/\.ts:|node_modules/)
-  })
+    ['returns a non-list', erlang('own', 'noList'), 'non_list_result'],
+  ])(
+    'fails with a Riak-style error when a registered map function %s',
+    async (_how, spec, words) => {
+      await open()
+      const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query: [{ map: spec }] }))
+      expect(told).toMatchObject({ phase: 0, error: words })
+      expect(told['input']).toContain('{ok,{r_object,<<"num">>,<<"1">>')
+      expect(JSON.stringify(told)).not.toMatch(/\.ts:|node_modules/)
+    },
+  )
 
   test.each([
     ['all', undefined],
     ['noList', 'non_list_result'],
-  ])('fails where a registered reduce answers no list (%s)', async (name, words) => {
+  ])('fails only if a registered reduce function returns a non-list (%s)', async (name, words) => {
     await open()
     const job = { inputs: 'num', query: [{ reduce: erlang('own', name) }] }
     if (words === undefined) expect((await runJob(node, job))[0]).toHaveLength(8)
     else expect(toldOf(await failureOf(node, job))).toMatchObject({ error: words, input: null })
   })
 
-  test('finds no function in what every object of JavaScript has', async () => {
+  test('does not resolve Object.prototype members as functions', async () => {
     await open()
     for (const name of ['constructor', 'toString', '__proto__', 'hasOwnProperty']) {
       const job = { inputs: 'num', query: [{ map: erlang('own', name) }] }
@@ -135,12 +138,12 @@ describe('a job', () => {
     }
   })
 
-  test('ends by its timeout where its listing notices that first', async () => {
+  test('reports a timeout when key listing times out before the job timer fires', async () => {
     const hand = fakeClock()
     let isHurried = false
     let passedMs = 0
     const monotonicMs = (): number => {
-      // Time passes between two looks at the clock, and no timer has had its turn yet.
+      // Advance the time on each clock read without firing any timers.
       if (isHurried) passedMs += 10_000
       return hand.monotonicMs() + passedMs
     }
@@ -151,7 +154,7 @@ describe('a job', () => {
     expect(await failureOf(node, job)).toMatchObject({ kind: 'timeout' })
   })
 
-  test('ends by its timeout, whatever it waits for (arguments that no filter can be made of)', async () => {
+  test('times out while blocked on invalid key filters', async () => {
     await open()
     const job = {
       inputs: { bucket: 'num', key_filters: [['between', 1]] },
@@ -166,7 +169,7 @@ describe('a job', () => {
     expect(node.stats()['pipeline_active']).toBe(0)
   })
 
-  test('is over at once where it is aborted; nobody waits for it', async () => {
+  test('ends immediately when aborted', async () => {
     await open()
     const run = await startJob(node, {
       inputs: { bucket: 'num', key_filters: [['between', 1]] },
@@ -179,7 +182,7 @@ describe('a job', () => {
     expect(node.stats()['pipeline_active']).toBe(0)
   })
 
-  test('makes nothing ahead of its client but what is under way (a slow reader)', async () => {
+  test('limits how many results it produces ahead of a slow client', async () => {
     await open()
     const run = await startJob(node, { inputs: 'num', query: [{ map: erlang('own', 'many') }] })
     const first = await run.next()
@@ -187,7 +190,7 @@ describe('a job', () => {
     run.abort()
   })
 
-  test('is refused beyond the bound on jobs, and taken again when one has ended', async () => {
+  test('is rejected at the concurrency limit and accepted once another job ends', async () => {
     await open()
     const job = { inputs: 'num', query: [{ map: builtIn('map_object_value') }] }
     const runs = []
@@ -198,7 +201,7 @@ describe('a job', () => {
     for (const run of runs) run.abort()
   })
 
-  test('fails before it holds more than a job may (a reduce that keeps everything)', async () => {
+  test('fails with overload when a reduce phase exceeds the memory limit', async () => {
     await open()
     const inputs = Array.from({ length: 700 }, () => ['num', '1'])
     const query = [
@@ -206,11 +209,11 @@ describe('a job', () => {
       { reduce: erlang('own', 'all', { arg: { reduce_phase_only_1: true } }) },
     ]
     expect(await failureOf(node, { inputs, query })).toEqual({ kind: 'overload' })
-    // And gives back what it held.
+    // The failed job must have released its memory.
     expect((await runJob(node, { inputs: inputs.slice(0, 1), query }))[1]).toHaveLength(1_000)
   })
 
-  test('is counted as a pipeline, refused ones as errors', async () => {
+  test('is counted in the pipeline statistics, as an error if it was rejected', async () => {
     await open()
     await runJob(node, { inputs: 'num', query: [] })
     await failureOf(node, { inputs: 'num', query: [{ map: erlang('nope', 'nope') }] })
@@ -221,7 +224,7 @@ describe('a job', () => {
     })
   })
 
-  test('a tombstone is an object with a value that is deleted', async () => {
+  test('passes a tombstone to the map function as an object with one value', async () => {
     ;({ node, clock } = await openEmbedded({ modules, ringSize: 8, deleteMode: 'keep' }))
     await node.put(bucketId('default', 'num'), bytes('1'), { value: bytes('1') }, {})
     await node.delete(bucketId('default', 'num'), bytes('1'), {})
@@ -232,7 +235,7 @@ describe('a job', () => {
     expect(results[0]).toEqual([['1', 1, 0]])
   })
 
-  test('prereduces what each batch of a map makes, to the same result', async () => {
+  test('returns the same result with do_prereduce', async () => {
     await open()
     const query = [
       { map: builtIn('map_object_value', { arg: { do_prereduce: true } }) },
@@ -243,7 +246,7 @@ describe('a job', () => {
   })
 })
 
-/** An engine that remembers its calls, and answers each with the key of the object, twice. */
+/** A fake engine that records its calls. A string returned by `respond` becomes an exception. */
 function fakeEngine(answer: (list: readonly unknown[]) => unknown): JavascriptEngine & {
   readonly calls: JavascriptCall[]
 } {
@@ -285,7 +288,7 @@ interface JsValue {
 const source = { language: 'javascript', source: 'function(v) { return [v.key] }' }
 
 describe('a JavaScript phase', () => {
-  test('is handed the object as Riak made it, key data and argument', async () => {
+  test('receives the object in the Riak JSON format, with key data and argument', async () => {
     const seen: (readonly unknown[])[] = []
     await open({
       javascript: fakeEngine((list) => {
@@ -323,14 +326,14 @@ describe('a JavaScript phase', () => {
     expect([keyData, arg]).toEqual(['data', { x: [1] }])
   })
 
-  test('is told "undefined" and "none" where there is neither key data nor argument, as in Riak', async () => {
+  test('receives "undefined" and "none" for missing key data and argument, as in Riak', async () => {
     const seen: (readonly unknown[])[] = []
     await open({ javascript: fakeEngine((list) => (seen.push(list), [])) })
     await runJob(node, { inputs: [['num', '1']], query: [{ map: source }] })
     expect(seen[0]!.slice(1)).toEqual(['undefined', 'none'])
   })
 
-  test('is not called for a missing key: its row is not_found, which an Erlang reduce leaves out', async () => {
+  test('is skipped for a missing key, producing a not_found row that reduce_sum ignores', async () => {
     const engine = fakeEngine(() => [1])
     await open({ javascript: engine })
     const inputs = [
@@ -344,7 +347,7 @@ describe('a JavaScript phase', () => {
     expect(engine.calls.flatMap(({ argumentLists }) => argumentLists)).toHaveLength(1)
   })
 
-  test('maps in batches, and reduces with its own output', async () => {
+  test('maps in batches and re-reduces its own output', async () => {
     const engine = fakeEngine(([first]) =>
       Array.isArray(first)
         ? [(first as number[]).reduce((a, b) => a + b, 0)]
@@ -361,7 +364,7 @@ describe('a JavaScript phase', () => {
     )
   })
 
-  test('fails in the form of Riak where the code throws', async () => {
+  test('fails with a Riak-style error when the code throws', async () => {
     await open({ javascript: fakeEngine(() => 'TypeError: x is undefined') })
     const job = { inputs: [['num', '1']], query: [{ map: source }] }
     const told = toldOf(await failureOf(node, job))
@@ -373,7 +376,7 @@ describe('a JavaScript phase', () => {
     })
   })
 
-  test('reads its code from an object, and cannot start without it', async () => {
+  test('loads stored code from an object, and fails if that is missing', async () => {
     const engine = fakeEngine(() => [1])
     await open({ javascript: engine })
     await node.put(bucketId('default', 'code'), bytes('f'), { value: bytes('function(v){}') }, {})
@@ -384,7 +387,7 @@ describe('a JavaScript phase', () => {
     expect(await failureOf(node, job)).toMatchObject({ kind: 'phase' })
   })
 
-  test('a value that is no text fails the job; one that is too large as well', async () => {
+  test('fails on a value that is not UTF-8 or is too large', async () => {
     await open({ javascript: fakeEngine(() => [1]) })
     const of = bucketId('default', 'big')
     await node.put(of, bytes('bin'), { value: Buffer.of(0xff) }, {})

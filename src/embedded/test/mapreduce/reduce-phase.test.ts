@@ -72,12 +72,12 @@ describe('a reduce phase', () => {
     expect(rows).toEqual([1_035])
   })
 
-  test('is not called again where the last batch was full (40 inputs)', async () => {
+  test('is not called again if the last batch was full (40 inputs)', async () => {
     const { calls } = await reduce([numbers(40)], sum)
     expect(calls.map(({ length }) => length)).toEqual([20, 21])
   })
 
-  test('is called once with nothing where there is no input', async () => {
+  test('is called once with an empty list if there are no inputs', async () => {
     const { rows, calls } = await reduce([], sum)
     expect(calls).toEqual([[]])
     expect(rows).toEqual([0])
@@ -88,23 +88,27 @@ describe('a reduce phase', () => {
     expect(calls.map(({ length }) => length)).toEqual([100])
   })
 
-  test('waits for as many inputs as it is told to (reduce_phase_batch_size)', async () => {
+  test('honours reduce_phase_batch_size', async () => {
     const { calls } = await reduce([numbers(7)], sum, { reduce_phase_batch_size: 3 })
     expect(calls.map(({ length }) => length)).toEqual([3, 4, 2])
   })
 
   test.each<[string, JsonValue, number]>([
-    ['none', {}, 20],
-    ['a size', { reduce_phase_batch_size: 5 }, 5],
-    ['both: once', { reduce_phase_batch_size: 5, reduce_phase_only_1: true }, Infinity],
-    ['a text is greater than any number', { reduce_phase_batch_size: 'x' }, Infinity],
-    ['not true', { reduce_phase_only_1: 'yes' }, 20],
-    ['no object', 'abc', 20],
+    ['defaults to 20', {}, 20],
+    ['an explicit size is used', { reduce_phase_batch_size: 5 }, 5],
+    [
+      'reduce_phase_only_1 overrides the size',
+      { reduce_phase_batch_size: 5, reduce_phase_only_1: true },
+      Infinity,
+    ],
+    ['a string means unlimited', { reduce_phase_batch_size: 'x' }, Infinity],
+    ['a non-boolean reduce_phase_only_1 is ignored', { reduce_phase_only_1: 'yes' }, 20],
+    ['a non-object argument is ignored', 'abc', 20],
   ])('batch size: %s', (_name, arg, expected) => {
     expect(reduceBatchSize(jsonToTerm(arg))).toBe(expected)
   })
 
-  test('a sum is the same however inputs arrive and are batched', async () => {
+  test('produces the same sum for any batching of the inputs', async () => {
     const batches = fc.array(fc.array(fc.integer({ min: -1_000, max: 1_000 }), { maxLength: 30 }), {
       maxLength: 6,
     })
@@ -117,7 +121,7 @@ describe('a reduce phase', () => {
     )
   })
 
-  test('every input is handed over exactly once (a function that keeps all)', async () => {
+  test('receives every input exactly once', async () => {
     const lists = fc.array(fc.array(fc.nat(), { maxLength: 40 }), { maxLength: 5 })
     await fc.assert(
       fc.asyncProperty(lists, async (given) => {
@@ -128,9 +132,9 @@ describe('a reduce phase', () => {
     )
   })
 
-  test('gives back what it held', async () => {
+  test('releases its reserved memory when it ends', async () => {
     const total = { bytes: 0 }
-    const context = { ...makeContext(), held: new MemoryBudget(total) }
+    const context = { ...makeContext(), memory: new MemoryBudget(total) }
     const call: ReduceFunction = (values) => {
       expect(total.bytes).toBeGreaterThan(0)
       return values
@@ -152,19 +156,19 @@ describe('the functions of riak_kv_mapreduce on long lists', () => {
   const clock = fakeClock()
   const turns = new TimeSlicer(new TurnQueue(clock))
 
-  test('reduce_sort sorts thousands as it sorts a few, in turns', async () => {
+  test('reduce_sort sorts thousands of values', async () => {
     const list = Array.from({ length: 12_345 }, (_, at) => (at * 7_919) % 12_345)
     const sorted = await builtInReduces.get('reduce_sort')!(list, turns)
     expect(sorted).toEqual(list.toSorted((a, b) => a - b))
   })
 
-  test('reduce_set_union keeps one of each', async () => {
+  test('reduce_set_union removes duplicates', async () => {
     const list = Array.from({ length: 5_000 }, (_, at) => Buffer.from(`k${at % 70}`))
     const set = await builtInReduces.get('reduce_set_union')!(list, turns)
     expect(set).toHaveLength(70)
   })
 
-  test('reduce_plist_sum adds up by name', async () => {
+  test('reduce_plist_sum sums values by key', async () => {
     const list = [
       ['a', 1],
       ['b', 2],

@@ -51,14 +51,14 @@ describe('vclock on the wire', () => {
         ['0bc324552e2aac71', 1],
       ],
     ],
-  ])('a captured clock of Riak reads as its actors and counters: %s', (bytes, entries) => {
+  ])('decodes a clock captured from Riak: %s', (bytes, entries) => {
     const clock = decodeVclock(hex(bytes))
     expect(clock.map((entry) => [show(entry.actor), entry.counter])).toEqual(entries)
     expect(clock.every((entry) => entry.timestamp > gregorianEpochSeconds)).toBe(true)
     expect(decodeVclock(encodeVclock(clock))).toEqual(clock)
   })
 
-  test('the sample of the documentation is one 8-byte actor with counter 1', () => {
+  test('decodes the example from the Riak documentation', () => {
     const sample = Buffer.from('a85hYGBgzGDKBVIcypz/fgaUHjmdwZTImMfKcN3h1Um+LAA=', 'base64')
     const [entry, ...rest] = decodeVclock(sample)
     expect(rest).toEqual([])
@@ -66,19 +66,19 @@ describe('vclock on the wire', () => {
     expect(entry?.actor.length).toBe(8)
   })
 
-  test('the empty clock is deflated byte for byte as by zlib', () => {
+  test('encodes the empty clock to the same bytes as zlib', () => {
     expect(show(encodeVclock([]))).toBe('6bce0200')
     expect(Buffer.from(encodeVclock([])).toString('base64')).toBe('a84CAA==')
     expect(decodeVclock(hex('6bce0200'))).toEqual([])
   })
 
-  test('a raw clock in {encode_raw, Clock} is read as well', () => {
+  test('decodes the {encode_raw, Clock} form', () => {
     const clock = [{ actor: actor(1), counter: 7, timestamp: 63_000_000_000 }]
     const raw = encodeTerm(tuple(atom('encode_raw'), vclockToTerm(clock)))
     expect(decodeVclock(raw)).toEqual(clock)
   })
 
-  test('every clock survives the way to a client and back', () => {
+  test('round-trips any clock', () => {
     fc.assert(
       fc.property(clocks, (clock) => {
         expect(equalVclocks(decodeVclock(encodeVclock(clock)), clock)).toBe(true)
@@ -86,7 +86,7 @@ describe('vclock on the wire', () => {
     )
   })
 
-  test('entries in another order, or twice, are put in order (a foreign encoder)', () => {
+  test('sorts and deduplicates entries when decoding', () => {
     const entry = (n: number, counter: number) => tuple(actor(n), tuple(counter, 1))
     const bytes = encodeTerm(tuple(atom('encode_raw'), [entry(2, 1), entry(1, 3), entry(2, 5)]))
     const counters = decodeVclock(bytes).map((dot) => [dot.actor[7], dot.counter])
@@ -96,11 +96,11 @@ describe('vclock on the wire', () => {
     ])
   })
 
-  test.each(['', '7a7a7a', '836a', '6bce', 'ffffffff'])('garbage is refused: %s', (bytes) => {
+  test.each(['', '7a7a7a', '836a', '6bce', 'ffffffff'])('rejects invalid bytes: %s', (bytes) => {
     expect(() => decodeVclock(hex(bytes))).toThrow(VclockError)
   })
 
-  test('a term that is no clock is refused', () => {
+  test('rejects a term that is not a vector clock', () => {
     for (const term of [5, atom('x'), [1, 2], [tuple(actor(1), 5)], [tuple(1, tuple(1, 2))]]) {
       expect(() => decodeVclock(encodeTerm(tuple(atom('encode_raw'), term)))).toThrow(VclockError)
     }
@@ -133,7 +133,7 @@ describe('vclock order', () => {
     )
   })
 
-  test('an increment dominates what it was made from, and its dot is new', () => {
+  test('an incremented clock dominates the original and has a new dot', () => {
     fc.assert(
       fc.property(clocks, fc.nat(6), (clock, n) => {
         const { clock: next, dot } = increment(clock, actor(n), 99)
@@ -147,7 +147,7 @@ describe('vclock order', () => {
     )
   })
 
-  test('timestamps take no part in causality, but make clocks unequal', () => {
+  test('timestamps affect equality but not causality', () => {
     const early = [{ actor: actor(1), counter: 1, timestamp: 1 }]
     const late = [{ actor: actor(1), counter: 1, timestamp: 2 }]
     expect(descends(early, late) && descends(late, early)).toBe(true)
@@ -155,7 +155,7 @@ describe('vclock order', () => {
     expect(mergeVclocks(early, late)).toEqual(late)
   })
 
-  test('an actor of 8 bytes and the same with an epoch are two actors', () => {
+  test('a base actor ID and the same ID with an epoch are different actors', () => {
     const base = [{ actor: actor(1), counter: 9, timestamp: 0 }]
     const epoch = Uint8Array.of(...actor(1), 0, 0, 0, 1)
     expect(descends(base, [{ actor: epoch, counter: 1, timestamp: 0 }])).toBe(false)
@@ -170,13 +170,17 @@ describe('vclock pruning', () => {
     ages.map((age, n) => ({ actor: actor(n), counter: 1, timestamp: 10_000 - age }))
 
   test.each([
-    ['a small clock is left alone, however old', [9_000, 9_000, 9_000], 3],
-    ['young entries stay, however many', [1, 2, 3, 4, 5, 6, 7, 8], 8],
-    ['between small and big only old entries go', [2_000, 900, 800, 700], 3],
-    ['between small and big nothing goes while nothing is old', [900, 800, 700, 600, 500], 5],
-    ['above big the oldest go until big is reached', [900, 800, 700, 600, 500, 400, 300], 5],
+    ['never prunes a clock within small_vclock', [9_000, 9_000, 9_000], 3],
+    ['never prunes young entries', [1, 2, 3, 4, 5, 6, 7, 8], 8],
+    ['prunes old entries between small_vclock and big_vclock', [2_000, 900, 800, 700], 3],
     [
-      'above big old entries go until small is reached',
+      'keeps entries that are not old between small_vclock and big_vclock',
+      [900, 800, 700, 600, 500],
+      5,
+    ],
+    ['prunes down to big_vclock when no entry is old', [900, 800, 700, 600, 500, 400, 300], 5],
+    [
+      'prunes down to small_vclock when all entries are old',
       [5_000, 4_000, 3_000, 2_500, 2_400, 2_300],
       3,
     ],
@@ -185,13 +189,13 @@ describe('vclock pruning', () => {
     expect(pruned.length).toBe(left)
   })
 
-  test('what goes is the oldest, and the order by actor stays', () => {
+  test('removes the oldest entry and preserves actor order', () => {
     const clock = aged(100, 5_000, 200, 300)
     const pruned = prune(clock, 10_000, limits)
     expect(pruned).toEqual([clock[0], clock[2], clock[3]])
   })
 
-  test('a pruned clock is below the whole one, never above it', () => {
+  test('the original clock always descends from the pruned one', () => {
     fc.assert(
       fc.property(clocks, (clock) => {
         expect(descends(clock, prune(clock, 10_000, limits))).toBe(true)

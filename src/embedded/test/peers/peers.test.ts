@@ -46,13 +46,13 @@ function world(): World {
   }
 }
 
-/** Members of one cluster, each told of all. */
+/** Makes the nodes members of one cluster. */
 function introduce(...nodes: readonly Peers[]): void {
   const members = new Map(nodes.map((peers) => [peers.self, peers.address]))
   for (const peers of nodes) peers.setMembers(members)
 }
 
-/** Moves the clock until it holds; the network needs turns of the event loop in between. */
+/** Advances the clock until the condition holds, yielding so that the network can deliver messages. */
 async function until(clock: FakeClock, holds: () => boolean): Promise<void> {
   await vi.waitFor(
     () => {
@@ -82,11 +82,11 @@ describe('links between nodes', () => {
     const sent = Array.from({ length: 50 }, (_, n) => `${n}`.padEnd(n % 7 === 0 ? 40_000 : 3))
     for (const word of sent) expect(a.send('b', news, bytes(word))).toBe(true)
     await until(clock, () => got.length === sent.length)
-    // Compared as one: a difference would print megabytes.
+    // Compare to a boolean, because a failure diff would be megabytes long.
     expect(got.join() === sent.map((word) => `a:${word}`).join()).toBe(true)
   })
 
-  test('a question is answered, or fails with what the other side failed with', async () => {
+  test('a call resolves with the reply or rejects with the remote error', async () => {
     const { clock, a, b } = await linkedPair()
     b.answer(named('double'), (_from, request) => bytes(text(request).repeat(2)))
     b.answer(named('broken'), () => Promise.reject(new Error('no luck')))
@@ -103,7 +103,7 @@ describe('links between nodes', () => {
     })
   })
 
-  test('values arrive as they were sent, and one that does not fit its service is refused', async () => {
+  test('structured values round-trip, and a request that fails the schema is rejected', async () => {
     const { a, b, clock } = await linkedPair()
     const sent = new Map([['ü', [-(2n ** 70n), bytes('k\0')]]])
     const any = service('echo', z.unknown(), z.unknown())
@@ -112,7 +112,7 @@ describe('links between nodes', () => {
     await expect(pumped(clock, a.call('b', any, 'no map', 500))).rejects.toThrow('expected map')
   })
 
-  test('a question without an answer ends when its time is up, and with the link', async () => {
+  test('a pending call rejects on timeout or when the link closes', async () => {
     const { clock, a, b } = await linkedPair()
     b.answer(named('never'), () => new Promise(() => undefined))
     await expect(pumped(clock, a.call('b', named('never'), bytes(''), 50))).rejects.toMatchObject({
@@ -123,7 +123,7 @@ describe('links between nodes', () => {
     await expect(pumped(clock, asked)).rejects.toMatchObject({ reason: 'nodedown' })
   })
 
-  test('a node with another cookie is never up, and hears nothing', async () => {
+  test('a node with the wrong cookie cannot connect', async () => {
     const { clock, open } = world()
     const a = await open('a')
     const stranger = await open('b', { cookie: bytes('guess') })
@@ -141,7 +141,7 @@ describe('links between nodes', () => {
     ).rejects.toMatchObject({ reason: 'nodedown' })
   })
 
-  test('who is cut off is down on both sides at once, and up again after healing', async () => {
+  test('partitioned nodes see each other as down until the partition heals', async () => {
     const { clock, a, b } = await linkedPair()
     a.cut(['b'])
     expect(a.isUp('b')).toBe(false)
@@ -156,7 +156,7 @@ describe('links between nodes', () => {
     await until(clock, () => a.isUp('b') && b.isUp('a'))
   })
 
-  test('a lag delays what is said, and keeps its order when it ends', async () => {
+  test('injected latency delays messages and preserves their order when it is removed', async () => {
     const { clock, a, b } = await linkedPair()
     const got: string[] = []
     b.answer(news, (_from, body) => void got.push(text(body)))
@@ -170,7 +170,7 @@ describe('links between nodes', () => {
     expect(clock.monotonicMs() - beganMs).toBeGreaterThanOrEqual(300)
   })
 
-  test('a member that comes back under its address is found again', async () => {
+  test('a member that restarts at the same address is reconnected', async () => {
     const { clock, open } = world()
     const a = await open('a')
     const b = await open('b', { port: 7_001 })
@@ -182,7 +182,7 @@ describe('links between nodes', () => {
     await until(clock, () => a.isUp('b'))
   })
 
-  test('one who is no member yet can ask by the address alone', async () => {
+  test('a non-member can call a node by its address', async () => {
     const { clock, open } = world()
     const [a, joiner] = [await open('a'), await open('new')]
     a.answer(named('ring'), (from) => bytes(`for ${from}`))
@@ -194,7 +194,7 @@ describe('links between nodes', () => {
     await until(clock, () => !a.isUp('new'))
   })
 
-  test('over real sockets: nonsense from anybody closes that connection alone', async () => {
+  test('invalid data on a TCP connection closes only that connection', async () => {
     const network = tcpNetwork()
     const { open } = world()
     const options = { network, clock: realClock(), timers: riakTimers }
@@ -218,7 +218,7 @@ describe('links between nodes', () => {
   })
 })
 
-/** An answer that needs both turns of the event loop and time. */
+/** Advances the clock and the event loop until the promise settles. */
 async function pumped<T>(clock: FakeClock, promise: Promise<T>): Promise<T> {
   let isOver = false
   const settle = (): void => {

@@ -12,14 +12,14 @@ describe('coverage plan', () => {
     expect(planCoverage(claimFresh(64, ['a']), 1, up)?.length).toBe(64)
   })
 
-  test('with more replicas asked for than there are partitions, one vnode covers all (N=1,000,000)', () => {
+  test('uses a single vnode when N exceeds the ring size', () => {
     const plan = planCoverage(claimFresh(8, ['a']), 1_000_000, up)
     expect(plan?.map(({ firsts }) => firsts.size)).toEqual([8])
-    // What a bucket property may say: a list of so many would end the process.
+    // A valid n_val, but allocating an array of this size would crash the process.
     expect(planCoverage(claimFresh(8, ['a']), 4_294_967_295, up)?.length).toBe(1)
   })
 
-  test('every first primary is assigned once, to an up vnode that holds its keys', () => {
+  test('assigns each key range to exactly one live vnode that holds it', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(8, 16, 64),
@@ -53,7 +53,7 @@ describe('coverage plan', () => {
     )
   })
 
-  test('one of three nodes down leaves every key readable, two do not (N=3)', () => {
+  test('exists with one of three nodes down (N=3), but not with two down (N=2)', () => {
     const ring = claimFresh(64, ['a', 'b', 'c'])
     expect(planCoverage(ring, 3, (node) => node !== 'b')).toBeDefined()
     expect(planCoverage(ring, 2, (node) => node === 'a')).toBeUndefined()
@@ -76,8 +76,8 @@ async function all<T>(source: AsyncIterable<T>): Promise<T[]> {
   return values
 }
 
-describe('merged streams', () => {
-  test('are all values in order, whatever the streams', async () => {
+describe('mergeSorted', () => {
+  test('yields all values of all streams in order', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.array(fc.nat(20)), { maxLength: 6 }), async (lists) => {
         const sorted = lists.map((list) => list.toSorted((a, b) => a - b))
@@ -92,14 +92,14 @@ describe('merged streams', () => {
     )
   })
 
-  test('stopping early closes every stream', async () => {
+  test('closes every stream when the consumer stops early', async () => {
     let closed = 0
     const sources = [1, 2, 3].map((n) => from([n, n + 10], () => closed++))
     for await (const value of mergeSorted(sources, (a, b) => a - b)) if (value === 2) break
     expect(closed).toBe(3)
   })
 
-  test('a stream that fails fails the whole and closes the others', async () => {
+  test('propagates a stream error and closes the other streams', async () => {
     let closed = 0
     async function* failing() {
       yield 1

@@ -63,11 +63,11 @@ const keys = async (what: NodeIndexQuery): Promise<string[]> => (await run(what)
 describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   test.each<[string, string, Match, string[]]>([
     ['exact', 'tag_bin', { value: 'all' }, ['k1', 'k2', 'k3', 'k4', 'k5']],
-    ['exact, none', 'tag_bin', { value: 'none' }, []],
-    ['exact integer', 'n_int', { value: '3' }, ['k3']],
-    ['exact integer in another form', 'n_int', { value: '+03' }, ['k3']],
-    ['range of integers, inclusive', 'n_int', { from: '2', to: '4' }, ['k2', 'k3', 'k4']],
-    ['range of binaries', 'tag_bin', { from: 't0', to: 't0' }, ['k2', 'k4']],
+    ['an exact match on an unused term is empty', 'tag_bin', { value: 'none' }, []],
+    ['an exact match finds an integer term', 'n_int', { value: '3' }, ['k3']],
+    ['an exact match normalises the integer', 'n_int', { value: '+03' }, ['k3']],
+    ['an integer range includes both bounds', 'n_int', { from: '2', to: '4' }, ['k2', 'k3', 'k4']],
+    ['a binary range includes both bounds', 'tag_bin', { from: 't0', to: 't0' }, ['k2', 'k4']],
     [
       'an object with two matching values appears twice',
       'tag_bin',
@@ -75,10 +75,10 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
       ['k1', 'k1', 'k2', 'k2', 'k3', 'k3', 'k4', 'k4', 'k5', 'k5'],
     ],
     ['$key', '$key', { from: 'k2', to: 'k4' }, ['k2', 'k3', 'k4']],
-    ['$key, one', '$key', { value: 'k2' }, ['k2']],
+    ['an exact match on $key finds one key', '$key', { value: 'k2' }, ['k2']],
     ['$bucket', '$bucket', { value: '_' }, ['k1', 'k2', 'k3', 'k4', 'k5']],
-    ['a range that is upside down', 'n_int', { from: '4', to: '2' }, []],
-    ['a field name in capitals', 'N_INT', { value: '3' }, ['k3']],
+    ['a reversed range is empty', 'n_int', { from: '4', to: '2' }, []],
+    ['field names are case-insensitive', 'N_INT', { value: '3' }, ['k3']],
   ])('%s', async (_, field, match, expected) => {
     expect(await keys(query(field, match))).toEqual(expected)
   })
@@ -89,7 +89,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     expect(await keys(query('n_int', { value: '2' }, { returnTerms: true }))).toEqual(['k2'])
   })
 
-  test('pages are sorted, and continue exactly as captured', async () => {
+  test('pages are sorted and have the same continuations as in Riak', async () => {
     const exact = query('tag_bin', { value: 'all' }, { maxResults: 2 })
     expect(await run(exact)).toEqual({ results: ['k1', 'k2'], continuation: 'g20AAAACazI=' })
     const second = await run({ ...exact, continuation: bytes('g20AAAACazI=') })
@@ -104,32 +104,29 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     ['$key', '$key', { from: 'a', to: 'z' }],
     ['$bucket', '$bucket', { value: 'x' }],
     ['exact', 'tag_bin', { value: 't1' }],
-  ])(
-    'pages of every size, laid together, are the whole answer in order: %s',
-    async (_, field, match) => {
-      const whole = (await run(query(field, match, { paginationSort: true, returnTerms: true })))
-        .results
-      for (const maxResults of [1, 2, 3, 4, 7]) {
-        const paged: string[] = []
-        let continuation: string | undefined
-        do {
-          const page = await run(
-            query(field, match, {
-              returnTerms: true,
-              maxResults,
-              ...(continuation === undefined ? {} : { continuation: bytes(continuation) }),
-            }),
-          )
-          paged.push(...page.results)
-          expect(page.continuation === undefined).toBe(page.results.length < maxResults)
-          continuation = page.continuation
-        } while (continuation !== undefined)
-        expect(paged).toEqual(whole)
-      }
-    },
-  )
+  ])('pages of any size concatenate to the full sorted result: %s', async (_, field, match) => {
+    const whole = (await run(query(field, match, { paginationSort: true, returnTerms: true })))
+      .results
+    for (const maxResults of [1, 2, 3, 4, 7]) {
+      const paged: string[] = []
+      let continuation: string | undefined
+      do {
+        const page = await run(
+          query(field, match, {
+            returnTerms: true,
+            maxResults,
+            ...(continuation === undefined ? {} : { continuation: bytes(continuation) }),
+          }),
+        )
+        paged.push(...page.results)
+        expect(page.continuation === undefined).toBe(page.results.length < maxResults)
+        continuation = page.continuation
+      } while (continuation !== undefined)
+      expect(paged).toEqual(whole)
+    }
+  })
 
-  test('term_regex filters terms; integers have none', async () => {
+  test('term_regex filters terms, and is rejected if it is invalid or the index is an integer index', async () => {
     const range = { from: 'a', to: 'z' }
     const filtered = query('tag_bin', range, { termRegex: 't1', returnTerms: true })
     expect(await keys(filtered)).toEqual(['t1:k1', 't1:k3', 't1:k5'])
@@ -141,7 +138,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     )
   })
 
-  test('term_regex looks at bytes, batch after batch of them, and pages stay whole', async () => {
+  test('term_regex matches raw bytes across batches and still fills pages', async () => {
     const of = bucketId('default', 'bytes')
     for (let n = 0; n < 450; n++) {
       const indexes = [{ field: 'x_bin', value: Buffer.from([0x76, n & 0xff, 0x80 | (n & 0x7f)]) }]
@@ -154,10 +151,10 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   })
 
   test.each([
-    ['backtracks without end', '(a+)+$', 'takes too long'],
-    ['tries every way to cut the text', '(.*)'.repeat(200) + '\\1z', 't[ao]'],
+    ['backtracks catastrophically', '(a+)+$', 'takes too long'],
+    ['has hundreds of greedy groups', '(.*)'.repeat(200) + '\\1z', 't[ao]'],
   ])(
-    'a term_regex that %s is answered with an error in bounded time, and the node lives',
+    'a term_regex that %s fails in bounded time without affecting later queries',
     async (_, termRegex, why) => {
       const of = bucketId('default', 'long')
       await node.put(of, bytes(`${'a'.repeat(2_000)}!`), { value: bytes('') }, {})
@@ -172,12 +169,12 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     },
   )
 
-  test('a query whose pattern is slow but never too slow at once is refused all the same', () => {
+  test('term_regex fails when its cumulative matching time exceeds the limit', () => {
     const clock = createVirtualClock()
     const accepts = termFilter('^a', {
       ...clock,
       monotonicMs: () => {
-        // So much at a time that every call has the whole of its own bound, which is of the real clock.
+        // Use steps large enough that each call keeps a generous limit, since that limit runs on real time.
         clock.advance(100)
         return clock.monotonicMs()
       },
@@ -190,28 +187,28 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   test.each<[string, NodeIndexQuery, string]>([
     ['unknown suffix', query('tag', { value: 'all' }), '{unknown_field_type,<<"tag">>}'],
     [
-      'no integer',
+      'a non-integer term',
       query('n_int', { value: 'abc' }),
       '{field_parsing_failed,{<<"n_int">>,<<"abc">>}}',
     ],
-  ])("a query that cannot be is refused in Riak's words: %s", async (_, what, expected) => {
+  ])('an invalid query fails with the same error as in Riak: %s', async (_, what, expected) => {
     await expect(run(what)).rejects.toThrow(expected)
   })
 
   test.each(['zzz', 'g2gB', 'AAAA', 'g20AAAACazI', '!'])(
-    'a continuation that no node gave out is an internal error: %s',
+    'an invalid continuation throws ContinuationError: %s',
     async (continuation) => {
       const what = query('tag_bin', { value: 'all' }, { continuation: bytes(continuation) })
       await expect(run(what)).rejects.toThrow(ContinuationError)
     },
   )
 
-  test('an unknown type is refused', async () => {
+  test('an unknown bucket type is rejected', async () => {
     const what = { ...query('n_int', { value: '1' }), of: bucketId('nosuch', 'b') }
     await expect(run(what)).rejects.toThrow("No bucket-type named 'nosuch'")
   })
 
-  test('siblings are indexed together until resolved; a delete takes all entries', async () => {
+  test('all siblings are indexed, and a delete removes all their entries', async () => {
     const at = bucketId('sib', 's')
     const find = (who: string) => keys({ ...query('who_bin', { value: who }), of: at })
     const put = (who: string, vclock?: Uint8Array) =>
@@ -228,7 +225,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     expect([await find('one'), await find('two')]).toEqual([[], []])
   })
 
-  test('a deadline that has passed ends a query, also one that finds nothing', async () => {
+  test('a query fails after its deadline, and a timeout of 0 disables the deadline', async () => {
     for (let n = 0; n < 900; n++) {
       const indexes = [{ field: 'x_bin', value: bytes(`v${n}`) }]
       await node.put(bucketId('default', 'many'), bytes(`k${n}`), { value: bytes(''), indexes }, {})
@@ -244,14 +241,14 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   })
 })
 
-describe('listings', () => {
+describe('key and bucket listing', () => {
   const collect = async (source: AsyncIterable<readonly Uint8Array[]>): Promise<string[]> => {
     const found: string[] = []
     for await (const batch of source) for (const entry of batch) found.push(text(entry))
     return found.toSorted()
   }
 
-  test('every key once, tombstones included until they are reaped', async () => {
+  test('lists each key once, including tombstones until they are reaped', async () => {
     const { node: own, clock } = await openEmbedded()
     const of = bucketId('default', 'b')
     const names = Array.from({ length: 250 }, (_, n) => `key ${String(n).padStart(3, '0')}\0é`)
@@ -265,7 +262,7 @@ describe('listings', () => {
     await expect.poll(async () => (await collect(own.listKeys(of, {}))).length).toBe(249)
   })
 
-  test("every key once also after the bucket's N was lowered on live data", async () => {
+  test('lists each key once after n_val has been lowered', async () => {
     const { node: own } = await openEmbedded()
     const of = bucketId('default', 'b')
     for (let n = 0; n < 50; n++) await own.put(of, bytes(`k${n}`), { value: bytes('v') }, {})
@@ -275,7 +272,7 @@ describe('listings', () => {
     expect(listed.length).toBe(50)
   })
 
-  test('buckets of one type once, whatever their N, and none of another type', async () => {
+  test('lists each bucket of the requested type once, regardless of n_val', async () => {
     const { node: own } = await openEmbedded()
     await withType(own, 't')
     await own.buckets.setProps(bucketId('default', 'one'), new Map([['n_val', 1]]))

@@ -48,7 +48,7 @@ function answer(
       return { from, answer: { kind: 'failed', reason: 'overload' } }
   }
 }
-/** Feed answers one by one; the first verdict, and how many answers it took. */
+/** Feeds in replies one at a time, and returns the first outcome and the number of replies it took. */
 function run(
   q: ReadQuorum,
   kinds: readonly Kind[],
@@ -67,67 +67,77 @@ function run(
 describe('read quorum', () => {
   test.each<[string, Partial<ReadQuorum>, Kind[], string]>([
     ['two equal values meet R=2', {}, ['new', 'new', 'new'], 'found after 2'],
-    ['R=1 answers with the first, even if stale', { r: 1 }, ['old', 'new', 'new'], 'found after 1'],
-    ['R=0 still waits for one answer', { r: 0 }, ['new', 'new', 'new'], 'found after 1'],
     [
-      'two absences answer not found while the third holds the value',
+      'R=1 returns the first reply even if it is stale',
+      { r: 1 },
+      ['old', 'new', 'new'],
+      'found after 1',
+    ],
+    ['R=0 still waits for one reply', { r: 0 }, ['new', 'new', 'new'], 'found after 1'],
+    [
+      'two notfound replies meet R=2 even if the third replica has the value',
       {},
       ['none', 'none', 'new'],
       'notfound after 2',
     ],
-    ['R=3 finds it', { r: 3 }, ['none', 'none', 'new'], 'found after 3'],
     [
-      'notfound_ok=false goes on until a value is out of reach',
+      'R=3 finds a value that only one replica has',
+      { r: 3 },
+      ['none', 'none', 'new'],
+      'found after 3',
+    ],
+    [
+      'notfound_ok=false does not count a notfound reply towards R',
       { notFoundOk: false },
       ['none', 'new', 'new'],
       'found after 3',
     ],
     [
-      'notfound_ok=false, one value of three: the quorum is missed',
+      'notfound_ok=false misses R=2 if only one replica has the value',
       { notFoundOk: false },
       ['new', 'none', 'none'],
       '{r_val_unsatisfied,2,1} after 3',
     ],
     [
-      'notfound_ok=false, nothing anywhere: not found',
+      'notfound_ok=false returns notfound if no replica has the value',
       { notFoundOk: false },
       ['none', 'none', 'none'],
       'notfound after 2',
     ],
     [
-      'notfound_ok=false R=1 waits for all three absences',
+      'notfound_ok=false with R=1 waits for all three notfound replies',
       { notFoundOk: false, r: 1 },
       ['none', 'none', 'none'],
       'notfound after 3',
     ],
     [
-      'basic_quorum stops at a majority of absences',
+      'basic_quorum stops at a majority of notfound replies',
       { notFoundOk: false, r: 1, basicQuorum: true },
       ['none', 'none', 'new'],
       'notfound after 2',
     ],
     [
-      'notfound_ok=false R=3 gives up at the first absence',
+      'notfound_ok=false with R=3 stops at the first notfound reply',
       { notFoundOk: false, r: 3 },
       ['none', 'new', 'new'],
       'notfound after 1',
     ],
+    ['two failed vnodes miss R=2', {}, ['fail', 'fail', 'new'], '{r_val_unsatisfied,2,0} after 2'],
     [
-      'two failures: R is out of reach',
-      {},
-      ['fail', 'fail', 'new'],
-      '{r_val_unsatisfied,2,0} after 2',
-    ],
-    [
-      'an overloaded vnode is named rather than the count',
+      'overload takes precedence over r_val_unsatisfied',
       {},
       ['new', 'overload', 'fail'],
       'overload after 3',
     ],
-    ['a tombstone everywhere is deleted', {}, ['dead', 'dead', 'dead'], 'deleted after 2'],
-    ['a tombstone over a stale value is deleted', {}, ['old', 'dead', 'dead'], 'deleted after 2'],
+    ['tombstones on all replicas read as deleted', {}, ['dead', 'dead', 'dead'], 'deleted after 2'],
     [
-      'absent and failed: the count, not "not found"',
+      'a tombstone and a stale value read as deleted',
+      {},
+      ['old', 'dead', 'dead'],
+      'deleted after 2',
+    ],
+    [
+      'a notfound and a failure return r_val_unsatisfied instead of notfound',
       { notFoundOk: false },
       ['none', 'fail', 'new'],
       '{r_val_unsatisfied,2,0} after 2',
@@ -136,7 +146,7 @@ describe('read quorum', () => {
     expect(run(quorum(more), kinds)).toBe(expected)
   })
 
-  test('PR counts primaries only, and is told before R', () => {
+  test('PR counts only primaries and is reported before R', () => {
     const roles = ['fallback', 'fallback', 'primary'] as const
     expect(run(quorum({ pr: 1 }), ['new', 'new', 'new'], roles)).toBe('found after 3')
     expect(run(quorum({ pr: 2 }), ['new', 'new', 'new'], roles)).toBe(
@@ -163,7 +173,7 @@ describe('read quorum', () => {
     expect(failThreshold(quorum({ r: 1, basicQuorum: true }))).toBe(2)
   })
 
-  test('every order of every three answers, every R, PR and flag: one verdict, at the right time', () => {
+  test('reaches the correct outcome for every combination of three replies, R, PR and flags', () => {
     const kinds: Kind[] = ['new', 'old', 'dead', 'none', 'fail']
     const choices = kinds.flatMap((a) => kinds.flatMap((b) => kinds.map((c) => [a, b, c])))
     let judged = 0
@@ -174,7 +184,7 @@ describe('read quorum', () => {
           for (const choice of choices) {
             const answers = choice.map((kind, n) => answer(kind, n))
             const verdicts = [1, 2, 3].map((count) => evaluateRead(q, answers.slice(0, count)))
-            // Never left hanging once all have answered.
+            // The outcome is never pending once all vnodes have replied.
             expect(verdicts[2]?.kind).not.toBe('pending')
             for (const [at, verdict] of verdicts.entries()) {
               const ok = answers
@@ -196,7 +206,7 @@ describe('read quorum', () => {
   })
 })
 
-describe('after a read', () => {
+describe('read repair and reaping', () => {
   test('stale and absent replicas are repaired with the merged object', () => {
     const action = finalAction(quorum(), [answer('new', 0), answer('old', 1), answer('none', 2)])
     expect(action.kind).toBe('repair')
@@ -211,7 +221,7 @@ describe('after a read', () => {
     const action = finalAction(quorum(), [
       ...[answer('new', 0), { ...other, answer: { kind: 'object', object: both } as const }],
     ])
-    if (action.kind !== 'repair') throw new Error('it was left as it is')
+    if (action.kind !== 'repair') throw new Error('expected a repair action')
     expect(action.stale.map(({ partition }) => partition)).toEqual([0])
     expect(action.object).toEqual(both)
   })
@@ -220,9 +230,13 @@ describe('after a read', () => {
     ['equal replicas are left alone', ['new', 'new', 'new'], 'none'],
     ['an absent object is never repaired', ['none', 'none', 'none'], 'none'],
     ['a vnode that failed is not repaired', ['new', 'new', 'fail'], 'none'],
-    ['a tombstone is repaired as any object', ['dead', 'dead', 'none'], 'repair'],
+    ['a tombstone is repaired like any other object', ['dead', 'dead', 'none'], 'repair'],
     ['a tombstone on all primaries is reaped', ['dead', 'dead', 'dead'], 'reap'],
-    ['a tombstone on two of three stays', ['dead', 'dead', 'fail'], 'none'],
+    [
+      'a tombstone confirmed by only two of three primaries is not reaped',
+      ['dead', 'dead', 'fail'],
+      'none',
+    ],
   ])('%s', (_, kinds, expected) => {
     expect(
       finalAction(

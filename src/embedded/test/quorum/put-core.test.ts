@@ -39,10 +39,10 @@ const received = [0, 1, 2].map((partition) => event('w', partition))
 
 describe('write quorum', () => {
   test.each<[string, Partial<WriteQuorum>, [Kind, Kind, Kind], string]>([
-    ['two stored meet W=2 DW=2', {}, ['dw', 'dw', 'dw'], 'met after 5'],
+    ['two durable writes meet W=2 and DW=2', {}, ['dw', 'dw', 'dw'], 'met after 5'],
     ['DW=1 is met by the coordinator', { w: 1, dw: 1 }, ['dw', 'dw', 'dw'], 'met after 4'],
     ['DW=3 waits for all', { dw: 3 }, ['dw', 'dw', 'dw'], 'met after 6'],
-    ['one failure of three leaves DW=2 in reach', {}, ['dw', 'fail', 'dw'], 'met after 6'],
+    ['DW=2 tolerates one failure out of three', {}, ['dw', 'fail', 'dw'], 'met after 6'],
     ['two failures miss DW=2', {}, ['dw', 'fail', 'fail'], '{dw_val_unsatisfied,2,1} after 6'],
     [
       'one failure misses DW=3',
@@ -50,9 +50,14 @@ describe('write quorum', () => {
       ['dw', 'fail', 'dw'],
       '{dw_val_unsatisfied,3,1} after 5',
     ],
-    ['PW is told before DW', { pw: 3 }, ['dw', 'fail', 'dw'], '{pw_val_unsatisfied,3,1} after 5'],
     [
-      'an overloaded vnode is named rather than the count',
+      'an unmet PW is reported before an unmet DW',
+      { pw: 3 },
+      ['dw', 'fail', 'dw'],
+      '{pw_val_unsatisfied,3,1} after 5',
+    ],
+    [
+      'overload takes precedence over dw_val_unsatisfied',
       { dw: 3 },
       ['dw', 'overload', 'dw'],
       'overload after 5',
@@ -62,7 +67,7 @@ describe('write quorum', () => {
     expect(run(quorum(more), [...received, ...ends])).toBe(expected)
   })
 
-  test('W needs receipts, DW stores: one does not stand for the other', () => {
+  test('W counts receipts and DW counts durable writes independently', () => {
     const stored = [event('dw', 0), event('dw', 1), event('dw', 2)]
     expect(run(quorum({ w: 3 }), [...received.slice(0, 2), ...stored])).toBe('pending')
     expect(run(quorum({ w: 3 }), [...received, ...stored.slice(0, 1)])).toBe('pending')
@@ -90,7 +95,7 @@ describe('write quorum', () => {
     )
   })
 
-  test('every way three vnodes may end, every W, DW and PW: a verdict that stays', () => {
+  test('reaches the correct outcome for every combination of three vnode results, W, DW and PW', () => {
     const kinds: Kind[] = ['dw', 'fail']
     const roles = ['primary', 'fallback'] as const
     let judged = 0
@@ -112,7 +117,7 @@ describe('write quorum', () => {
             const primaries = stored.filter(({ from }) => from.role === 'primary').length
             const isMet = stored.length >= dw && primaries >= pw
             const verdict = verdicts[first]
-            // A write that could still be met is never given up: the end decides.
+            // The first outcome must agree with the final result: a write never fails while it can still succeed.
             if (!isMet) expect(verdict?.kind).toBe('error')
             if (isMet) expect(verdict?.kind).toBe('met')
             judged++

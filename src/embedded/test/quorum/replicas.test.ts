@@ -1,6 +1,6 @@
 /**
- * Reads and writes over replicas that are away, lost or stale: three nodes' vnodes under one ring.
- * The numbers are those of `scenario/README.md`.
+ * Reads and writes on a three-node ring with unreachable, wiped and stale replicas. Numbers in titles refer to the
+ * scenarios in `test/scenario/README.md`.
  */
 
 import { beforeEach, describe, expect, test } from 'vitest'
@@ -18,7 +18,7 @@ const replicas = async (key: string): Promise<string[]> => {
 }
 
 describe('a put', () => {
-  test("reaches all N vnodes with the coordinator's clock, byte for byte equal", async () => {
+  test('stores identical bytes on all N vnodes', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     const list = cluster.preflist('k')
     const bytes = await Promise.all(list.map((vnode) => cluster.bytes(vnode, 'k')))
@@ -28,7 +28,7 @@ describe('a put', () => {
     expect(stored.vclock.length).toBe(1)
   })
 
-  test('through any node of the list is counted by a vnode of that node', async () => {
+  test('uses an actor ID of the node that coordinates it', async () => {
     const by = cluster.preflist('k').map(({ node }) => node)
     const actors = new Set<string>()
     for (const node of by) {
@@ -38,7 +38,7 @@ describe('a put', () => {
     expect(actors.size).toBe(new Set(by).size)
   })
 
-  test('with a node of the list down goes to a fallback, and PW tells', async () => {
+  test('goes to a fallback when a primary is down, but fails with PW=3', async () => {
     const away = cluster.preflist('k')[2]?.node ?? ''
     cluster.stop(away)
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
@@ -47,7 +47,7 @@ describe('a put', () => {
     await expect(cluster.put('k', 'w', stored, { pw: 3 })).rejects.toThrow(
       /^\{pw_val_unsatisfied,3,[12]\}$/,
     )
-    // Refused before anybody was asked: nothing was stored.
+    // The put was rejected before reaching any vnode.
     expect(textsOf(found(await cluster.get('k')))).toEqual(['v'])
   })
 
@@ -59,7 +59,7 @@ describe('a put', () => {
     expect(textsOf(found(await one.get('k')))).toEqual(['v'])
   })
 
-  test('times out where a vnode never answers, and may be stored all the same', async () => {
+  test('times out if a vnode never replies, but may still be stored', async () => {
     const put = cluster.put('k', 'v', undefined, { dw: 3, timeoutMs: 500 })
     cluster.stop(cluster.preflist('k')[2]?.node ?? '')
     await cluster.settle()
@@ -70,7 +70,7 @@ describe('a put', () => {
 })
 
 describe('asis (31)', () => {
-  test('stores the clock as it comes, without a coordinator', async () => {
+  test('stores the vector clock without incrementing it', async () => {
     const first = await cluster.put('k', 'v', undefined, { dw: 3 })
     const second = await cluster.put('k', 'w', first, { dw: 3 })
     const again = await cluster.put('k2', 'x', second, { dw: 3, asis: true })
@@ -79,7 +79,7 @@ describe('asis (31)', () => {
 })
 
 describe('read repair (19)', () => {
-  test('one read makes all replicas equal, the next writes nothing', async () => {
+  test('restores a wiped replica, and stops once the replicas have converged', async () => {
     await cluster.put('k', 'v', undefined, { dw: 3 })
     const [first] = cluster.preflist('k')
     await cluster.wipe(first?.node ?? '')
@@ -87,7 +87,7 @@ describe('read repair (19)', () => {
     expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['v'])
     await cluster.settle()
     expect(await replicas('k')).toEqual(['v', 'v', 'v'])
-    // The repaired vnode remembers that it had forgotten (kv679): the others learn its new epoch.
+    // The repaired vnode starts a new epoch (kv679), which further reads propagate to the others.
     for (let round = 0; round < 3; round++) {
       await cluster.get('k', { r: 3 })
       await cluster.settle()
@@ -98,7 +98,7 @@ describe('read repair (19)', () => {
     expect(cluster.repaired).toBe(done)
   })
 
-  test('a stale replica is brought up to date after the answer', async () => {
+  test('updates a stale replica after the response', async () => {
     const first = await cluster.put('k', 'v', undefined, { dw: 3 })
     const late = cluster.preflist('k')[2]
     cluster.stop(late?.node ?? '')
@@ -111,7 +111,7 @@ describe('read repair (19)', () => {
     expect(await replicas('k')).toEqual(['w', 'w', 'w'])
   })
 
-  test('notfound_ok=true may answer "not found" for a key that exists, and repairs it', async () => {
+  test('still runs when notfound_ok=true returns notfound for an existing key', async () => {
     const list = cluster.preflist('k')
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     for (const { node } of list.slice(0, 2)) await cluster.wipe(node)
@@ -139,7 +139,7 @@ describe('read repair (19)', () => {
     expect(cluster.repaired).toBe(0)
   })
 
-  test('a read whose vnode never answers ends at its timeout', async () => {
+  test('completed reads leave no timeout timers pending', async () => {
     await cluster.put('k', 'v', undefined, { dw: 3 })
     const get = cluster.get('k', { r: 3, timeoutMs: 200 })
     const [first] = cluster.preflist('k')
@@ -151,7 +151,7 @@ describe('read repair (19)', () => {
 })
 
 describe('lost replicas and new epochs (20–24, kv679)', () => {
-  test('a coordinator that lost its copy: later contextless writes stay siblings, none is lost', async () => {
+  test('a wiped coordinator stores a write without a context as a sibling', async () => {
     const [coordinator] = cluster.preflist('k')
     const by = coordinator?.node ?? ''
     for (const text of ['a', 'b', 'c']) await cluster.put('k', text, undefined, { by, dw: 3 })
@@ -160,7 +160,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'after', 'b', 'c'])
   })
 
-  test("the same with the vnode's own identity lost", async () => {
+  test('a coordinator that lost its data and vnode ID stores a new write as a sibling', async () => {
     const [coordinator] = cluster.preflist('k')
     const by = coordinator?.node ?? ''
     await cluster.put('k', 'a', undefined, { by, dw: 3 })
@@ -169,7 +169,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'b'])
   })
 
-  test("a write whose context is ahead of the coordinator's own memory gets a new epoch", async () => {
+  test('a coordinator starts a new epoch when the client context is ahead of its replica', async () => {
     const [coordinator] = cluster.preflist('k')
     const by = coordinator?.node ?? ''
     const first = await cluster.put('k', 'a', undefined, { by, dw: 3 })
@@ -182,7 +182,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['c'])
   })
 
-  test('a vnode repaired with an older copy of its own does not count again what it forgot', async () => {
+  test('a vnode repaired with a stale replica does not reuse the dots it lost', async () => {
     const [coordinator] = cluster.preflist('k')
     const vnode = coordinator ?? { partition: 0, node: 'a' }
     const by = vnode.node
@@ -200,7 +200,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(descends(lost.vclock, next.vclock)).toBe(false)
   })
 
-  test('writes on fallbacks that die are not in the way of writes after recovery (kv679_dataloss_fb)', async () => {
+  test('a write after a fallback is wiped is not mistaken for an old one (kv679_dataloss_fb)', async () => {
     const list = cluster.preflist('k')
     const [primary] = list
     const stored = await cluster.put('k', 'base', undefined, { dw: 3 })
@@ -214,7 +214,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(textsOf(found(await cluster.get('k', { r: 3 })))).toContain('late')
   })
 
-  test('delete, reap, rewrite: a stale tombstone that returns does not beat the new value (23)', async () => {
+  test('a stale tombstone does not override a value written after reaping (23)', async () => {
     const stored = await cluster.put('k', 'old', undefined, { dw: 3 })
     const tombstone = await cluster.put('k', undefined, stored, { dw: 3 })
     const list = cluster.preflist('k')
@@ -227,7 +227,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     expect(textsOf(found(result))).toContain('new')
   })
 
-  test('no actor and counter is ever used for two values, whatever is lost and restarted', async () => {
+  test('dots are never reused across wipes and restarts', async () => {
     const dots = new Map<string, string>()
     let context: Awaited<ReturnType<typeof cluster.put>> | undefined
     for (let round = 0; round < 24; round++) {
@@ -251,7 +251,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
 })
 
 describe('tombstones (25, 57)', () => {
-  test('a tombstone on all primaries goes after the delay, and only then', async () => {
+  test('a tombstone on all primaries is reaped exactly after the delay', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     await cluster.put('k', undefined, stored, { dw: 3 })
     expect((await cluster.get('k', { r: 3 })).kind).toBe('deleted')
@@ -275,7 +275,7 @@ describe('tombstones (25, 57)', () => {
     expect(await replicas('k')).toEqual(['again', 'again', 'again'])
   })
 
-  test('deleted again before the delay is over: the first reap spares the second tombstone', async () => {
+  test('a pending reap does not remove a newer tombstone', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     const tombstone = await cluster.put('k', undefined, stored, { dw: 3 })
     await cluster.get('k', { r: 3 })
@@ -287,7 +287,7 @@ describe('tombstones (25, 57)', () => {
     expect(await replicas('k')).toEqual(['(deleted)', '(deleted)', '(deleted)'])
   })
 
-  test('a primary that is down keeps the tombstone until a read with all of them up', async () => {
+  test('a tombstone is not reaped until a read finds all primaries up', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     const away = cluster.preflist('k')[1]?.node ?? ''
     cluster.stop(away)
@@ -307,7 +307,7 @@ describe('tombstones (25, 57)', () => {
     expect(await replicas('k')).toEqual(['', '', ''])
   })
 
-  test('delete_mode keep never reaps, immediate does at once', async () => {
+  test('delete_mode keep never reaps, and immediate reaps without delay', async () => {
     for (const [deleteMode, left] of [
       ['keep', '(deleted)'],
       ['immediate', ''],
@@ -321,7 +321,7 @@ describe('tombstones (25, 57)', () => {
     }
   })
 
-  test('a request with an n_val of its own reaps nothing', async () => {
+  test('a read with a reduced n_val does not reap', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     await cluster.put('k', undefined, stored, { dw: 3 })
     await cluster.get('k', { nVal: 2, r: 2 })
@@ -331,7 +331,7 @@ describe('tombstones (25, 57)', () => {
     expect(await replicas('k')).toEqual(['(deleted)', '(deleted)', '(deleted)'])
   })
 
-  test('a write beside a delete: both stay as siblings', async () => {
+  test('a concurrent write and delete become siblings', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     await cluster.put('k', undefined, stored, { dw: 3 })
     await cluster.put('k', 'zombie', stored, { dw: 3 })
@@ -342,7 +342,7 @@ describe('tombstones (25, 57)', () => {
 })
 
 describe('limits (30)', () => {
-  test('the 101st sibling is refused by name; repair brings more in all the same', async () => {
+  test('the 101st sibling is rejected for a put but accepted for a repair', async () => {
     for (let n = 0; n < 100; n++) await cluster.put('k', `v${n}`, undefined, { dw: 3 })
     await expect(cluster.put('k', 'one more', undefined)).rejects.toThrow('{too_many_siblings,101}')
     expect(found(await cluster.get('k')).values.length).toBe(100)
@@ -353,7 +353,7 @@ describe('limits (30)', () => {
     expect(stored?.values.length).toBe(101)
   })
 
-  test('an object above 50 MB is refused with its size', async () => {
+  test('an object above 50 MB is rejected with too_large', async () => {
     const huge = 'x'.repeat(52_428_800)
     await expect(cluster.put('k', huge, undefined)).rejects.toThrow(/^\{too_large,5242\d{4}\}$/)
     expect((await cluster.get('k')).kind).toBe('notfound')

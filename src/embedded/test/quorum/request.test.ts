@@ -11,7 +11,7 @@ beforeAll(async () => {
   buckets = await openBuckets()
 })
 const three = claimFresh(64, ['a', 'b', 'c'])
-/** Nodes that are up, of three. */
+/** Returns a three-node cluster in which only the named nodes are up. */
 const cluster = (up: string): Cluster => ({
   ring: three,
   isUp: (node) => up.includes(node),
@@ -30,7 +30,7 @@ const read = (up: string, options: NodeGetOptions): string =>
 const write = (up: string, options: NodePutOptions): string =>
   refusal(() => checkWrite(resolvePlacement(cluster(up), at, options), options))
 
-describe('before a read (captures/quorum/*/pb.txt)', () => {
+describe('checkRead (captures/quorum/*/pb.txt)', () => {
   test.each<[string, NodeGetOptions, string]>([
     ['abc', {}, 'ok'],
     ['abc', { r: 4 }, '{n_val_violation,3}'],
@@ -55,7 +55,7 @@ describe('before a read (captures/quorum/*/pb.txt)', () => {
   })
 })
 
-describe('before a write', () => {
+describe('checkWrite', () => {
   test.each<[string, NodePutOptions, string]>([
     ['abc', {}, 'ok'],
     ['abc', { w: 4 }, '{n_val_violation,3}'],
@@ -72,13 +72,13 @@ describe('before a write', () => {
     expect(write(up, options)).toBe(expected)
   })
 
-  test('the coordinator always stores: dw=0 asks for one', () => {
+  test('raises dw=0 to 1, because the coordinator always stores the object', () => {
     expect(checkWrite(resolvePlacement(cluster('abc'), at, {}), { dw: 0 }).dw).toBe(1)
   })
 })
 
-describe("a key's place", () => {
-  test('an unknown type is no_type, a key above 65,536 bytes key_too_large', () => {
+describe('resolvePlacement', () => {
+  test('rejects an unknown bucket type and a key over 65,536 bytes', () => {
     const typed = { ...at, type: Buffer.from('nosuch') }
     expect(refusal(() => resolvePlacement(cluster('abc'), typed, {}))).toBe('no_type')
     const long = { ...at, key: Buffer.alloc(65_537) }

@@ -20,7 +20,7 @@ const refused = (
 }
 
 describe('bucket properties', () => {
-  test('the default type is as captured: no siblings, no dots', () => {
+  test('the default type disables allow_mult and dvv_enabled, as in Riak', () => {
     expect([...defaultTypeProps.keys()].slice(0, 4)).toEqual([
       'allow_mult',
       'basic_quorum',
@@ -34,7 +34,7 @@ describe('bucket properties', () => {
     expect(defaultTypeProps.size).toBe(24)
   })
 
-  test('a new type keeps siblings with dots, and shows its properties backwards (captures)', () => {
+  test('a new type enables allow_mult and dvv_enabled, and lists properties in reverse order', () => {
     expect([...newTypeProps.keys()].slice(0, 3)).toEqual(['young_vclock', 'w', 'sync_on_write'])
     expect(newTypeProps.get('allow_mult')).toBe(true)
     expect(newTypeProps.get('dvv_enabled')).toBe(true)
@@ -63,17 +63,17 @@ describe('bucket properties', () => {
       '[{dvv_enabled,"If last_write_wins is true, dvv_enabled must be false"}]',
       'If last_write_wins is true, dvv_enabled must be false',
     ],
-  ])("%o is refused in Riak's words", (entries, printed, described) => {
+  ])('%o is rejected with the same message as in Riak', (entries, printed, described) => {
     const errors = refused(entries)
     expect(printPropErrors(errors)).toBe(printed)
     expect(errors.map(describePropError)).toEqual([described])
   })
 
-  test('every refusal is named, in the order given', () => {
+  test('all validation errors are reported in input order', () => {
     expect(refused({ n_val: 'x', r: 'y' }).map(({ property }) => property)).toEqual(['n_val', 'r'])
   })
 
-  test('"true" and "false" are taken as booleans; zero is a quorum for pr, pw and dw', () => {
+  test('boolean strings are coerced, and pr, pw and dw accept zero', () => {
     const checked = validateProps(
       'create',
       newTypeProps,
@@ -85,7 +85,7 @@ describe('bucket properties', () => {
     })
   })
 
-  test('the datatype of a live type is fixed; n_val is not (captures: bt-update-dt, bt-update-nval)', () => {
+  test('an active type can change n_val but not datatype (captures: bt-update-dt, bt-update-nval)', () => {
     const maps = new Map([...newTypeProps, ['datatype', 'map']])
     expect(refused({ datatype: 'set' }, 'update', maps).map(describePropError)).toEqual([
       'set not supported for bucket datatype property',
@@ -94,7 +94,7 @@ describe('bucket properties', () => {
     expect(refused({ allow_mult: false }, 'update', maps)).toHaveLength(1)
   })
 
-  test('a type of hyperloglogs shows its precision, which can only fall (riak-python-client, test_datatypes)', () => {
+  test('hll_precision defaults to 14 and can only decrease (riak-python-client, test_datatypes)', () => {
     const created = validateProps('create', newTypeProps, props({ datatype: 'hll' }))
     const live = new Map([...newTypeProps, ...(created.kind === 'valid' ? created.props : [])])
     expect(live.get('hll_precision')).toBe(14)
@@ -111,7 +111,7 @@ describe('bucket properties', () => {
     expect(checked).toEqual({ kind: 'valid', props: props({ n_val: 2 }) })
   })
 
-  test('settings are what requests use', () => {
+  test('resolveBucketSettings converts properties to request settings', () => {
     const settings = resolveBucketSettings(
       new Map([...defaultTypeProps, ['pr', 'all'], ['n_val', 5]]),
     )

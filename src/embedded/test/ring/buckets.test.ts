@@ -51,7 +51,7 @@ describe('bucket types', () => {
     }
   })
 
-  test('a created type shows its properties as Riak: backwards, claimant last; sorted once updated', async () => {
+  test('a type lists its properties in reverse order until its first update, as in Riak', async () => {
     const { types } = (await opened()).buckets
     await types.create('maps', props({ datatype: 'map' }))
     const names = async () => {
@@ -81,8 +81,8 @@ describe('bucket types', () => {
   })
 })
 
-describe('properties of buckets', () => {
-  test("a bucket shows its type's properties after its name, sorted with it once it has its own", async () => {
+describe('bucket properties', () => {
+  test('a bucket lists its name first, or all properties sorted once it has overrides', async () => {
     const { buckets } = await opened()
     expect([...buckets.props(of('default', 'b')).keys()].slice(0, 2)).toEqual([
       'name',
@@ -96,7 +96,7 @@ describe('properties of buckets', () => {
     expect(buckets.settings(of('default', 'other'))?.allowMult).toBe(false)
   })
 
-  test("own properties beat the type's, live through restarts, and are gone after a reset", async () => {
+  test('overrides take precedence over the type, survive a restart and can be reset', async () => {
     const { disk, buckets } = await opened()
     const at = of('default', 'b\0c')
     await buckets.setProps(at, props({ r: 1 }))
@@ -108,7 +108,7 @@ describe('properties of buckets', () => {
     expect((await opened(disk)).buckets.settings(at)?.nVal).toBe(3)
   })
 
-  test("bad values are refused with Riak's text and change nothing", async () => {
+  test('an invalid value is rejected and changes nothing', async () => {
     const { buckets } = await opened()
     const at = of('default', 'b')
     const error = await buckets.setProps(at, props({ n_val: 'x' })).catch((e: unknown) => e)
@@ -119,7 +119,7 @@ describe('properties of buckets', () => {
     expect(buckets.settings(at)?.nVal).toBe(3)
   })
 
-  test('a type of unknown name is refused in the words of each request', async () => {
+  test('an unknown type fails with the Riak error for that kind of request', async () => {
     const { buckets } = await opened()
     expect(() => buckets.props(of('nosuch', 'b'))).toThrow("No bucket-type named 'nosuch'")
     expect(() => buckets.typeProps(Buffer.from('nosuch'))).toThrow(
@@ -128,7 +128,7 @@ describe('properties of buckets', () => {
     await expect(buckets.setProps(of('nosuch', 'b'), props({}))).rejects.toThrow('No bucket-type')
   })
 
-  test('a change of the type reaches its buckets at once', async () => {
+  test('a type update applies to its buckets immediately', async () => {
     const { buckets } = await opened()
     await buckets.types.create('t', props({}))
     await buckets.types.activate('t')

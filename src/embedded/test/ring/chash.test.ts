@@ -13,18 +13,21 @@ describe('chash', () => {
     ['maps', 'foo', 'bar', '6b00674e2008d17f9ef8a860b16eb42f9fa73b36', 27],
     ['default', 'posts', 'hello-world', '008f089cc62ebacdf619ff109e491f44f3e97093', 1],
     ['posts', 'en', 'hello-world', 'be44835741c27428e1c65986d6b43fec74ac0f63', 48],
-  ])('%s/%s/%s lies where Riak puts it (q=64)', (type, bucket, key, hex, partition) => {
-    const hash = hashKey(at(type, bucket), Buffer.from(key), 'chash_std_keyfun')
-    expect(hash.toString('hex')).toBe(hex)
-    expect(firstPrimary(hash, 64)).toBe(partition)
-  })
+  ])(
+    '%s/%s/%s hashes to the same partition as in Riak (ring size 64)',
+    (type, bucket, key, hex, partition) => {
+      const hash = hashKey(at(type, bucket), Buffer.from(key), 'chash_std_keyfun')
+      expect(hash.toString('hex')).toBe(hex)
+      expect(firstPrimary(hash, 64)).toBe(partition)
+    },
+  )
 
-  test('raw/kd begins at partition 43, as a Riak 3.2.3 answered (captures/pb-raw-2)', () => {
+  test('raw/kd hashes to partition 43, as in Riak 3.2.3 (captures/pb-raw-2)', () => {
     const hash = hashKey(at('default', 'raw'), Buffer.from('kd'), 'chash_std_keyfun')
     expect(firstPrimary(hash, 64)).toBe(43)
   })
 
-  test('the start of a partition is its part of the circle', () => {
+  test('ringIndex returns the start of a partition in the 160-bit key space', () => {
     expect(ringIndex(19, 64)).toBe(433883298582611803841718934712646521460354973696n)
     expect(ringIndex(0, 64)).toBe(0n)
   })
@@ -35,7 +38,7 @@ describe('chash', () => {
     expect(firstPrimary(Buffer.alloc(20, 0xff), 1024)).toBe(0)
   })
 
-  test('chash_bucketonly_keyfun puts all keys of a bucket in one place, types apart', () => {
+  test('chash_bucketonly_keyfun hashes the type and bucket but not the key', () => {
     const hash = (type: string, key: string) =>
       hashKey(at(type, 'b'), Buffer.from(key), 'chash_bucketonly_keyfun').toString('hex')
     expect(hash('default', 'x')).toBe(hash('default', 'y'))

@@ -16,7 +16,7 @@ function spread(owners: Owners, members: readonly string[]): number {
   return Math.max(...counts) - Math.min(...counts)
 }
 
-/** Preference lists of `n` that hold some member twice, the ring's end included. */
+/** Counts the preflists of length `n` that repeat a member, including those that wrap around. */
 function repeats(owners: Owners, n: number): number {
   return [...owners.keys()].filter((from) => {
     const list = Array.from({ length: n }, (_, step) => owners[(from + step) % owners.length])
@@ -24,7 +24,7 @@ function repeats(owners: Owners, n: number): number {
   }).length
 }
 
-/** Members come and go; each step says what it did. */
+/** Yields the ownership after each random join or leave. */
 function* history(size: number, steps: readonly number[]) {
   let members = ['n0']
   let owners: Owners = claimFresh(size, members).owners
@@ -40,8 +40,8 @@ function* history(size: number, steps: readonly number[]) {
 const ringSizes = fc.constantFrom(8, 16, 32, 64, 128, 256)
 const anySteps = fc.array(fc.nat(999), { minLength: 1, maxLength: 12 })
 
-describe('whoever joins and leaves, in whatever order, for rings of 8 to 256 and up to 10 members', () => {
-  test('every partition has a member, and none owns two more than another', () => {
+describe('claim under random joins and leaves (8 to 256 partitions, up to 10 members)', () => {
+  test('assigns every partition and balances the counts to within one', () => {
     fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
@@ -54,7 +54,7 @@ describe('whoever joins and leaves, in whatever order, for rings of 8 to 256 and
     )
   })
 
-  test('four partitions in a row are on four members where there are five or more', () => {
+  test('gives any four consecutive partitions distinct owners with five or more members', () => {
     fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
@@ -67,7 +67,7 @@ describe('whoever joins and leaves, in whatever order, for rings of 8 to 256 and
     )
   })
 
-  test('the sixth and every later member gets its share, and nothing else moves', () => {
+  test('moves only the share of the new member from the sixth member onwards', () => {
     fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { isJoin, before, owners, members } of history(size, steps)) {
@@ -83,7 +83,7 @@ describe('whoever joins and leaves, in whatever order, for rings of 8 to 256 and
     )
   })
 
-  test('a ring that was claimed is left alone by the next claim', () => {
+  test('is idempotent', () => {
     fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
@@ -95,25 +95,25 @@ describe('whoever joins and leaves, in whatever order, for rings of 8 to 256 and
   })
 })
 
-describe('a ring of 64', () => {
+describe('claim with 64 partitions', () => {
   const grown = (from: number, to: number) => {
     const before = claimFresh(64, names(from)).owners
     const after = claim({ owners: before, members: names(to) })
     return { moved: movedFrom(before, after), repeats: repeats(after, 4) }
   }
 
-  test('one node that becomes three, four or five divides it as if all had been there', () => {
+  test('divides the ring evenly when one node grows to three, four or five', () => {
     expect(grown(1, 3).moved).toBe(42)
     expect(grown(1, 4)).toEqual({ moved: 48, repeats: 0 })
     expect(grown(1, 5)).toEqual({ moved: 51, repeats: 0 })
   })
 
-  test('a fourth moves a quarter, a fifth to four a fifth', () => {
+  test('moves 16 partitions for a fourth member and 12 for a fifth', () => {
     expect(grown(3, 4).moved).toBe(16)
     expect(grown(4, 5)).toEqual({ moved: 12, repeats: 0 })
   })
 
-  test('a member that leaves moves what it had, and nothing else, where five or more were', () => {
+  test('moves only the partitions of the leaving member with five or more members', () => {
     for (const count of [5, 6, 7, 8]) {
       const owners = claimFresh(64, names(count)).owners
       const after = claim({ owners, members: names(count - 1) })
@@ -121,7 +121,7 @@ describe('a ring of 64', () => {
     }
   })
 
-  test('members that are away keep what they have and get nothing; what the lost owned is shared', () => {
+  test('leaves down members unchanged and redistributes the partitions of removed ones', () => {
     const owners = claimFresh(64, names(5)).owners
     const after = claim({ owners, members: ['n0', 'n1', 'n9'], away: ['n2', 'n3'] })
     const kept = (name: string) => [...owners.keys()].filter((id) => owners[id] === name)
@@ -133,7 +133,7 @@ describe('a ring of 64', () => {
     expect(spread(after, ['n0', 'n1', 'n9'])).toBeLessThanOrEqual(1)
   })
 
-  test('nearly all replicas are laid in different places where the members have some', () => {
+  test('spreads nearly all preflists across distinct locations', () => {
     const members = names(6)
     const places = new Map(members.map((name, id) => [name, `rack${id % 3}`]))
     const owners = claim({ owners: claimFresh(64, members).owners, members, places })

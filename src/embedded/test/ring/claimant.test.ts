@@ -30,7 +30,7 @@ function withJoining(ring: RingState, name: string): RingState {
   )
 }
 
-/** Gossip, duties and finished transfers, until nothing is left to do. */
+/** Simulates gossip, claimant steps and transfers until the ring is stable. */
 function carriedOut(ring: RingState): RingState {
   for (let state = ring; ;) {
     const transfers = state.transfers.map((transfer) => ({ ...transfer, isComplete: true }))
@@ -49,7 +49,7 @@ function carriedOut(ring: RingState): RingState {
   }
 }
 
-describe('what cannot be staged', () => {
+describe('validateStagedChange', () => {
   const ring = withJoining(clusterOf(3), dev4)
   const leaving = recordRingChange(withMember(ring, dev1, dev3, { status: 'leaving' }), dev1)
   test.each<readonly [string, RingState, string, Parameters<typeof validateStagedChange>[3]]>([
@@ -64,11 +64,11 @@ describe('what cannot be staged', () => {
     ['invalid-replacement', ring, dev2, { kind: 'replace', by: dev3 }],
     ['invalid-replacement', ring, dev2, { kind: 'force-replace', by: 'dev9' }],
     ['not-member', ring, 'dev9', { kind: 'set-location', place: 'rack1' }],
-  ])('%s', (reason, state, node, change) => {
+  ])('rejects an invalid change with %s', (reason, state, node, change) => {
     expect(validateStagedChange(state, staged(), node, change)).toBe(reason)
   })
 
-  test('a second member replaced by the same newcomer', () => {
+  test('rejects one node replacing two members', () => {
     const before = staged([dev3, { kind: 'replace', by: dev4 }])
     expect(validateStagedChange(ring, before, dev2, { kind: 'replace', by: dev4 })).toBe(
       'already-replacement',
@@ -76,7 +76,7 @@ describe('what cannot be staged', () => {
   })
 })
 
-describe('a plan', () => {
+describe('cluster plan', () => {
   test.each<readonly [string, RingState, Staged, number]>([
     ['a join', withJoining(clusterOf(3), dev4), staged(), 1],
     ['a leave', clusterOf(5), staged([dev4, { kind: 'leave' }]), 2],
@@ -94,9 +94,14 @@ describe('a plan', () => {
       staged([dev3, { kind: 'force-replace', by: dev5 }]),
       1,
     ],
-    ['a location', clusterOf(3), staged([dev1, { kind: 'set-location', place: 'rack1' }]), 0],
+    [
+      'a location change',
+      clusterOf(3),
+      staged([dev1, { kind: 'set-location', place: 'rack1' }]),
+      0,
+    ],
   ])(
-    '%s: as many transitions as in Riak, and the ring ends as it says',
+    '%s has as many transitions as in Riak and produces the planned ring',
     (_, ring, changes, count) => {
       const { transitions } = makePlan(ring, changes)
       expect(transitions).toHaveLength(count)
@@ -112,18 +117,18 @@ describe('a plan', () => {
     },
   )
 
-  test('nothing staged: nothing to tell', () => {
+  test('is empty when nothing is staged', () => {
     expect(makePlan(clusterOf(3), staged())).toEqual({ changes: [], transitions: [] })
   })
 
-  test('who replaces a member gets all it had, and nobody else anything', () => {
+  test('replace transfers all partitions of the member to its replacement', () => {
     const ring = withJoining(clusterOf(4), dev5)
     const after = commitStaged(ring, staged([dev3, { kind: 'replace', by: dev5 }]))
     expect(after.transfers.map(({ partition }) => partition)).toEqual(ownedPartitions(ring, dev3))
     expect(new Set(after.transfers.map(({ to }) => to))).toEqual(new Set([dev5]))
   })
 
-  test('a forced replacement moves nothing: the owner is another at once', () => {
+  test('force-replace reassigns partitions immediately without transfers', () => {
     const ring = withJoining(clusterOf(4), dev5)
     const after = commitStaged(ring, staged([dev3, { kind: 'force-replace', by: dev5 }]))
     expect(after.transfers).toEqual([])
@@ -136,32 +141,32 @@ describe('the claimant', () => {
   const gone = (status: 'down' | 'invalid') =>
     seenByAll(recordRingChange(withMember(clusterOf(3), dev2, dev1, { status }), dev2))
 
-  test('stays who it is while it is merely away', () => {
+  test('does not change unless it is marked down', () => {
     expect(advanceRing(clusterOf(3), dev2).claimant).toBe(dev1)
   })
 
   test.each(['down', 'invalid'] as const)(
-    'marked %s: the next member takes over, no other',
+    'is succeeded by the next member when marked %s',
     (status) => {
       expect(advanceRing(gone(status), dev3).claimant).toBe(dev1)
       expect(advanceRing(gone(status), dev2).claimant).toBe(dev2)
     },
   )
 
-  test('stays the new one when the old one is back', () => {
+  test('does not revert when the previous claimant returns', () => {
     const led = seenByAll(advanceRing(gone('down'), dev2))
     const back = seenByAll(recordRingChange(withMember(led, dev1, dev1, { status: 'valid' }), dev1))
     expect(advanceRing(back, dev1).claimant).toBe(dev2)
   })
 
-  test('does nothing in a ring that some member has not seen', () => {
+  test('waits until every member has seen the ring', () => {
     const ring = recordRingChange(withMember(clusterOf(3), dev1, dev3, { status: 'leaving' }), dev1)
     expect(isReady(ring)).toBe(false)
     expect(advanceRing(ring, dev1)).toBe(ring)
     expect(advanceRing(seenByAll(ring), dev1).transfers.length).toBeGreaterThan(0)
   })
 
-  test('changes the owner of what arrived, and begins nothing new while the rest is under way', () => {
+  test('installs completed transfers and starts no new ones while others are pending', () => {
     const ring = seenByAll(
       recordRingChange(commitStaged(clusterOf(5), staged([dev4, { kind: 'leave' }])), dev1),
     )
@@ -172,7 +177,7 @@ describe('the claimant', () => {
     expect(after.transfers).toEqual(rest)
   })
 
-  test('gives a member that is down nothing, and takes nothing from it', () => {
+  test('transfers nothing to or from a member that is down', () => {
     const ring = seenByAll(
       recordRingChange(withMember(clusterOf(5), dev1, dev3, { status: 'down' }), dev1),
     )

@@ -43,8 +43,8 @@ async function startAll(): Promise<{ world: PeerWorld; members: readonly Member[
 
 const nVal = ({ buckets }: Member) => buckets.settings(blog)?.nVal
 
-describe('three members share types and properties', () => {
-  test('what one was answered, every other knows', async () => {
+describe('cluster metadata', () => {
+  test('an acknowledged change is visible on every member', async () => {
     const { members } = await startAll()
     const [a, b, c] = members as [Member, Member, Member]
     await b.buckets.setProps(blog, props({ n_val: 2 }))
@@ -56,7 +56,7 @@ describe('three members share types and properties', () => {
     expect(members.map(({ buckets }) => buckets.types.anyActivated())).toEqual([true, true, true])
   })
 
-  test('a type is created while a member is away, ready when that has it, and only then activated', async () => {
+  test('a bucket type cannot be activated until it has reached a member that was down', async () => {
     const { world, members } = await startAll()
     const [a, b, c] = members as [Member, Member, Member]
     await c.peers.close()
@@ -74,7 +74,7 @@ describe('three members share types and properties', () => {
     expect(back.buckets.settings({ ...blog, type: Buffer.from('posts') })?.nVal).toBe(2)
   })
 
-  test('members that never were up together learn from each other, whatever the order', async () => {
+  test('changes propagate between members that are up at different times', async () => {
     const { world, members } = await startAll()
     const [a, b, c] = members as [Member, Member, Member]
     await c.peers.close()
@@ -90,7 +90,7 @@ describe('three members share types and properties', () => {
     expect(nVal(last)).toBe(5)
   })
 
-  test('both sides of a cut change a bucket: healed, both have the safer of each property', async () => {
+  test('conflicting properties resolve to the safer value after a partition heals', async () => {
     const { world, members } = await startAll()
     const [a, b, c] = members as [Member, Member, Member]
     c.peers.cut(['a', 'b'])
@@ -108,7 +108,7 @@ describe('three members share types and properties', () => {
     expect(all[2]).toEqual(all[0])
   })
 
-  test('a member whose disk was lost has it all again, and its next change counts', async () => {
+  test('a wiped member recovers the metadata without losing its own next change', async () => {
     const { world, members } = await startAll()
     const [a, b] = members as [Member, Member, Member]
     for (const n_val of [2, 3, 4]) await a.buckets.setProps(blog, props({ n_val }))
@@ -119,7 +119,7 @@ describe('three members share types and properties', () => {
     await world.until(() => nVal(fresh) === 4 && b.buckets.settings(blog)?.quorums.r === 1)
   })
 
-  test('a node that is no member is told nothing and changes nothing', async () => {
+  test('requests from a non-member are rejected', async () => {
     const { world, members } = await startAll()
     const [a] = members as [Member, Member, Member]
     const stranger = await world.open('x')

@@ -15,7 +15,7 @@ const props = (entries: Readonly<Record<string, PropValue>>) => sortedProps(Obje
 const set = (entries: Readonly<Record<string, PropValue>>, actor: string, on?: MetadataEntry) =>
   overwriteEntry(on, actor, props(entries))
 
-/** Entries as three members come to them, each writing and hearing as it may. */
+/** Generates entries from random writes and merges on three members. */
 const entries: fc.Arbitrary<MetadataEntry> = fc
   .array(fc.tuple(fc.nat(2), fc.nat(2)), { minLength: 1, maxLength: 8 })
   .map((steps) => {
@@ -23,7 +23,7 @@ const entries: fc.Arbitrary<MetadataEntry> = fc
     for (const [at, from] of steps) {
       const [mine, theirs] = [members[at], members[from]]
       if (at === from || theirs === undefined) {
-        // One dot is one value, in every history.
+        // Derive the value from the dot, so that equal dots have equal values across histories.
         const count = (mine?.clock.get(`m${at}`) ?? 0) + 1
         members[at] = set({ n_val: at * 100 + count }, `m${at}`, mine)
       } else members[at] = mine === undefined ? theirs : mergeEntries(mine, theirs)
@@ -31,17 +31,17 @@ const entries: fc.Arbitrary<MetadataEntry> = fc
     return members.find((entry) => entry !== undefined)!
   })
 
-describe('merging two members’ entries', () => {
+describe('mergeEntries', () => {
   mergeLaws(mergeEntries, entries)
 
-  test('what was known when it was replaced does not come back', () => {
+  test('does not resurrect an overwritten value', () => {
     const first = set({ n_val: 2 }, 'a')
     const second = set({ n_val: 3 }, 'b', first)
     expect(resolveEntry(mergeEntries(second, first))?.get('n_val')).toBe(3)
     expect(mergeEntries(first, second).values).toHaveLength(1)
   })
 
-  test('removed and set at once: what was set stays', () => {
+  test('prefers an update to a concurrent deletion', () => {
     const first = set({ n_val: 2 }, 'a')
     const removed = overwriteEntry(first, 'b', undefined)
     expect(resolveEntry(removed)).toBeUndefined()
@@ -50,7 +50,7 @@ describe('merging two members’ entries', () => {
   })
 })
 
-describe('changes made apart are settled property by property, to the safer of two', () => {
+describe('resolveEntry with concurrent changes', () => {
   test.each<readonly [string, PropValue, PropValue, PropValue]>([
     ['allow_mult', true, false, true],
     ['last_write_wins', true, false, false],
@@ -70,20 +70,20 @@ describe('changes made apart are settled property by property, to the safer of t
         { mod: 'c', fun: 'd' },
       ],
     ],
-  ])('%s', (name, one, other, kept) => {
+  ])('chooses the safer value of %s', (name, one, other, kept) => {
     const merged = mergeEntries(set({ [name]: one }, 'a'), set({ [name]: other }, 'b'))
     expect(resolveEntry(merged)?.get(name)).toEqual(kept)
     const back = mergeEntries(set({ [name]: other }, 'b'), set({ [name]: one }, 'a'))
     expect(resolveEntry(back)?.get(name)).toEqual(kept)
   })
 
-  test('what only one side changed stays', () => {
+  test('keeps properties that only one side set', () => {
     const merged = mergeEntries(set({ r: 1 }, 'a'), set({ n_val: 2 }, 'b'))
     expect(resolveEntry(merged)).toEqual(props({ n_val: 2, r: 1 }))
   })
 })
 
-test('as JSON and back it is the same; anything else is no entry', () => {
+test('a metadata entry round-trips through JSON, and arbitrary JSON never throws', () => {
   fc.assert(
     fc.property(entries, (entry) => {
       const json: unknown = JSON.parse(JSON.stringify(entryToJson(entry)))

@@ -23,7 +23,7 @@ describe('preference list', () => {
     expect(show(activePreflist(ring, 0, 3, (node) => !down.includes(node)))).toBe(expected)
   })
 
-  test('sloppy_quorum=false asks up primaries alone', () => {
+  test('contains only live primaries with sloppy_quorum=false', () => {
     expect(show(activePrimaries(ring, 0, 3, (node) => node !== 'a'))).toBe('1b 2c')
   })
 
@@ -38,7 +38,7 @@ describe('preference list', () => {
     expect(list.every(({ role }) => role === 'primary')).toBe(true)
   })
 
-  test('whoever is down: up primaries first and in order, no partition twice, N at most', () => {
+  test('lists live primaries first, in order, with at most N distinct partitions', () => {
     fc.assert(
       fc.property(
         fc.nat(7),
@@ -61,7 +61,7 @@ describe('preference list', () => {
 })
 
 describe('ring', () => {
-  test('members of a fresh ring own the same share, one partition apart at most', () => {
+  test('partition counts in a new ring differ by at most one', () => {
     for (const members of [['a'], ['a', 'b', 'c'], ['a', 'b', 'c', 'd', 'e']]) {
       const counts = ownership(claimFresh(64, members)).map(([, count]) => count)
       expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)

@@ -10,8 +10,8 @@ const planned = async (world: RingWorld, { ring }: RingNode) =>
     await world.soon(ring.callClaimant({ op: 'commit' })),
   ] as const
 
-describe('joining', () => {
-  test('a node that asked goes on with its own ring, and takes the cluster’s when that is committed', async () => {
+describe('cluster join', () => {
+  test('a joining node uses its own ring until the join is committed', async () => {
     const world = new RingWorld()
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
@@ -26,7 +26,7 @@ describe('joining', () => {
     expect(a.ring.ring().owners.filter((owner) => owner === b.name)).toHaveLength(32)
   })
 
-  test('five nodes become one cluster at once; each has the same ring on its disk', async () => {
+  test('five nodes join in one commit and persist the same ring', async () => {
     const world = new RingWorld()
     const nodes = await world.cluster(5)
     const rings = await Promise.all(nodes.map(({ disk }) => disk.get(metaKeys.ring())))
@@ -35,7 +35,7 @@ describe('joining', () => {
   })
 
   test.each([0, 1, 2])(
-    'killed after %i of the writes by which it becomes a member, a node is one once it is started again',
+    'a node killed after %i disk writes of its join completes it on restart',
     async (count) => {
       const world = new RingWorld()
       const [a, b] = (await world.start(2)) as [RingNode, RingNode]
@@ -56,7 +56,7 @@ describe('joining', () => {
     },
   )
 
-  test('cleared: the node is alone as before, and may ask again', async () => {
+  test('a node whose join is cleared stays standalone and can join again', async () => {
     const world = new RingWorld()
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     await world.soon(b.ring.join(a.name))
@@ -67,7 +67,7 @@ describe('joining', () => {
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
   })
 
-  test('nobody, oneself, a ring of another size: refused', async () => {
+  test('a node cannot join itself or an unreachable node', async () => {
     const world = new RingWorld()
     const [a] = (await world.start(1)) as [RingNode]
     expect(await a.ring.join(a.name)).toBe('self-join')
@@ -76,8 +76,8 @@ describe('joining', () => {
   })
 })
 
-describe('a commit', () => {
-  test('needs the plan that was last shown', async () => {
+describe('cluster commit', () => {
+  test('requires the staged changes to match the last plan', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     const ask = (op: 'plan' | 'commit') => world.soon(b.ring.callClaimant({ op }))
@@ -95,7 +95,7 @@ describe('a commit', () => {
     await world.settled([a])
   })
 
-  test('needs every member that was not marked down', async () => {
+  test('requires every member to be reachable or marked down', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
@@ -109,8 +109,8 @@ describe('a commit', () => {
   })
 })
 
-describe('leaving', () => {
-  test('a member goes once it owns nothing and nothing is left on it, and starts anew, alone', async () => {
+describe('cluster leave', () => {
+  test('a member exits once it is drained, and starts a new single-node ring', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     let isDrained = false
@@ -126,7 +126,7 @@ describe('leaving', () => {
     expect(c.ring.state().cluster).not.toBe(a.ring.state().cluster)
   })
 
-  test('the claimant may leave as well: the next member decides from then on', async () => {
+  test('the next member becomes claimant when the claimant leaves', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await c.ring
@@ -140,8 +140,8 @@ describe('leaving', () => {
   })
 })
 
-describe('a member that is away', () => {
-  test('changes nothing until it is marked down; then another decides, and it is back as a member', async () => {
+describe('an unreachable member', () => {
+  test('remains claimant until marked down, then rejoins as an ordinary member', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     const { owners } = b.ring.ring()
@@ -149,7 +149,7 @@ describe('a member that is away', () => {
     await world.kill(a)
     await world.peers.until(() => !b.peers.isUp(a.name) && !c.peers.isUp(a.name))
     expect(b.ring.ring()).toMatchObject({ owners, claimant: a.name })
-    await expect(b.ring.callClaimant({ op: 'plan' })).rejects.toThrow('does not answer')
+    await expect(b.ring.callClaimant({ op: 'plan' })).rejects.toThrow('is unreachable')
     expect(await world.soon(b.ring.down(a.name))).toBe('done')
     await world.peers.until(() => c.ring.ring().claimant === b.name)
     const back = await world.open(a.name, a.disk)
@@ -157,7 +157,7 @@ describe('a member that is away', () => {
     expect(back.ring.ring()).toMatchObject({ owners, claimant: b.name })
   })
 
-  test('has its place again with a new disk', async () => {
+  test('rejoins its cluster when restarted with an empty disk', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await a.ring.metadata.put(metaKeys.type('posts'), new Map([['n_val', 2]]))
@@ -168,14 +168,14 @@ describe('a member that is away', () => {
     await world.peers.until(() => blank.ring.metadata.get(metaKeys.type('posts')) !== undefined)
   })
 
-  test('started alone on a new disk, as Riak does, is a cluster of its own, and the others do without it', async () => {
+  test('forms its own cluster when restarted with an empty disk and isAlone, as in Riak', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await world.kill(c)
     await world.peers.until(() => !a.peers.isUp(c.name))
     const alone = await world.open(c.name, undefined, true)
     await world.peers.until(() => a.peers.isUp(c.name) && b.peers.isUp(c.name))
-    // As long as it takes others to have their place again.
+    // Wait as long as a rejoin would take.
     for (let look = 0; look < 20; look++) await world.peers.until(() => true)
     expect(alone.ring.ring().members).toEqual([c.name])
     expect(a.ring.ring().members).toContain(c.name)
@@ -185,7 +185,7 @@ describe('a member that is away', () => {
     expect(again.ring.ring().members).toEqual([c.name])
   })
 
-  test('force-removed: told so when it comes back, and alone again', async () => {
+  test('becomes standalone when it returns after being force-removed', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await world.kill(c)
@@ -201,7 +201,7 @@ describe('a member that is away', () => {
   })
 })
 
-describe('a cluster cut in two', () => {
+describe('membership during a network partition', () => {
   const cut = async (world: RingWorld, left: readonly RingNode[], right: readonly RingNode[]) => {
     const names = (nodes: readonly RingNode[]) => nodes.map(({ name }) => name)
     for (const { peers } of left) peers.cut(names(right))
@@ -212,7 +212,7 @@ describe('a cluster cut in two', () => {
     for (const { peers } of nodes) peers.heal()
   }
 
-  test('the claimant of the smaller side commits nothing; the other side goes on once it is marked down', async () => {
+  test('the minority claimant cannot commit, and the majority proceeds after marking it down', async () => {
     const world = new RingWorld()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
@@ -233,7 +233,7 @@ describe('a cluster cut in two', () => {
     expect(a.ring.ring().claimant).toBe(c.name)
   })
 
-  test('both sides marked the other down: healed, the larger side’s ring is everybody’s', async () => {
+  test('the majority ring wins if both sides marked each other down', async () => {
     const world = new RingWorld()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
@@ -268,7 +268,7 @@ describe('a cluster cut in two', () => {
   })
 })
 
-test('all members restarted, in any order, are one cluster again', async () => {
+test('the cluster re-forms after all members restart in a different order', async () => {
   const world = new RingWorld()
   const nodes = await world.cluster(4)
   const { owners } = nodes[0]!.ring.ring()

@@ -33,7 +33,7 @@ describe('a ring is ready', () => {
     expect(isReady(reconcile(at1.state, at3.state, dev1).state)).toBe(true)
   })
 
-  test('without a member that is down, and one that is still joining', () => {
+  test('without waiting for down or joining members', () => {
     const ring = clusterOf(3)
     const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
     const joining = recordRingChange(
@@ -44,31 +44,31 @@ describe('a ring is ready', () => {
   })
 })
 
-describe('two rings that were changed apart', () => {
+describe('reconciling concurrent rings', () => {
   const ring = clusterOf(3)
   const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
   const placed = recordRingChange(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
 
-  test('keep the changes of both', () => {
+  test('keeps the changes of both', () => {
     const { state } = reconcile(down, placed, dev1)
     expect(getMemberStatus(state, dev3)).toBe('down')
     expect(state.members.get(dev2)?.place).toBe('rack1')
   })
 
-  test('say the same whichever side hears first, and the two results need no third', () => {
+  test('gives the same stable result on both sides', () => {
     const one = reconcile(down, placed, dev1).state
     const two = reconcile(placed, down, dev2).state
     expect(told(one)).toEqual(told(two))
     expect(told(reconcile(one, two, dev1).state)).toEqual(told(one))
   })
 
-  test('nothing is told twice', () => {
+  test('reports no change for an equal or older ring', () => {
     expect(reconcile(ring, ring, dev1)).toEqual({ state: ring, change: 'none' })
     expect(reconcile(down, ring, dev1).change).toBe('none')
   })
 })
 
-test('a member that leaves is gone from the future once it owns nothing there', () => {
+test('futureState marks a leaving member as exiting once all its partitions are transferred', () => {
   const ring = withMember(clusterOf(2), dev1, dev2, { status: 'leaving' })
   const transfers = [...ring.owners.keys()]
     .filter((id) => ring.owners[id] === dev2)
@@ -81,7 +81,7 @@ test('a member that leaves is gone from the future once it owns nothing there', 
   expect(future.transfers).toEqual([])
 })
 
-describe('whatever members change, and however gossip goes', () => {
+describe('ring gossip under random changes', () => {
   const nodes = devs(4)
   const place = fc.constantFrom('rack1', 'rack2')
   const step = fc.oneof(
@@ -92,7 +92,7 @@ describe('whatever members change, and however gossip goes', () => {
     fc.record({ kind: fc.constant('finish'), a: fc.nat(3), b: fc.nat(63) }),
   )
 
-  /** What a node does with news: as the ring manager does it. */
+  /** Applies gossip as the ring manager does. */
   const hear = (rings: RingState[], from: number, to: number): void => {
     const [mine, theirs] = [rings[to]!, rings[from]!]
     rings[to] = advanceRing(reconcile(mine, theirs, nodes[to]!).state, nodes[to]!)
@@ -104,7 +104,7 @@ describe('whatever members change, and however gossip goes', () => {
     }
   }
 
-  test('all nodes come to one ring, ready, with one claimant, whose partitions all have a member', () => {
+  test('converges to one ready ring whose claimant and owners are members', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const rings = nodes.map(() => clusterOf(4, 16))

@@ -8,7 +8,7 @@ const bin = (text: string): Uint8Array => new TextEncoder().encode(text)
 const show = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
 describe('external term format', () => {
-  // The left side as `term_to_binary` of OTP 25 writes it.
+  // The hex strings are the output of `term_to_binary` in OTP 25.
   test.each<[string, Term]>([
     ['836101', 1],
     ['8361ff', 255],
@@ -26,12 +26,12 @@ describe('external term format', () => {
     ['8368026102' + '6d000000026b32', tuple(2, bin('k2'))],
     ['83640009756e646566696e6564', atom('undefined')],
     ['8364000380' + '9fe9', atom('\x80\x9fé')],
-  ])('%s', (bytes, term) => {
+  ])('encodes and decodes %s', (bytes, term) => {
     expect(show(encodeTerm(term))).toBe(bytes)
     expect(decodeTerm(Uint8Array.from(Buffer.from(bytes, 'hex')))).toEqual(term)
   })
 
-  test('the continuations of captured index pages are read and written', () => {
+  test('encodes index continuations as captured from Riak', () => {
     const range = tuple(2, bin('k2'))
     expect(Buffer.from(encodeTerm(range)).toString('base64')).toBe('g2gCYQJtAAAAAmsy')
     expect(Buffer.from(encodeTerm(bin('k4'))).toString('base64')).toBe('g20AAAACazQ=')
@@ -51,7 +51,7 @@ describe('external term format', () => {
     ),
   })).term
 
-  test('every term survives being written and read', () => {
+  test('round-trips any term', () => {
     fc.assert(
       fc.property(terms, (term) => {
         expect(decodeTerm(encodeTerm(term))).toEqual(term)
@@ -59,7 +59,7 @@ describe('external term format', () => {
     )
   })
 
-  test('damaged bytes are a TermError or another term, never anything else', () => {
+  test('throws only TermError on corrupt input', () => {
     fc.assert(
       fc.property(terms, fc.nat(), fc.nat(255), fc.boolean(), (term, at, value, cut) => {
         const bytes = encodeTerm(term)
@@ -74,18 +74,18 @@ describe('external term format', () => {
     )
   })
 
-  test('a term of a thousand nested lists is refused, not overflowed', () => {
+  test('rejects a thousand nested lists without overflowing the stack', () => {
     const nested = Buffer.from('83' + '6c00000001'.repeat(1_000) + '6a'.repeat(1_001), 'hex')
     expect(() => decodeTerm(nested)).toThrow(TermError)
   })
 
-  test('a length that lies allocates nothing', () => {
+  test('rejects a length that exceeds the input', () => {
     expect(() => decodeTerm(Buffer.from('836cffffffff61016a', 'hex'))).toThrow(TermError)
     expect(() => decodeTerm(Buffer.from('836dffffffff61', 'hex'))).toThrow(TermError)
   })
 })
 
-describe('printed terms', () => {
+describe('printTerm', () => {
   test.each<[string, Term]>([
     ['{r_val_unsatisfied,2,1}', tuple(atom('r_val_unsatisfied'), 2, 1)],
     ['{insufficient_vnodes,1,need,2}', tuple(atom('insufficient_vnodes'), 1, atom('need'), 2)],
@@ -100,7 +100,7 @@ describe('printed terms', () => {
     ['"abc"', [97, 98, 99]],
     ['[1,2]', [1, 2]],
     ['-5', -5],
-  ])('%s', (text, term) => {
+  ])('prints %s', (text, term) => {
     expect(printTerm(term)).toBe(text)
   })
 })

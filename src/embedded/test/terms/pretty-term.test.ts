@@ -17,12 +17,12 @@ const golden = JSON.parse(
   readFileSync(new URL('../../../../test/golden/erlang-print.json', import.meta.url), 'utf8'),
 ) as { readonly cases: readonly Printed[] }
 
-describe('a term in print', () => {
+describe('prettyTerm', () => {
   for (const [at, printed] of golden.cases.entries()) {
     const term = decodeTerm(Buffer.from(printed.term, 'base64'))
     const title = printed.whole.slice(0, 40).replaceAll('\n', ' ')
 
-    test(`is what Erlang prints: whole, cut, and indented (${at}: ${title})`, () => {
+    test(`matches Erlang when complete, truncated and indented (${at}: ${title})`, () => {
       expect(prettyTerm(term)).toBe(printed.whole)
       expect(prettyTerm(term, { limitChars: 500 })).toBe(printed.within500)
       expect(prettyTerm(term, { limitChars: 60 })).toBe(printed.within60)
@@ -43,18 +43,18 @@ describe('a term in print', () => {
     ),
   })).term
 
-  test('is the same on one line and on many, but for white space', () => {
+  test('differs from printTerm only in whitespace', () => {
     fc.assert(
       fc.property(terms, (term) => {
         const bare = (text: string): string => text.replace(/\n */g, '')
         const one = printTerm(term as never)
-        // Within 80 columns strings hold no line feed of their own: those are escaped.
+        // Line feeds inside strings are escaped, so only layout is removed.
         expect(bare(prettyTerm(term as never))).toBe(one)
       }),
     )
   })
 
-  test('keeps near its limit, however large the term is', () => {
+  test('stays close to the character limit for a huge term', () => {
     const huge = Array.from({ length: 100_000 }, (_, at) => tuple(atom('entry'), at, [at, at]))
     const text = prettyTerm(huge, { limitChars: 500 })
     expect(text.length).toBeLessThan(1_500)

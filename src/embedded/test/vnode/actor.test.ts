@@ -12,7 +12,7 @@ async function opened(disk: Disk, seed = 1) {
 }
 
 describe('actor ids', () => {
-  test('64 vnodes of one node have 64 ids, kept through restarts (kv679_uid)', async () => {
+  test('each vnode has a distinct ID that survives restarts (kv679_uid)', async () => {
     const disk = new MemoryDisk()
     const ids = (actors: VnodeActors) => Array.from({ length: 64 }, (_, p) => hex(actors.id(p)))
     const first = ids(await opened(disk))
@@ -21,12 +21,12 @@ describe('actor ids', () => {
     expect(ids(await opened(disk, 2))).toEqual(first)
   })
 
-  test('ids of a wiped node differ from those it had (another throw, the same second)', async () => {
+  test('a wiped node gets new IDs, even within the same second', async () => {
     const before = hex((await opened(new MemoryDisk(), 1)).id(5))
     expect(hex((await opened(new MemoryDisk(), 2)).id(5))).not.toBe(before)
   })
 
-  test('an epoch is the id and a number never used before, restarts included', async () => {
+  test('epochs extend the vnode ID and are unique across restarts', async () => {
     const disk = new MemoryDisk()
     const seen = new Set<string>()
     for (let restart = 0; restart < 3; restart++) {
@@ -40,7 +40,7 @@ describe('actor ids', () => {
     }
   })
 
-  test('a lease is on the disk, synced, before a number of it is used', async () => {
+  test('a lease is synced to disk before its epochs are used', async () => {
     const inner = new MemoryDisk()
     const log: string[] = []
     const disk: Disk = {
@@ -71,7 +71,7 @@ describe('actor ids', () => {
     expect(leased).toBeGreaterThanOrEqual(20_500)
   })
 
-  test('a lease that cannot be written gives no epoch', async () => {
+  test('newEpoch fails if the lease cannot be written', async () => {
     const inner = new MemoryDisk()
     let fails = false
     const disk: Disk = {
@@ -93,20 +93,20 @@ describe('actor ids', () => {
     expect(Buffer.from(await actors.newEpoch(0)).readUInt32BE(8)).toBe(10_001)
   })
 
-  test('a damaged record stops the node in words', async () => {
+  test('a corrupt vnode status fails startup with a clear error', async () => {
     const disk = new MemoryDisk()
     await disk.write([{ kind: 'put', key: Buffer.from('m:vnode\0\0'), value: Buffer.from('{') }])
     await expect(opened(disk)).rejects.toThrow('vnode status is damaged')
   })
 })
 
-describe('amnesia', () => {
+describe('vnode amnesia detection', () => {
   const base = Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8)
   const epoch = (n: number): Uint8Array => Uint8Array.of(...base, 0, 0, 0, n)
   const dot = (actor: Uint8Array, counter: number) => ({ actor, counter, timestamp: 0 })
   const other = dot(Uint8Array.of(9, 9, 9, 9, 9, 9, 9, 9), 50)
 
-  test('the highest actor is that of the highest epoch', () => {
+  test('highestActor returns the entry with the highest epoch', () => {
     expect(highestActor(base, [dot(base, 9), dot(epoch(2), 1), dot(epoch(1), 7), other])).toEqual({
       actor: epoch(2),
       epoch: 2,
@@ -116,15 +116,15 @@ describe('amnesia', () => {
   })
 
   test.each<[string, Parameters<typeof hasAmnesia>[1], Parameters<typeof hasAmnesia>[2], boolean]>([
-    ['nothing stored, nothing of ours incoming', undefined, [other], false],
-    ['nothing stored, but our count comes in', undefined, [dot(base, 1)], true],
-    ['stored without us, and our count comes in', [other], [dot(base, 1)], true],
-    ['we know as much', [dot(base, 3)], [dot(base, 3)], false],
-    ['we know more', [dot(base, 4)], [dot(base, 3)], false],
-    ['they know a later count', [dot(base, 3)], [dot(base, 4)], true],
-    ['they know a later epoch', [dot(epoch(1), 9)], [dot(epoch(2), 1)], true],
-    ['they know an earlier epoch', [dot(epoch(2), 1)], [dot(epoch(1), 9)], false],
-  ])('%s', (_, stored, incoming, expected) => {
+    ['nothing is stored and the incoming clock lacks this vnode', undefined, [other], false],
+    ['nothing is stored but the incoming clock has this vnode', undefined, [dot(base, 1)], true],
+    ['only the incoming clock has this vnode', [other], [dot(base, 1)], true],
+    ['the counters are equal', [dot(base, 3)], [dot(base, 3)], false],
+    ['the stored counter is higher', [dot(base, 4)], [dot(base, 3)], false],
+    ['the incoming counter is higher', [dot(base, 3)], [dot(base, 4)], true],
+    ['the incoming epoch is higher', [dot(epoch(1), 9)], [dot(epoch(2), 1)], true],
+    ['the incoming epoch is lower', [dot(epoch(2), 1)], [dot(epoch(1), 9)], false],
+  ])('hasAmnesia when %s', (_, stored, incoming, expected) => {
     expect(hasAmnesia(base, stored, incoming)).toBe(expected)
   })
 })

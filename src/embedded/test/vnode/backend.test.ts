@@ -1,5 +1,3 @@
-/** Copies of objects as several partitions of one disk hold them. */
-
 import { describe, expect, test } from 'vitest'
 import { LocalVnodes } from '../../vnode/local-vnodes.ts'
 import { VnodeActors } from '../../vnode/actor.ts'
@@ -53,8 +51,8 @@ const textOf = (answer: GetReply | undefined): string =>
     ? Buffer.from(answer.object.values[0]?.value ?? []).toString()
     : (answer?.kind ?? '')
 
-describe('copies of one object', () => {
-  test('are one object where their bytes are equal, wherever a copy is missing or differs', async () => {
+describe('VnodeBackend.readReplicas', () => {
+  test('returns the same instance for identical replicas', async () => {
     const [old, now] = [encodeObject(objectOf('old')), encodeObject(objectOf('now'))]
     const disk = await diskWith([
       [1, 'k', old],
@@ -70,7 +68,7 @@ describe('copies of one object', () => {
     expect(read[1]).not.toBe(read[0])
   })
 
-  test('that cannot be read are absent, each told with its partition', async () => {
+  test('treats corrupt replicas as missing and logs their partitions', async () => {
     const damaged = Buffer.from('rubbish')
     const disk = await diskWith([
       [1, 'k', damaged],
@@ -87,8 +85,8 @@ describe('copies of one object', () => {
   })
 })
 
-describe('many objects at one vnode each', () => {
-  test('are answered in the order asked, the absent among them', async () => {
+describe('LocalVnodes.getMany', () => {
+  test('replies in request order, including missing objects', async () => {
     const disk = await diskWith([
       [1, 'a', encodeObject(objectOf('A'))],
       [2, 'b', encodeObject(objectOf('B'))],
@@ -106,7 +104,7 @@ describe('many objects at one vnode each', () => {
     expect(answers.map(textOf)).toEqual(['B', 'notfound', 'A', 'B'])
   })
 
-  test('fail each where the disk fails', async () => {
+  test('fails every read on a disk error', async () => {
     const disk = new MemoryDisk()
     const vnodes = await vnodesOn(disk)
     await disk.close()

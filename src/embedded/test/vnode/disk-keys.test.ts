@@ -18,8 +18,8 @@ const bkeys = fc.record({ type: bytes, bucket: bytes, key: bytes })
 const within = (key: Buffer, range: { gte: Uint8Array; lt: Uint8Array }): boolean =>
   Buffer.compare(range.gte, key) <= 0 && Buffer.compare(key, range.lt) < 0
 
-describe('keys on the disk', () => {
-  test('objects ascend by (type, bucket, key), zeros in names included', () => {
+describe('disk keys', () => {
+  test('object keys sort by (type, bucket, key), even with zero bytes in names', () => {
     fc.assert(
       fc.property(bkeys, bkeys, (a, b) => {
         const byParts =
@@ -31,7 +31,7 @@ describe('keys on the disk', () => {
     )
   })
 
-  test('a key is read back as it was written', () => {
+  test('an object key round-trips through KeyReader', () => {
     fc.assert(
       fc.property(bkeys, (at) => {
         const reader = new KeyReader(objectKey(513, at))
@@ -63,7 +63,7 @@ describe('keys on the disk', () => {
     )
   })
 
-  test('what follows a prefix is above everything that begins with it', () => {
+  test('afterPrefix is greater than every key with that prefix', () => {
     fc.assert(
       fc.property(bytes, bytes, (prefix, rest) => {
         const start = Buffer.concat([Buffer.of(1), prefix])
@@ -75,8 +75,8 @@ describe('keys on the disk', () => {
   })
 })
 
-describe('integer terms', () => {
-  test('ascend by value, and are read back (small, negative, huge)', () => {
+describe('integer index terms', () => {
+  test('sort numerically and round-trip', () => {
     const integers = fc.oneof(
       fc.bigInt({ min: -300n, max: 300n }),
       fc.bigInt({ min: -(2n ** 70n), max: 2n ** 70n }),
@@ -96,7 +96,7 @@ describe('integer terms', () => {
     [0n, '80'],
     [1n, '8101'],
     [256n, '820100'],
-  ])('%s is %s', (value, hex) => {
+  ])('%s encodes to %s', (value, hex) => {
     expect(encodeIntTerm(value).toString('hex')).toBe(hex)
   })
 })

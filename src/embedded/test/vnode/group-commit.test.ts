@@ -8,10 +8,14 @@ const change = (name: string, size = 1): DiskChange => ({
   value: Buffer.alloc(size),
 })
 
-/** A disk whose writes end when the test says so. */
+/** A disk whose writes the test completes manually. */
 function heldDisk() {
-  const writes: { names: string[]; sync: boolean; land: () => void; fail: (e: Error) => void }[] =
-    []
+  const writes: {
+    names: string[]
+    sync: boolean
+    complete: () => void
+    fail: (e: Error) => void
+  }[] = []
   const disk: Disk = {
     get: () => Promise.resolve(undefined),
     getMany: (keys) => Promise.resolve(keys.map(() => undefined)),
@@ -22,11 +26,11 @@ function heldDisk() {
     }),
     close: () => Promise.resolve(),
     write: (changes, { sync }) =>
-      new Promise((land, fail) => {
+      new Promise((complete, fail) => {
         writes.push({
           names: changes.map(({ key }) => Buffer.from(key).toString()),
           sync,
-          land,
+          complete,
           fail,
         })
       }),
@@ -38,17 +42,17 @@ const turns = async (): Promise<void> => {
 }
 
 describe('group commit', () => {
-  test('writes of one turn share one batch and one sync', async () => {
+  test('combines simultaneous writes into one batch and one sync', async () => {
     const { disk, writes } = heldDisk()
     const commits = new GroupCommit(disk, true)
     const all = ['a', 'b', 'c'].map((name) => commits.write([change(name)]))
     await turns()
     expect(writes.map(({ names, sync }) => [names, sync])).toEqual([[['a', 'b', 'c'], true]])
-    writes[0]?.land()
+    writes[0]?.complete()
     await Promise.all(all)
   })
 
-  test('writes of one turn of the event loop share one batch, though promises lie between them', async () => {
+  test('combines writes from different microtasks of one event loop turn', async () => {
     const { disk, writes } = heldDisk()
     const due: (() => void)[] = []
     const commits = new GroupCommit(disk, true, (task) => due.push(task))
@@ -59,11 +63,11 @@ describe('group commit', () => {
     expect(writes.length).toBe(0)
     for (const task of due) task()
     expect(writes.map(({ names }) => names)).toEqual([['a', 'b']])
-    writes[0]?.land()
+    writes[0]?.complete()
     await Promise.all([first, second])
   })
 
-  test('while a batch is on its way the next gathers, and waits for it', async () => {
+  test('queues writes while a batch is in flight', async () => {
     const { disk, writes } = heldDisk()
     const commits = new GroupCommit(disk, false)
     const first = commits.write([change('a')])
@@ -71,15 +75,15 @@ describe('group commit', () => {
     const rest = [commits.write([change('b'), change('b2')]), commits.write([change('c')])]
     await turns()
     expect(writes.length).toBe(1)
-    writes[0]?.land()
+    writes[0]?.complete()
     await first
     await turns()
     expect(writes[1]?.names).toEqual(['b', 'b2', 'c'])
-    writes[1]?.land()
+    writes[1]?.complete()
     await Promise.all(rest)
   })
 
-  test('with sync, all that gather wait for one batch, and share the next one’s fsync', async () => {
+  test('syncs all queued writes with one fsync', async () => {
     const { disk, writes } = heldDisk()
     const commits = new GroupCommit(disk, true)
     const all = [commits.write([change('first')])]
@@ -87,15 +91,15 @@ describe('group commit', () => {
     for (let n = 0; n < 40; n++) all.push(commits.write([change(`w${n}`)]))
     await turns()
     expect(writes.length).toBe(1)
-    writes[0]?.land()
+    writes[0]?.complete()
     await turns()
     expect(writes.map(({ names }) => names.length)).toEqual([1, 40])
-    writes[1]?.land()
+    writes[1]?.complete()
     await Promise.all(all)
     await commits.idle()
   })
 
-  test('idle waits for what is in flight and for what gathers behind it', async () => {
+  test('idle waits for in-flight and queued writes', async () => {
     const { disk, writes } = heldDisk()
     const commits = new GroupCommit(disk, false)
     const first = commits.write([change('a')])
@@ -103,23 +107,23 @@ describe('group commit', () => {
     const second = commits.write([change('b')])
     let isIdle = false
     const idle = commits.idle().then(() => (isIdle = true))
-    writes[0]?.land()
+    writes[0]?.complete()
     await first
     await turns()
     expect(isIdle).toBe(false)
-    writes[1]?.land()
+    writes[1]?.complete()
     await second
     await idle
   })
 
-  test('nobody hears before the disk has it', async () => {
+  test('does not acknowledge a write before it is on disk', async () => {
     const { disk, writes } = heldDisk()
     const commits = new GroupCommit(disk, false)
     let heard = false
     const write = commits.write([change('a')]).then(() => (heard = true))
     await turns()
     expect(heard).toBe(false)
-    writes[0]?.land()
+    writes[0]?.complete()
     await write
   })
 
@@ -132,7 +136,7 @@ describe('group commit', () => {
     writes[0]?.fail(new Error('disk full'))
     await expect(first).rejects.toThrow('disk full')
     await turns()
-    writes[1]?.land()
+    writes[1]?.complete()
     await second
     await commits.idle()
   })
@@ -147,10 +151,10 @@ describe('group commit', () => {
     ]
     await turns()
     expect(writes[0]?.names).toEqual(['a', 'a2'])
-    writes[0]?.land()
+    writes[0]?.complete()
     await turns()
     expect(writes[1]?.names).toEqual(['b'])
-    writes[1]?.land()
+    writes[1]?.complete()
     await Promise.all(all)
   })
 })

@@ -17,7 +17,7 @@ const show = (terms: readonly { field: Uint8Array; term: Uint8Array }[]): string
   terms.map(({ field, term }) => `${Buffer.from(field)}=${Buffer.from(term).toString('hex')}`)
 
 describe('index entries of a put', () => {
-  test('names are lower-cased, integers brought into one form', () => {
+  test('field names are lower-cased and integers are normalised', () => {
     const normal = normaliseIndexes([
       entry('Tag_BIN', 'A'),
       entry('n_int', '+007'),
@@ -29,7 +29,7 @@ describe('index entries of a put', () => {
     })
   })
 
-  test('what cannot be indexed is named as Riak names it (captures/pb-client-2: store-badindex)', () => {
+  test('invalid entries produce the same errors as in Riak (captures/pb-client-2: store-badindex)', () => {
     const normal = normaliseIndexes([entry('bad', 'x'), entry('age_int', 'abc')])
     expect(normal.kind === 'bad' ? printTerm(normal.reasons) : '').toBe(
       '[{unknown_field_type,<<"bad">>},{field_parsing_failed,{<<"age_int">>,<<"abc">>}}]',
@@ -45,7 +45,7 @@ describe('index entries of a put', () => {
     ['0x10', undefined],
     [' 1', undefined],
     ['9'.repeat(400), undefined],
-  ])('%s as an integer', (text, value) => {
+  ])('parseIntTerm handles "%s', (text, value) => {
     expect(parseIntTerm(Buffer.from(text))).toBe(value)
   })
 })
@@ -59,7 +59,7 @@ describe('index entries on the disk', () => {
     expect(show(indexChanges(undefined, both).added)).toEqual(['a_bin=78', 'a_bin=79'])
   })
 
-  test('a new version adds and removes only what differs; a removal takes all', () => {
+  test('an update changes only the entries that differ, and a delete removes all of them', () => {
     const before = object(sibling(entry('a_bin', 'x'), entry('n_int', '1')))
     const after = object(sibling(entry('a_bin', 'x'), entry('n_int', '2')))
     const change = indexChanges(before, after)

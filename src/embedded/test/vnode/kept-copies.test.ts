@@ -8,8 +8,8 @@ function textOf(copies: readonly (RiakObject | undefined)[] | undefined): string
   return copies?.map((copy) => Buffer.from(copy?.values[0]?.value ?? []).toString())
 }
 
-describe('copies kept in memory', () => {
-  test('are those of the partitions that were read, in any order; of others nothing is known', () => {
+describe('ReplicaCache', () => {
+  test('hits for cached partitions in any order, and misses for others', () => {
     const kept = new ReplicaCache(100_000)
     kept.beginRead('k', [1, 2, 3])([objectOf('a'), undefined, objectOf('b')])
     expect(textOf(kept.get('k', [3, 1]))).toEqual(['b', 'a'])
@@ -18,7 +18,7 @@ describe('copies kept in memory', () => {
     expect(kept.get('other', [1])).toBeUndefined()
   })
 
-  test('a write takes their place, and one whose outcome is unknown removes them', () => {
+  test('replaces an entry on write, and evicts it if the outcome is unknown', () => {
     const kept = new ReplicaCache(100_000)
     kept.beginRead('k', [1, 2, 3])([objectOf('a'), objectOf('a'), objectOf('a')])
     kept.recordWrite('k', { partitions: [1, 2], bytes: encodeObject(objectOf('b')) })
@@ -28,7 +28,7 @@ describe('copies kept in memory', () => {
     expect(kept.get('k', [1])).toBeUndefined()
   })
 
-  test('what was read while a write ended is not kept: it may be older', () => {
+  test('does not cache a read that overlapped a write', () => {
     const kept = new ReplicaCache(100_000)
     const keep = kept.beginRead('k', [1])
     kept.recordWrite('k', { partitions: [1], bytes: encodeObject(objectOf('new')) })
@@ -36,7 +36,7 @@ describe('copies kept in memory', () => {
     expect(textOf(kept.get('k', [1]))).toEqual(['new'])
   })
 
-  test('are bounded by bytes', () => {
+  test('evicts entries to stay within its byte limit', () => {
     const kept = new ReplicaCache(100_000)
     for (let n = 0; n < 100; n++) kept.beginRead(`k${n}`, [1])([objectOf('x'.repeat(5_000))])
     const left = Array.from({ length: 100 }, (_, n) => kept.get(`k${n}`, [1])).filter(Boolean)

@@ -43,7 +43,7 @@ const objects: fc.Arbitrary<RiakObject> = fc.record({
   values: fc.array(values, { minLength: 1, maxLength: 3 }),
 })
 
-/** Views into the bytes that were read, as plain arrays. */
+/** Converts buffers to plain arrays for comparison. */
 const plain = (object: RiakObject): unknown =>
   JSON.parse(
     JSON.stringify(object, (_, value: unknown) => {
@@ -54,8 +54,8 @@ const plain = (object: RiakObject): unknown =>
     }),
   )
 
-describe('object on the disk', () => {
-  test('every object is read as it was written', () => {
+describe('object codec', () => {
+  test('round-trips any object', () => {
     fc.assert(
       fc.property(objects, (object) => {
         expect(plain(decodeObject(encodeObject(object)))).toEqual(plain(object))
@@ -63,7 +63,7 @@ describe('object on the disk', () => {
     )
   })
 
-  test("begins as Riak's version 1: 53, 1, the clock's length and term", () => {
+  test('produces the Riak version 1 binary layout', () => {
     const object: RiakObject = {
       vclock: [],
       values: [
@@ -92,7 +92,7 @@ describe('object on the disk', () => {
     )
   })
 
-  test('damaged bytes are an ObjectCodecError or another object, never anything else', () => {
+  test('throws only ObjectCodecError on corrupt input', () => {
     fc.assert(
       fc.property(objects, fc.nat(), fc.nat(255), fc.boolean(), (object, at, byte, cut) => {
         const whole = encodeObject(object)
@@ -109,7 +109,7 @@ describe('object on the disk', () => {
   })
 
   test.each(['', '35', '3502', '3501ffffffff', '3501000000028' + '36a00000000'])(
-    '%s is refused',
+    'rejects the bytes "%s',
     (hex) => {
       expect(() => decodeObject(Buffer.from(hex, 'hex'))).toThrow(ObjectCodecError)
     },

@@ -19,7 +19,7 @@ const lww: MergeRules = { ...single, lastWriteWins: true }
 
 const actor = (n: number): Uint8Array => Uint8Array.of(1, 1, 1, 1, 0, 0, 0, n)
 let stamp = 0
-/** A client's value; each put is stamped anew, as the node does. */
+/** Creates a value with a unique vtag and timestamp, as the node does for each put. */
 function value(text: string, more: Partial<ObjectValue> = {}): ObjectValue {
   stamp++
   return {
@@ -46,25 +46,25 @@ const put = (
 ): RiakObject => coordinatedPut(stored, incoming(text, context), by, 63_000_000_000, rules)
 
 describe('coordinated put', () => {
-  test('the first value has the first event of its actor as dot', () => {
+  test('assigns the first dot of the actor to a new object', () => {
     const first = put(undefined, 'a', undefined)
     expect(first.vclock).toEqual([{ actor: actor(1), counter: 1, timestamp: 63_000_000_000 }])
     expect(first.values[0]?.dot).toEqual(first.vclock[0])
   })
 
-  test('a put that has seen what is stored replaces it', () => {
+  test('replaces the stored value when the context covers it', () => {
     const first = put(undefined, 'a', undefined)
     const second = put(first, 'b', first)
     expect(texts(second)).toEqual(['b'])
     expect(second.vclock[0]?.counter).toBe(2)
   })
 
-  test('a put without context onto an existing key makes a sibling', () => {
+  test('creates a sibling when there is no context', () => {
     const first = put(undefined, 'a', undefined)
     expect(texts(put(first, 'b', undefined))).toEqual(['a', 'b'])
   })
 
-  test('two writers with one context: both values stay, and one write over both resolves them', () => {
+  test('creates siblings for two writes with the same context, which a later write resolves', () => {
     const first = put(undefined, 'a', undefined)
     const left = put(first, 'b', first)
     const both = put(left, 'c', first)
@@ -72,7 +72,7 @@ describe('coordinated put', () => {
     expect(texts(put(both, 'd', both))).toEqual(['d'])
   })
 
-  test('two clients that interleave read-modify-write keep two siblings at most with dots (28)', () => {
+  test('keeps at most two siblings for two interleaved writers with DVV (scenario 28)', () => {
     let stored = put(undefined, 'start', undefined)
     let [mary, peter] = [stored, stored]
     for (let round = 0; round < 20; round++) {
@@ -84,7 +84,7 @@ describe('coordinated put', () => {
     }
   })
 
-  test('without dots the same interleaving grows with every write (28, dvv off)', () => {
+  test('causes sibling explosion for two interleaved writers without DVV (scenario 28)', () => {
     let stored = put(undefined, 'start', undefined, noDvv)
     let [mary, peter] = [stored, stored]
     for (let round = 0; round < 5; round++) {
@@ -104,7 +104,7 @@ describe('coordinated put', () => {
     expect(second.values[0]?.dot).toBeUndefined()
   })
 
-  test('last_write_wins takes the put whatever is stored', () => {
+  test('last_write_wins always overwrites the stored value', () => {
     const first = put(undefined, 'a', undefined, lww)
     const second = put(first, 'b', undefined, lww)
     expect(texts(second)).toEqual(['b'])
@@ -131,13 +131,13 @@ describe('replica put', () => {
     expect(texts(replicaPut(left, beside, dvv))).toEqual(['b', 'd'])
   })
 
-  test('last_write_wins stores what arrives', () => {
+  test('last_write_wins always stores the incoming object', () => {
     const first = put(undefined, 'a', undefined)
     const second = put(first, 'b', first)
     expect(replicaPut(second, first, lww)).toBe(first)
   })
 
-  test("objects of which each covers the other's dots keep their values (29, riak_kv #1707)", () => {
+  test('keeps both values when each clock covers the other dot (scenario 29, riak_kv #1707)', () => {
     const dotOf = (n: number) => ({ actor: actor(n), counter: 1, timestamp: 1 })
     const clock = [dotOf(1), dotOf(2)]
     const a = { vclock: clock, values: [value('a', { dot: dotOf(1) })] }
@@ -148,18 +148,18 @@ describe('replica put', () => {
   })
 })
 
-describe('which single value stays (allow_mult=false)', () => {
+describe('enforceAllowMult with allow_mult=false', () => {
   const at = (micros: number, more: Partial<ObjectValue> = {}) =>
     value('x', { lastModified: { seconds: 1, micros }, ...more })
-  test('the newest by date', () => {
+  test('keeps the most recent sibling', () => {
     const values = [at(1), at(3), at(2)]
     expect(enforceAllowMult({ vclock: [], values }, false).values).toEqual([values[1]])
   })
-  test('of one date a live value beats a tombstone', () => {
+  test('prefers a live value to a tombstone with the same timestamp', () => {
     const values = [at(1, { isTombstone: true }), at(1)]
     expect(enforceAllowMult({ vclock: [], values }, false).values).toEqual([values[1]])
   })
-  test('of one date and kind always the same one, whatever the order', () => {
+  test('breaks remaining ties independently of sibling order', () => {
     const values = [at(1, { vtag: 'a' }), at(1, { vtag: 'b' }), at(1, { vtag: 'c' })]
     const pick = (list: ObjectValue[]) => enforceAllowMult({ vclock: [], values: list }, false)
     expect(pick(values).values).toEqual(pick(values.toReversed()).values)
@@ -167,8 +167,8 @@ describe('which single value stays (allow_mult=false)', () => {
 })
 
 /**
- * Objects as a cluster makes them: three vnodes, clients that read one and write at another with what
- * they read, or blindly, and merges between vnodes. Every object that ever existed is collected.
+ * Random histories on three vnodes: writes with a context read from any vnode, blind writes, and merges. `play`
+ * collects every intermediate object.
  */
 const histories = fc.array(
   fc.record({
@@ -200,7 +200,7 @@ function play(steps: readonly { kind: string; from: number; to: number }[]): {
   return { all, last, acked }
 }
 
-describe('merge laws, over objects that a cluster can make', () => {
+describe('object merge laws', () => {
   test('syntactic merge is idempotent, commutative and associative', () => {
     fc.assert(
       fc.property(histories, fc.nat(), fc.nat(), fc.nat(), (steps, i, j, k) => {
@@ -217,7 +217,7 @@ describe('merge laws, over objects that a cluster can make', () => {
     )
   })
 
-  test('no object is ever empty, and every merge descends what it was made of', () => {
+  test('a merge has at least one value and descends from both inputs', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const { all } = play(steps)
@@ -233,7 +233,7 @@ describe('merge laws, over objects that a cluster can make', () => {
     )
   })
 
-  test('an acknowledged value is among the siblings at the end, or its write was seen by a later one', () => {
+  test('an acknowledged value survives unless a later write has seen it', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const { last, acked, all } = play(steps)
@@ -259,7 +259,7 @@ describe('merge laws, over objects that a cluster can make', () => {
     )
   })
 
-  test('replicas that hear of everything end equal, whatever the order', () => {
+  test('replicas converge regardless of merge order', () => {
     fc.assert(
       fc.property(histories, fc.infiniteStream(fc.nat()), (steps, random) => {
         const { last } = play(steps)

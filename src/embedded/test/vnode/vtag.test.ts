@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { base62, makeKey, makeVtag } from '../../node/stamps.ts'
 
-describe('tags', () => {
-  test('base 62 is the number itself, digits before capitals before small letters', () => {
+describe('vtags and generated keys', () => {
+  test('base62 encodes bytes as a number with the alphabet 0-9A-Za-z', () => {
     const alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
     fc.assert(
       fc.property(
@@ -19,14 +19,14 @@ describe('tags', () => {
     expect(base62(Uint8Array.of(0, 61))).toBe('z')
   })
 
-  test('a vtag has 22 characters at most, and differs by a microsecond or by node', () => {
+  test('a vtag has at most 22 characters and is unique per node and microsecond', () => {
     const tag = makeVtag('dev1@127.0.0.1', 1_795_417_814_608_449)
     expect(tag).toMatch(/^[0-9A-Za-z]{15,22}$/)
     expect(makeVtag('dev1@127.0.0.1', 1_795_417_814_608_450)).not.toBe(tag)
     expect(makeVtag('dev2@127.0.0.1', 1_795_417_814_608_449)).not.toBe(tag)
   })
 
-  test('a made key is base 62 of 160 bits', () => {
+  test('makeKey encodes 160 bits in base 62', () => {
     const key = Buffer.from(makeKey(Buffer.alloc(20, 0xff))).toString()
     expect(key).toMatch(/^[0-9A-Za-z]{27}$/)
   })
