@@ -95,14 +95,14 @@ export class EntropyManager {
       }),
     )
     options.vnodes.watch((partition, at, before, after) => {
-      this.#trees.changed(partition, at, before, after)
+      this.#trees.recordChange(partition, at, before, after)
     })
-    options.peers.answer(treeService, (_from, { partition, id }) => {
-      const known = this.#trees.of(partition)
+    options.peers.handle(treeService, (_from, { partition, id }) => {
+      const known = this.#trees.get(partition)
       if (known === undefined) throw new PeerError(options.self, 'not_built')
       return known.trees.get(id) ?? emptyTree()
     })
-    options.peers.answer(entriesService, (_from, { partition, id, segments }) =>
+    options.peers.handle(entriesService, (_from, { partition, id, segments }) =>
       this.#trees.entries(partition, id, segments),
     )
   }
@@ -138,7 +138,7 @@ export class EntropyManager {
       const pairs = [...(stats?.pairs.values() ?? [])]
       return {
         partition,
-        builtMs: this.#trees.of(partition)?.builtMs,
+        builtMs: this.#trees.get(partition)?.builtMs,
         lastMs: stats?.lastMs,
         allMs: pairs.length === 0 ? undefined : Math.min(...pairs),
         repaired: { last, most, sum, exchanges },
@@ -167,7 +167,7 @@ export class EntropyManager {
     const now = clock.monotonicMs()
     if (now - this.#builtAtMs < timers.treeBuildMs) return false
     const due = owned.find((partition) => {
-      const builtMs = this.#trees.of(partition)?.builtMs
+      const builtMs = this.#trees.get(partition)?.builtMs
       return builtMs === undefined || clock.nowMs() - builtMs > timers.treeExpiryMs
     })
     if (due === undefined) return false
@@ -179,7 +179,7 @@ export class EntropyManager {
   }
 
   async #exchange(partition: number): Promise<void> {
-    const local = this.#trees.of(partition)
+    const local = this.#trees.get(partition)
     if (local === undefined) return
     const { ring, peers, self } = this.#options
     const { owners, size } = ring()
@@ -197,7 +197,7 @@ export class EntropyManager {
 
   async #compare(partition: number, id: string, other: number, node: string): Promise<void> {
     const { peers, clock } = this.#options
-    const local = this.#trees.of(partition)?.trees.get(id) ?? emptyTree()
+    const local = this.#trees.get(partition)?.trees.get(id) ?? emptyTree()
     const request = peers.call(node, treeService, { partition: other, id }, replyTimeoutMs)
     // If the remote vnode has no tree yet or is down, leave the comparison to a later exchange.
     const remote = await request.catch(() => undefined)
@@ -234,7 +234,7 @@ export class EntropyManager {
     const differing = differingKeys(local, remote)
     if (differing.length === 0) {
       // Either a concurrent write caused the difference or a tree is wrong. Rebuild the local one.
-      this.#trees.forget(partition)
+      this.#trees.invalidate(partition)
       return 0
     }
     log.write('debug', 'repairing divergent replicas', {

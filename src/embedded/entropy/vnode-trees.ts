@@ -54,12 +54,12 @@ export class PartitionTrees {
   }
 
   /** @returns undefined if the partition's trees have not been built. */
-  of(partition: number): VnodeTrees | undefined {
+  get(partition: number): VnodeTrees | undefined {
     const built = this.#byPartition.get(partition)
     return built?.builtMs === undefined ? undefined : { trees: built.trees, builtMs: built.builtMs }
   }
 
-  changed(
+  recordChange(
     partition: number,
     at: Bkey,
     before: RiakObject | undefined,
@@ -88,7 +88,7 @@ export class PartitionTrees {
     built.builtMs = clock.nowMs()
   }
 
-  forget(partition: number): void {
+  invalidate(partition: number): void {
     this.#byPartition.delete(partition)
   }
 

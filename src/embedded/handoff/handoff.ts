@@ -166,7 +166,7 @@ export function receiveHandoffs(options: ReceiverOptions): void {
     if (isUp) return
     for (const [id, { from }] of incoming) if (from === node) incoming.delete(id)
   })
-  peers.answer(beginService, (from, partition) => {
+  peers.handle(beginService, (from, partition) => {
     if (!isOpen()) throw new PeerError(peers.self, 'handoff_inbound_off')
     const now = clock.monotonicMs()
     for (const [id, { lastActiveMs }] of incoming) {
@@ -175,8 +175,8 @@ export function receiveHandoffs(options: ReceiverOptions): void {
     if (incoming.size >= concurrency) throw new PeerError(peers.self, 'max_concurrency')
     incoming.set(`${partition} ${from}`, { from, lastActiveMs: now })
   })
-  peers.answer(endService, (from, partition) => void incoming.delete(`${partition} ${from}`))
-  peers.answer(offerService, async (from, { partition, offers }) => {
+  peers.handle(endService, (from, partition) => void incoming.delete(`${partition} ${from}`))
+  peers.handle(offerService, async (from, { partition, offers }) => {
     recordActivity(from, partition)
     const vnode = { partition, node: peers.self }
     const stored = await vnodes.getMany(offers.map(({ at }) => ({ vnode, at })))
@@ -185,7 +185,7 @@ export function receiveHandoffs(options: ReceiverOptions): void {
       return local?.kind !== 'object' || !descends(local.object.vclock, vclock)
     })
   })
-  peers.answer(storeService, async (from, { partition, copies }) => {
+  peers.handle(storeService, async (from, { partition, copies }) => {
     recordActivity(from, partition)
     await Promise.all(copies.map((copy) => store(options, partition, copy)))
   })

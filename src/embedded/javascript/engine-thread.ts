@@ -26,7 +26,7 @@ export const javascriptStartMsMax = 20_000
 
 /** The outcome of a call. `lost` means that the thread exited. */
 export type ThreadResult =
-  | { readonly kind: 'lines'; readonly answer: SandboxResult }
+  | { readonly kind: 'lines'; readonly output: SandboxResult }
   | { readonly kind: 'lost'; readonly reason: string }
 
 /** The worker script has this file's extension: `.js` when compiled, `.ts` in the source tree. */
@@ -95,7 +95,7 @@ export class EngineThread {
   stop(): void {
     if (this.#begin) {
       this.#begin = undefined
-      this.#finish({ kind: 'lines', answer: stoppedBeforeStart })
+      this.#finish({ kind: 'lines', output: stoppedBeforeStart })
     } else if (this.#settle && !this.#killTimer) {
       Atomics.store(this.#stop, 0, 1)
       this.#terminateAfter(javascriptGraceMs, 'the engine did not stop')
@@ -123,7 +123,7 @@ export class EngineThread {
       this.#isTerminated = true
       void this.#thread.terminate()
     }
-    this.#finish({ kind: 'lines', answer: message })
+    this.#finish({ kind: 'lines', output: message })
   }
 
   #beginNow(): void {

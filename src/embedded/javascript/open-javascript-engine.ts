@@ -218,7 +218,7 @@ class ThreadPool implements JavascriptEngine {
   }
 
   #handleResult(task: Task, result: ThreadResult, stopped: WorkerSlot['stopped']): void {
-    const hasEnded = result.kind === 'lines' && result.answer.end !== 'stopped'
+    const hasEnded = result.kind === 'lines' && result.output.end !== 'stopped'
     if (task.settle && !hasEnded && stopped === 'preempted' && !this.#isClosed) {
       this.#slow.push(task)
       return
@@ -265,7 +265,7 @@ function parseThreadResult(
     const error = stopped ? timeoutError : javascriptError('unavailable', result.reason)
     return { results: [error], logged: [] }
   }
-  const { lines, end, reason } = result.answer
+  const { lines, end, reason } = result.output
   const output = parseSandboxOutput(lines, what.kind === 'source' ? what.source : '')
   const isComplete =
     output.results.length === argumentLists.length || output.results.at(-1)?.kind === 'error'

@@ -98,8 +98,8 @@ export class NodeHealing {
         yield* findMissing({ self, queries, vnodes, types })
       },
     })
-    peers.answer(reportService, () => handoffs.report())
-    peers.answer(settingsService, (_from, change) => {
+    peers.handle(reportService, () => handoffs.report())
+    peers.handle(settingsService, (_from, change) => {
       handoffs.limit = change.limit ?? handoffs.limit
       handoffs.isOutboundOn = change.outbound ?? handoffs.isOutboundOn
       this.#isInboundOn = change.inbound ?? this.#isInboundOn

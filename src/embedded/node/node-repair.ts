@@ -118,7 +118,7 @@ export class NodeRepair {
    */
   #announceCoverage(): void {
     const { self, peers } = this.#options
-    peers.cover(!this.#needsRepair && getMemberStatus(this.#lastRing, self) !== 'joining')
+    peers.setCovering(!this.#needsRepair && getMemberStatus(this.#lastRing, self) !== 'joining')
   }
 
   #startRepair(): void {

@@ -160,7 +160,7 @@ export class Peers implements LinkOwner {
     this.cookie = options.cookie
     this.clock = options.clock
     this.tickMs = options.timers.tickMs
-    this.answer(serveService, (from, { isServing, isPartial }) => {
+    this.handle(serveService, (from, { isServing, isPartial }) => {
       if (isPartial) this.#partial.add(from)
       else this.#partial.delete(from)
       if (isServing) this.#serving.add(from)
@@ -214,7 +214,7 @@ export class Peers implements LinkOwner {
   }
 
   /** Announces whether this node takes part in coverage queries. It does by default. */
-  cover(isCovering: boolean): void {
+  setCovering(isCovering: boolean): void {
     if (this.#isPartial === !isCovering) return
     this.#isPartial = !isCovering
     for (const [node, links] of this.#linked) void this.#sendStatus(node, links)
@@ -247,7 +247,7 @@ export class Peers implements LinkOwner {
   }
 
   /** Registers the handler for a service. If it throws, the caller receives the error message. */
-  answer<Request, Reply>(
+  handle<Request, Reply>(
     service: Service<Request, Reply>,
     handler: (from: string, request: Request) => NoInfer<Reply> | Promise<NoInfer<Reply>>,
   ): void {
@@ -275,7 +275,7 @@ export class Peers implements LinkOwner {
     service: Service<Request, Reply>,
     request: NoInfer<Request>,
     timeoutMs: number,
-  ): Promise<{ readonly node: string; readonly answer: Reply }> {
+  ): Promise<{ readonly node: string; readonly handle: Reply }> {
     const link = await this.#dial(address).catch(() => undefined)
     const node =
       link &&
@@ -284,7 +284,7 @@ export class Peers implements LinkOwner {
       throw new PeerError(`${address.host}:${address.port}`, 'nodedown')
     }
     try {
-      return { node, answer: await this.#callOnLink(link, node, service, request, timeoutMs) }
+      return { node, handle: await this.#callOnLink(link, node, service, request, timeoutMs) }
     } finally {
       if (!this.#members.has(node)) link.close()
     }

@@ -34,7 +34,7 @@ export interface ReadQuorum {
 
 export interface VnodeReply {
   readonly from: PreflistEntry
-  readonly answer: GetReply
+  readonly reply: GetReply
 }
 
 export type ReadOutcome =
@@ -64,10 +64,10 @@ interface Counts {
 }
 
 function countReplies(quorum: ReadQuorum, replies: readonly VnodeReply[]): Counts {
-  const failed = replies.filter(({ answer }) => answer.kind === 'failed').length
+  const failed = replies.filter(({ reply }) => reply.kind === 'failed').length
   const ok = replies
     .filter(
-      ({ answer: { kind } }) => kind === 'object' || (kind === 'notfound' && quorum.notFoundOk),
+      ({ reply: { kind } }) => kind === 'object' || (kind === 'notfound' && quorum.notFoundOk),
     )
     .map(({ from }) => from)
   const notFound = replies.length - ok.length - failed
@@ -88,7 +88,7 @@ export function failThreshold(quorum: ReadQuorum): number {
 
 function mergeReplies(replies: readonly VnodeReply[], rules: MergeRules): RiakObject | undefined {
   const objects: RiakObject[] = []
-  for (const { answer } of replies) if (answer.kind === 'object') objects.push(answer.object)
+  for (const { reply } of replies) if (reply.kind === 'object') objects.push(reply.object)
   return objects.length === 0 ? undefined : reconcile(objects, rules)
 }
 
@@ -113,7 +113,7 @@ function unmetQuorumOutcome(
   counts: Counts,
   replies: readonly VnodeReply[],
 ): ReadOutcome {
-  if (replies.some(({ answer }) => answer.kind === 'failed' && answer.reason === 'overload')) {
+  if (replies.some(({ reply }) => reply.kind === 'failed' && reply.reason === 'overload')) {
     return { kind: 'error', text: 'overload' }
   }
   const merged = mergeReplies(replies, quorum.rules)
@@ -143,15 +143,15 @@ function isStale(replica: RiakObject, merged: RiakObject): boolean {
 export function finalAction(quorum: ReadQuorum, replies: readonly VnodeReply[]): FinalAction {
   const merged = mergeReplies(replies, quorum.rules)
   if (merged === undefined) return { kind: 'none' }
-  const stale = replies.filter(({ answer }) => {
-    if (answer.kind === 'notfound') return true
-    return answer.kind === 'object' && isStale(answer.object, merged)
+  const stale = replies.filter(({ reply }) => {
+    if (reply.kind === 'notfound') return true
+    return reply.kind === 'object' && isStale(reply.object, merged)
   })
   if (stale.length > 0) {
     return { kind: 'repair', object: merged, stale: stale.map(({ from }) => from) }
   }
-  const primaries = replies.filter(({ answer, from }) => {
-    return answer.kind === 'object' && from.role === 'primary'
+  const primaries = replies.filter(({ reply, from }) => {
+    return reply.kind === 'object' && from.role === 'primary'
   })
   const canReap = isDeleted(merged) && primaries.length === quorum.n
   return canReap ? { kind: 'reap', object: merged } : { kind: 'none' }

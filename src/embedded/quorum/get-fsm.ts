@@ -66,9 +66,9 @@ export function runGet(
       }
     }
 
-    transport.get(preflist, at, (from, answer) => {
+    transport.get(preflist, at, (from, reply) => {
       if (state === 'done') return
-      replies.push({ from, answer })
+      replies.push({ from, reply })
       const outcome = state === 'waiting' ? evaluateRead(quorum, replies) : undefined
       if (outcome?.kind === 'error') fail(outcome.text)
       if (outcome?.kind === 'answer') {

@@ -75,25 +75,25 @@ export interface Claim {
   /** Members that may own partitions; at least one. */
   readonly members: readonly string[]
   /** Members that are down: they keep what they own and get nothing new. */
-  readonly away?: readonly string[]
-  readonly places?: MemberLocations
+  readonly down?: readonly string[]
+  readonly locations?: MemberLocations
 }
 
 /** @returns the owners after a membership change, moving as few partitions as possible. */
 export function claim(request: Claim): readonly string[] {
-  const { owners, members, away = [] } = request
+  const { owners, members, down = [] } = request
   assert(members.length > 0, 'at least one member must be able to own partitions')
   const current = new Assignment(request)
-  if (away.length > 0) {
+  if (down.length > 0) {
     current.balance()
     current.spread()
     return current.owners
   }
-  const { size: locationCount } = request.places ?? new Map()
+  const { size: locationCount } = request.locations ?? new Map()
   const patterns = [
     relabel(initialClaim(owners.length, members), owners, members),
     ...(locationCount > 0
-      ? [roundRobin(owners.length, interleaveByLocation(members, request.places))]
+      ? [roundRobin(owners.length, interleaveByLocation(members, request.locations))]
       : []),
   ]
   const rebalanced = patterns.map((pattern) => {
@@ -148,29 +148,29 @@ function relabel(
 class Assignment {
   owners: string[]
   private readonly before: readonly string[]
-  private readonly places: MemberLocations
+  private readonly locations: MemberLocations
   private readonly members: readonly string[]
-  private readonly away: ReadonlySet<string>
+  private readonly down: ReadonlySet<string>
   /** The cost of two partitions of the same member, indexed by their distance. */
   private readonly weights: readonly number[]
   private readonly owned = new Map<string, number>()
   /** Each member's target partition count. The remainder goes to those that currently own the most. */
   private readonly share: ReadonlyMap<string, number>
 
-  constructor({ owners: before, members, away = [], places = new Map() }: Claim) {
+  constructor({ owners: before, members, down = [], locations: places = new Map() }: Claim) {
     this.before = before
     this.owners = [...before]
     this.members = members
-    this.away = new Set(away)
-    this.places = places
-    const nodes = members.length + away.length
+    this.down = new Set(down)
+    this.locations = places
+    const nodes = members.length + down.length
     const inRow = nodes > targetN ? targetN : Math.min(nodes, replicas)
     this.weights = [0, 1, 2, 3].map((distance) => {
       if (distance > 0 && distance < inRow) return (inRow - distance) * nodeWeight
       return distance > 0 && distance < nodes ? 1 : 0
     })
     this.count()
-    const fixedShares = away.map((member) => [member, this.ownedBy(member)] as const)
+    const fixedShares = down.map((member) => [member, this.ownedBy(member)] as const)
     const left = fixedShares.reduce((size, [, count]) => size - count, before.length)
     const largestFirst = members.toSorted(
       (a, b) => this.ownedBy(b) - this.ownedBy(a) || compareText(a, b),
@@ -258,7 +258,7 @@ class Assignment {
 
   /** The cost if `owner` had this partition, with its present neighbours. */
   private partitionCost(id: number, owner: string): number {
-    const { owners, weights, places } = this
+    const { owners, weights, locations: places } = this
     const size = owners.length
     const location = places.size === 0 ? undefined : places.get(owner)
     let cost = 0
@@ -296,7 +296,7 @@ class Assignment {
     isFree: (id: number) => boolean,
   ): { readonly one: number; readonly other: number; readonly gain: number } | undefined {
     const free = [...this.owners.keys()].filter(
-      (id) => isFree(id) && !this.away.has(this.owners[id] ?? ''),
+      (id) => isFree(id) && !this.down.has(this.owners[id] ?? ''),
     )
     const broken = free.filter((id) => ruleCost(this.partitionCost(id, this.owners[id] ?? '')) > 0)
     let best: { readonly one: number; readonly other: number; readonly gain: number } | undefined

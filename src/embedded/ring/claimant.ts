@@ -247,7 +247,7 @@ function targetOwners(
       place === undefined ? [] : [[name, place] as const],
     ),
   )
-  return claim({ owners: moved, members, away: ringMembers(state, 'down'), places })
+  return claim({ owners: moved, members, down: ringMembers(state, 'down'), locations: places })
 }
 
 function transfersTo(

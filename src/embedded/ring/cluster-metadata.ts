@@ -63,7 +63,7 @@ export class ClusterMetadata {
   /** Keyed by the disk key, as latin1. */
   private readonly entries = new Map<string, MetadataEntry>()
   private readonly listeners = new Listeners<[keys: readonly Uint8Array[]]>()
-  private sharers: MetadataPeers | undefined
+  private cluster: MetadataPeers | undefined
   /** Serialises changes to prevent lost updates. */
   private readonly serially = atATime(1)
 
@@ -114,11 +114,11 @@ export class ClusterMetadata {
 
   /** Whether every other member has the same entry for `key`. False if any member does not reply. */
   async isPropagated(key: Uint8Array): Promise<boolean> {
-    const { sharers } = this
-    if (sharers === undefined) return true
+    const { cluster } = this
+    if (cluster === undefined) return true
     const request = { hashes: this.hashes([latin1(key)]), isAll: false }
-    const replies = sharers.others().map(async (node) => {
-      const { entries, wanted } = await sharers.peers.call(
+    const replies = cluster.others().map(async (node) => {
+      const { entries, wanted } = await cluster.peers.call(
         node,
         hashesService,
         request,
@@ -131,17 +131,17 @@ export class ClusterMetadata {
   }
 
   /** Starts replicating changes to and from the other members. */
-  share(sharers: MetadataPeers): void {
-    this.sharers = sharers
-    const { peers } = sharers
+  share(cluster: MetadataPeers): void {
+    this.cluster = cluster
+    const { peers } = cluster
     const requireMember = (from: string): void => {
-      if (!sharers.others().includes(from)) throw new PeerError(from, 'not_member')
+      if (!cluster.others().includes(from)) throw new PeerError(from, 'not_member')
     }
-    peers.answer(entriesService, (from, entries) => {
+    peers.handle(entriesService, (from, entries) => {
       requireMember(from)
       return this.merge(entries)
     })
-    peers.answer(hashesService, (from, { hashes, isAll }) => {
+    peers.handle(hashesService, (from, { hashes, isAll }) => {
       requireMember(from)
       const names = [...new Set([...hashes.keys(), ...(isAll ? this.entries.keys() : [])])]
       const local = this.hashes(names)
@@ -158,25 +158,25 @@ export class ClusterMetadata {
 
   /** Synchronises metadata with `node`, unless it is unreachable. */
   async exchange(node: string): Promise<void> {
-    const { sharers } = this
-    if (sharers === undefined || !sharers.others().includes(node)) return
+    const { cluster } = this
+    if (cluster === undefined || !cluster.others().includes(node)) return
     try {
       const all = { hashes: this.hashes([...this.entries.keys()]), isAll: true }
-      const { entries, wanted } = await sharers.peers.call(node, hashesService, all, callTimeoutMs)
+      const { entries, wanted } = await cluster.peers.call(node, hashesService, all, callTimeoutMs)
       await this.merge(entries)
       if (wanted.length === 0) return
-      await sharers.peers.call(node, entriesService, this.entriesByName(wanted), callTimeoutMs)
+      await cluster.peers.call(node, entriesService, this.entriesByName(wanted), callTimeoutMs)
     } catch {
       // The link closed. The next connection or gossip round retries.
     }
   }
 
   private async broadcast(entries: GossipedEntries): Promise<void> {
-    const { sharers } = this
-    if (sharers === undefined) return
-    const up = sharers.others().filter((node) => sharers.peers.isUp(node))
+    const { cluster } = this
+    if (cluster === undefined) return
+    const up = cluster.others().filter((node) => cluster.peers.isUp(node))
     await Promise.allSettled(
-      up.map((node) => sharers.peers.call(node, entriesService, entries, callTimeoutMs)),
+      up.map((node) => cluster.peers.call(node, entriesService, entries, callTimeoutMs)),
     )
   }
 

@@ -105,7 +105,7 @@ function digestRing(ring: RingState): RingDigest {
 }
 
 export function serveSurveys(peers: Peers, ring: () => RingState): void {
-  peers.answer(digestService, () => digestRing(ring()))
+  peers.handle(digestService, () => digestRing(ring()))
 }
 
 export async function surveyRing(

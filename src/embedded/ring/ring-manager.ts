@@ -125,12 +125,12 @@ export class RingManager {
     const { cluster } = this.#options
     if (cluster === undefined) return
     const { peers, timers } = cluster
-    peers.answer(gossipService, (from, { kind, ring }) => {
+    peers.handle(gossipService, (from, { kind, ring }) => {
       void this.#enqueue(() => this.#onGossip(from, kind, decodeRing(ring)))
     })
     serveSurveys(peers, () => this.state())
-    peers.answer(joinService, (_from, request) => this.#admit(request))
-    peers.answer(claimantService, (_from, request) => this.#staged.handle(request))
+    peers.handle(joinService, (_from, request) => this.#admit(request))
+    peers.handle(claimantService, (_from, request) => this.#staged.handle(request))
     peers.onChange((node, isUp) => {
       if (isUp) this.#sendRing(node)
       else this.#syncPeers()
@@ -213,7 +213,7 @@ export class RingManager {
       .callAt(address, joinService, request, callTimeoutMs)
       .catch(ignoreError)
     if (reply === undefined) return 'not-reachable'
-    const { node, answer: ring } = reply
+    const { node, handle: ring } = reply
     if (ring === undefined) return 'different-ring-sizes'
     if (node === this.self) return 'self-join'
     await this.#enqueue(() => this.#onJoiningRing(ring))

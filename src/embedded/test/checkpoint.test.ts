@@ -15,10 +15,10 @@ import {
   withType,
 } from '../../../test/support/open-embedded.ts'
 
-const of = bucketId('posts', 'site')
+const bucket = bucketId('posts', 'site')
 
-async function valuesOf(node: EmbeddedRiakNode, key: string): Promise<readonly string[]> {
-  const read = await node.get(of, bytes(key), {})
+async function readValues(node: EmbeddedRiakNode, key: string): Promise<readonly string[]> {
+  const read = await node.get(bucket, bytes(key), {})
   if (read.kind === 'notfound') return []
   return read.object.values.map(({ value }) => text(value)).sort()
 }
@@ -28,7 +28,7 @@ async function put(node: EmbeddedRiakNode, key: string, value: string, context?:
   const indexes = [{ field: 'v_bin', value: bytes(value) }]
   const seen = context === undefined ? {} : { vclock: context }
   const { object } = await node.put(
-    of,
+    bucket,
     bytes(key),
     { value: bytes(value), indexes },
     { returnBody: true, ...seen },
@@ -36,7 +36,7 @@ async function put(node: EmbeddedRiakNode, key: string, value: string, context?:
   return encodeVclock(object?.vclock ?? [])
 }
 
-async function recordsOf(disk: Disk) {
+async function readRecords(disk: Disk) {
   const records: { readonly key: Uint8Array; readonly value: Uint8Array }[] = []
   const all = { gte: bytes(''), lt: Uint8Array.of(0xff) }
   for await (const [key, value] of disk.scan(all)) records.push({ key, value })
@@ -69,9 +69,9 @@ describe('copyDisk (checkpoint)', () => {
     expect(await copy.node.bucketTypes.status('posts')).toEqual(
       await node.bucketTypes.status('posts'),
     )
-    for (let n = 0; n < 200; n++) expect(await valuesOf(copy.node, `k${n}`)).toEqual([`v${n}`])
+    for (let n = 0; n < 200; n++) expect(await readValues(copy.node, `k${n}`)).toEqual([`v${n}`])
     const keys: string[] = []
-    const query = { of, field: bytes('v_bin'), returnTerms: false } as const
+    const query = { of: bucket, field: bytes('v_bin'), returnTerms: false } as const
     const match = { kind: 'equals', value: bytes('v7') } as const
     for await (const found of copy.node.index({ ...query, match })) {
       keys.push(...found.map(({ key }) => text(key)))
@@ -83,7 +83,7 @@ describe('copyDisk (checkpoint)', () => {
     const { node, disk } = await openEmbedded()
     await withType(node, 'posts')
     await put(node, 'k', 'v')
-    const written = await recordsOf(disk)
+    const written = await readRecords(disk)
     expect(written.filter(({ value }) => value.length === 0)).toEqual([])
 
     const entries = written.filter(({ value }) => value.length === 1)
@@ -92,7 +92,7 @@ describe('copyDisk (checkpoint)', () => {
     await disk.write(emptied, { sync: false })
     const into = new MemoryDisk()
     await copyDisk(disk, into)
-    const copied = await recordsOf(into)
+    const copied = await readRecords(into)
     expect(copied).toEqual(written.filter(({ key }) => !isIdentity(key)))
   })
 
@@ -117,10 +117,10 @@ describe('copyDisk (checkpoint)', () => {
     // Written after the checkpoint: gone with the old disk, but a client has its context.
     const late = await put(node, 'k', 'two', early)
 
-    const back = await openEmbedded({ disk: into, random: seededRandom(12) })
-    expect(await valuesOf(back.node, 'k')).toEqual(['one'])
-    await put(back.node, 'k', 'two instead', early)
-    await put(back.node, 'k', 'three', late)
-    expect(await valuesOf(back.node, 'k')).toEqual(['three', 'two instead'])
+    const restored = await openEmbedded({ disk: into, random: seededRandom(12) })
+    expect(await readValues(restored.node, 'k')).toEqual(['one'])
+    await put(restored.node, 'k', 'two instead', early)
+    await put(restored.node, 'k', 'three', late)
+    expect(await readValues(restored.node, 'k')).toEqual(['three', 'two instead'])
   })
 })

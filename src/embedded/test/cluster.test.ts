@@ -13,7 +13,7 @@ import { service } from '../peers/peers.ts'
 
 const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`)
 /** Each test takes a few seconds on two idle cores. */
-const patient = 120_000
+const testTimeoutMs = 120_000
 let cluster: LabCluster
 
 beforeEach(async () => {
@@ -22,10 +22,12 @@ beforeEach(async () => {
 afterEach(() => cluster.close())
 
 /** Asserts that every primary, and no other vnode, holds these values. */
-async function expectAtHome(key: string, texts: readonly string[]): Promise<void> {
+async function expectOnPrimaries(key: string, texts: readonly string[]): Promise<void> {
   const preflist = cluster.at(0).node.preflist(labBucket, bytes(key))
-  const home = preflist.map(({ node, partition }) => ({ node, partition, texts }))
-  expect(await cluster.replicas(key)).toEqual(home.toSorted((a, b) => a.partition - b.partition))
+  const expected = preflist.map(({ node, partition }) => ({ node, partition, texts }))
+  expect(await cluster.replicas(key)).toEqual(
+    expected.toSorted((a, b) => a.partition - b.partition),
+  )
 }
 
 describe('requests across the nodes of a cluster', () => {
@@ -52,8 +54,8 @@ describe('requests across the nodes of a cluster', () => {
 
   test('a put fails over to another coordinator when the first one times out', async () => {
     const [first, second] = cluster.names
-    const key = keys.find((each) => {
-      const preflist = cluster.at(0).node.preflist(labBucket, bytes(each))
+    const key = keys.find((candidate) => {
+      const preflist = cluster.at(0).node.preflist(labBucket, bytes(candidate))
       return preflist.every(({ node }) => node !== first) && preflist[0]?.node === second
     })
     if (key === undefined) throw new Error('no key has the required preflist')
@@ -94,10 +96,10 @@ describe('requests across the nodes of a cluster', () => {
   test('a job fails with preflist_exhausted when all primaries of a key are unreachable', async () => {
     cluster.cut(1)
     const [first] = cluster.names
-    const key = keys.find((each) =>
+    const key = keys.find((candidate) =>
       cluster
         .at(0)
-        .node.preflist(labBucket, bytes(each))
+        .node.preflist(labBucket, bytes(candidate))
         .every(({ node }) => node !== first),
     )
     const inputs = [[text(labBucket.bucket), key, null, text(labBucket.type)]]
@@ -111,7 +113,7 @@ describe('requests across the nodes of a cluster', () => {
   })
 })
 
-describe('handoff', { timeout: patient }, () => {
+describe('handoff', { timeout: testTimeoutMs }, () => {
   test('moves writes from both sides of a healed partition to the primaries and empties the fallbacks (N=3, 2 | 3 nodes)', async () => {
     cluster.cut(2)
     for (const [n, key] of keys.entries()) {
@@ -125,7 +127,7 @@ describe('handoff', { timeout: patient }, () => {
       async () => {
         for (const key of keys) {
           // Inspect the vnodes directly, since a quorum read would trigger read repair.
-          await expectAtHome(key, ['left', 'right'])
+          await expectOnPrimaries(key, ['left', 'right'])
         }
       },
       { timeout: 60_000, interval: 200 },
@@ -151,7 +153,7 @@ describe('handoff', { timeout: patient }, () => {
         }
         expect(new Set(cluster.ring().owners).size).toBe(5)
         for (const [n, key] of keys.entries()) {
-          await expectAtHome(key, [n % 3 === 0 ? 'meanwhile' : 'before'])
+          await expectOnPrimaries(key, [n % 3 === 0 ? 'meanwhile' : 'before'])
         }
       },
       { timeout: 60_000, interval: 50 },
@@ -166,12 +168,12 @@ describe('handoff', { timeout: patient }, () => {
     cluster.reown(cluster.names, true)
     const moving = claimFresh(64, cluster.names).owners.filter((owner, id) => owner !== before[id])
     await vi.waitFor(() => expect(cluster.arrived.size).toBe(moving.length), { timeout: 60_000 })
-    const copies = async (): Promise<number> => {
+    const countReplicas = async (): Promise<number> => {
       const found = await Promise.all(keys.map((key) => cluster.replicas(key)))
       return found.flat().length
     }
-    const held = await copies()
-    expect(held).toBeGreaterThan(3 * keys.length)
+    const replicaCount = await countReplicas()
+    expect(replicaCount).toBeGreaterThan(3 * keys.length)
     // Wait much longer than a fallback waits before hinted handoff.
     const seen = cluster.names.map((name) => cluster.ticks.get(name) ?? 0)
     await vi.waitFor(
@@ -182,18 +184,18 @@ describe('handoff', { timeout: patient }, () => {
       },
       { timeout: 60_000 },
     )
-    expect(await copies()).toBe(held)
+    expect(await countReplicas()).toBe(replicaCount)
     cluster.settle()
     await vi.waitFor(
       async () => {
-        for (const key of keys) await expectAtHome(key, ['v'])
+        for (const key of keys) await expectOnPrimaries(key, ['v'])
       },
       { timeout: 60_000, interval: 200 },
     )
   })
 })
 
-describe('handoff receiver', { timeout: patient }, () => {
+describe('handoff receiver', { timeout: testTimeoutMs }, () => {
   const begin = (from: number, partition: number): Promise<void> => {
     const [, receiver = ''] = cluster.names
     const { peers } = cluster.at(from)
@@ -233,22 +235,22 @@ describe('handoff receiver', { timeout: patient }, () => {
     cluster.at(0).peers.send(holder, service('vnode.put', z.unknown()), request)
     await vi.waitFor(
       async () => {
-        const isKept = async (n: number) =>
+        const isStored = async (n: number) =>
           (await cluster.at(n).disk.kept.get(objectKey(partition, at))) !== undefined
-        expect([await isKept(1), await isKept(2)]).toEqual([false, true])
+        expect([await isStored(1), await isStored(2)]).toEqual([false, true])
       },
       { timeout: 60_000, interval: 50 },
     )
   })
 })
 
-describe('anti-entropy', { timeout: patient }, () => {
+describe('anti-entropy', { timeout: testTimeoutMs }, () => {
   test('restores every object on a wiped node without client reads (N=3, 5 nodes)', async () => {
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all', dw: 'all' })
     await cluster.lose(2)
     await vi.waitFor(
       async () => {
-        for (const key of keys) await expectAtHome(key, ['v'])
+        for (const key of keys) await expectOnPrimaries(key, ['v'])
       },
       { timeout: 60_000, interval: 200 },
     )
@@ -258,16 +260,16 @@ describe('anti-entropy', { timeout: patient }, () => {
     for (const key of keys) await cluster.put(0, key, 'v', { w: 'all', dw: 'all' })
     await vi.waitFor(
       () => {
-        for (const { node } of cluster.members) expect(exchangesOf(node)).toBeGreaterThan(50)
+        for (const { node } of cluster.members) expect(countExchanges(node)).toBeGreaterThan(50)
       },
       { timeout: 60_000, interval: 200 },
     )
     const written = cluster.members.map(({ node }) => node.stats()['vnode_puts_total'])
-    const seen = cluster.members.map(({ node }) => exchangesOf(node))
+    const seen = cluster.members.map(({ node }) => countExchanges(node))
     await vi.waitFor(
       () => {
         for (const [n, { node }] of cluster.members.entries()) {
-          expect(exchangesOf(node)).toBeGreaterThan((seen[n] ?? 0) + 20)
+          expect(countExchanges(node)).toBeGreaterThan((seen[n] ?? 0) + 20)
         }
       },
       { timeout: 60_000, interval: 200 },
@@ -276,6 +278,6 @@ describe('anti-entropy', { timeout: patient }, () => {
   })
 })
 
-function exchangesOf(node: EmbeddedRiakNode): number {
+function countExchanges(node: EmbeddedRiakNode): number {
   return node.healing.entropyReport().reduce((sum, { repaired }) => sum + repaired.exchanges, 0)
 }

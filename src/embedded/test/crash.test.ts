@@ -19,7 +19,7 @@ import {
 
 const of = bucketId('posts', 'site')
 /** Runs the event loop long enough for batched writes to be flushed. */
-const turns = async (): Promise<void> => {
+const flushEventLoop = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((next) => setImmediate(next))
 }
 
@@ -30,7 +30,7 @@ interface Acked {
 }
 
 /** Runs puts sequentially, some with a causal context, until the disk crashes. */
-async function work(node: EmbeddedRiakNode, steps: readonly { key: number; blind: boolean }[]) {
+async function runPuts(node: EmbeddedRiakNode, steps: readonly { key: number; blind: boolean }[]) {
   const acked: Acked[] = []
   const superseded = new Set<string>()
   for (const [n, { key: k, blind }] of steps.entries()) {
@@ -48,12 +48,15 @@ async function work(node: EmbeddedRiakNode, steps: readonly { key: number; blind
       for (const sibling of seen?.values ?? []) superseded.add(`${key}=${text(sibling.value)}`)
       acked.push({ key, value, vclock: object?.vclock ?? [] })
     }
-    const end = await Promise.race([step().then(() => 'done'), turns().then(() => 'hangs')])
-    if (end === 'hangs') return { acked, superseded, crashed: true, lost: seenBy(steps, n) }
+    const end = await Promise.race([
+      step().then(() => 'done'),
+      flushEventLoop().then(() => 'hangs'),
+    ])
+    if (end === 'hangs') return { acked, superseded, crashed: true, lost: keyReadAt(steps, n) }
   }
   return { acked, superseded, crashed: false, lost: '' }
 }
-const seenBy = (steps: readonly { key: number; blind: boolean }[], n: number): string =>
+const keyReadAt = (steps: readonly { key: number; blind: boolean }[], n: number): string =>
   steps[n]?.blind === false ? `k${steps[n].key}` : ''
 
 /** Asserts that all objects decode and that the index entries match them exactly. */
@@ -69,14 +72,14 @@ async function checkDisk(disk: MemoryDisk): Promise<void> {
         expected.add([bucket, field, term, name].map(text).join('/'))
       }
     }
-    const there = new Set<string>()
+    const actual = new Set<string>()
     for await (const [key] of disk.scan(partitionRange('i', partition))) {
       const reader = new KeyReader(key)
       reader.part()
       const parts = [reader.part(), reader.part(), reader.part(), reader.rest()]
-      there.add(parts.map(text).join('/'))
+      actual.add(parts.map(text).join('/'))
     }
-    expect(there).toEqual(expected)
+    expect(actual).toEqual(expected)
   }
 }
 
@@ -88,12 +91,12 @@ describe('crash recovery', () => {
         fc.array(step, { minLength: 1, maxLength: 10 }),
         fc.integer({ min: 1, max: 12 }),
         fc.constantFrom('before' as const, 'after' as const),
-        async (steps, at, cut) => {
+        async (steps, at, crashPoint) => {
           const disk = new FaultyDisk()
           const before = (await openEmbedded({ disk, ringSize: 8 })).node
           await withType(before, 'posts')
-          disk.crashAt(at, cut)
-          const { acked, superseded, lost } = await work(before, steps)
+          disk.crashAt(at, crashPoint)
+          const { acked, superseded, lost } = await runPuts(before, steps)
           if (!disk.isDead()) expect(acked.length).toBe(steps.length)
           const { node } = await openEmbedded({ disk: disk.kept, ringSize: 8 })
           await checkDisk(disk.kept)
@@ -102,10 +105,10 @@ describe('crash recovery', () => {
             expect(read.kind).toBe('found')
             if (read.kind !== 'found') continue
             expect(descends(read.object.vclock, vclock)).toBe(true)
-            const isThere = read.object.values.some((v) => text(v.value) === value)
+            const isPresent = read.object.values.some((v) => text(v.value) === value)
             // The interrupted write may have superseded it without being acknowledged.
             const mayBeGone = superseded.has(`${key}=${value}`) || lost === key
-            expect(isThere || mayBeGone).toBe(true)
+            expect(isPresent || mayBeGone).toBe(true)
           }
         },
       ),
@@ -114,13 +117,13 @@ describe('crash recovery', () => {
   })
 
   test('a node that crashed during its first start can be reopened', async () => {
-    for (const cut of ['before', 'after'] as const) {
+    for (const crashPoint of ['before', 'after'] as const) {
       for (const at of [1, 2]) {
         const disk = new FaultyDisk()
-        disk.crashAt(at, cut)
+        disk.crashAt(at, crashPoint)
         const end = await Promise.race([
           openEmbedded({ disk }).then(() => 'open'),
-          turns().then(() => 'hangs'),
+          flushEventLoop().then(() => 'hangs'),
         ])
         expect(end).toBe('hangs')
         const { node } = await openEmbedded({ disk: disk.kept })

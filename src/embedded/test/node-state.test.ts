@@ -48,9 +48,9 @@ describe('upgrading a format 1 disk', () => {
 
   test.each(['before', 'after'] as const)(
     'survives a crash just %s the upgrade write',
-    async (cut) => {
+    async (crashPoint) => {
       const disk = new FaultyDisk(await oldDisk())
-      disk.crashAt(1, cut)
+      disk.crashAt(1, crashPoint)
       void loadNodeState(disk, seededRandom(1), { name, address: { host: '::1', port: 1 } })
       while (!disk.isDead()) await new Promise((resolve) => setImmediate(resolve))
       const { node } = await openEmbedded({ disk: disk.kept })

@@ -22,24 +22,24 @@ const texts = (result: NodeGetResult | RiakObject): string[] => {
     'values' in result ? result : result.kind === 'notfound' ? undefined : result.object
   return (object?.values ?? []).map((v) => (v.isTombstone ? '(deleted)' : text(v.value)))
 }
-const contextOf = (result: NodeGetResult): NodePutOptions =>
+const withContext = (result: NodeGetResult): NodePutOptions =>
   result.kind === 'notfound' ? {} : { vclock: encodeVclock(result.object.vclock) }
-const put = (node: EmbeddedRiakNode, value: string, options: NodePutOptions = {}, of = posts) =>
-  node.put(of, bytes('k'), { value: bytes(value), contentType: 'text/plain' }, options)
-async function opened(options: Parameters<typeof openEmbedded>[0] = {}) {
+const put = (node: EmbeddedRiakNode, value: string, options: NodePutOptions = {}, bucket = posts) =>
+  node.put(bucket, bytes('k'), { value: bytes(value), contentType: 'text/plain' }, options)
+async function openNode(options: Parameters<typeof openEmbedded>[0] = {}) {
   const all = await openEmbedded(options)
   const { kind } = await all.node.bucketTypes.status('posts')
   if (kind === 'undefined') await withType(all.node, 'posts')
   return all
 }
 /** Runs the event loop long enough for batched writes to be flushed. */
-const turns = async (): Promise<void> => {
+const flushEventLoop = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((next) => setImmediate(next))
 }
 
 describe('get and put', () => {
   test('an acknowledged put is immediately readable with all its metadata', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     const content = {
       value: bytes('{"a":1}'),
       contentType: 'application/json',
@@ -68,14 +68,14 @@ describe('get and put', () => {
   })
 
   test('a put without a key generates a base-62 key', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     const { key } = await node.put(posts, undefined, { value: bytes('v') }, {})
     expect(text(key)).toMatch(/^[0-9A-Za-z]{20,27}$/)
     expect(texts(await node.get(posts, key, {}))).toEqual(['v'])
   })
 
   test('a put returns siblings with returnBody, metadata with returnHead, and otherwise no object', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     expect((await put(node, 'one')).object).toBeUndefined()
     const { object } = await put(node, 'two', { returnBody: true })
     expect(object && texts(object)).toEqual(['one', 'two'])
@@ -88,31 +88,31 @@ describe('get and put', () => {
   })
 
   test('a put with the current context replaces the value, and a stale context creates a sibling', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'one')
     const read = await node.get(posts, bytes('k'), {})
-    await put(node, 'two', contextOf(read))
+    await put(node, 'two', withContext(read))
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['two'])
-    await put(node, 'stale', contextOf(read))
+    await put(node, 'stale', withContext(read))
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['stale', 'two'])
   })
 
   test('the default bucket type keeps only the newest value', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'one', {}, raw)
     await put(node, 'two', {}, raw)
     expect(texts(await node.get(raw, bytes('k'), {}))).toEqual(['two'])
   })
 
   test('100 concurrent puts without a context create 100 distinct siblings', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     const names = Array.from({ length: 100 }, (_, n) => `v${String(n).padStart(2, '0')}`)
     await Promise.all(names.map((name) => put(node, name)))
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(names)
   })
 
   test('vtags are unique within a millisecond, and timestamps follow a clock that is set back', async () => {
-    const { node, clock } = await opened()
+    const { node, clock } = await openNode()
     const stamps: string[] = []
     const stamp = async (): Promise<void> => {
       const { object } = await put(node, 'v', { returnBody: true }, raw)
@@ -136,18 +136,20 @@ describe('get and put', () => {
   })
 
   test('an unknown or inactive bucket type fails with no_type', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await node.bucketTypes.create('sleeping', new Map())
     for (const type of ['nosuch', 'sleeping']) {
-      const of = bucketId(type, 'b')
-      await expect(node.get(of, bytes('k'), {})).rejects.toThrow('no_type')
-      await expect(node.put(of, bytes('k'), { value: bytes('v') }, {})).rejects.toThrow('no_type')
-      await expect(node.delete(of, bytes('k'), {})).rejects.toThrow('no_type')
+      const bucket = bucketId(type, 'b')
+      await expect(node.get(bucket, bytes('k'), {})).rejects.toThrow('no_type')
+      await expect(node.put(bucket, bytes('k'), { value: bytes('v') }, {})).rejects.toThrow(
+        'no_type',
+      )
+      await expect(node.delete(bucket, bytes('k'), {})).rejects.toThrow('no_type')
     }
   })
 
   test('an invalid vector clock is rejected and nothing is stored', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await expect(put(node, 'v', { vclock: bytes('zzz') })).rejects.toThrow(VclockError)
     const bomb = Buffer.from('636018050000', 'hex')
     await expect(put(node, 'v', { vclock: bomb })).rejects.toThrow(VclockError)
@@ -155,7 +157,7 @@ describe('get and put', () => {
   })
 
   test('an invalid index field fails with precommit_fail (captures/pb-client-2)', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     const bad = node.put(
       posts,
       bytes('k'),
@@ -164,17 +166,17 @@ describe('get and put', () => {
     )
     await expect(bad).rejects.toThrow('{precommit_fail,[{unknown_field_type,<<"bad">>}]}')
     // The quorum is checked before any hook runs.
-    const worse = node.put(
+    const alsoBadQuorum = node.put(
       posts,
       bytes('k'),
       { value: bytes('v'), indexes: [{ field: 'bad', value: bytes('x') }] },
       { w: 4 },
     )
-    await expect(worse).rejects.toThrow('{n_val_violation,3}')
+    await expect(alsoBadQuorum).rejects.toThrow('{n_val_violation,3}')
   })
 
   test('the preference list of raw/kd is 43, 44, 45, all primaries (captures/pb-raw-2)', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     expect(node.preflist(raw, bytes('kd'))).toEqual(
       [43, 44, 45].map((partition) => ({ partition, node: 'dev1@127.0.0.1', isPrimary: true })),
     )
@@ -183,7 +185,7 @@ describe('get and put', () => {
 
 describe('conditional puts (scenario 32)', () => {
   test('if_none_match fails with match_found only if the key exists', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'one', { ifNoneMatch: true })
     await expect(put(node, 'two', { ifNoneMatch: true })).rejects.toThrow('match_found')
     await node.delete(posts, bytes('k'), {})
@@ -192,17 +194,17 @@ describe('conditional puts (scenario 32)', () => {
   })
 
   test('if_not_modified succeeds only if the key exists and its vector clock matches', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await expect(put(node, 'v', { ifNotModified: true })).rejects.toThrow('notfound')
     await put(node, 'one')
-    const read = contextOf(await node.get(posts, bytes('k'), {}))
+    const read = withContext(await node.get(posts, bytes('k'), {}))
     await put(node, 'two', { ...read, ifNotModified: true })
     await expect(put(node, 'three', { ...read, ifNotModified: true })).rejects.toThrow('modified')
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['two'])
   })
 
   test('concurrent conditional puts keep every acknowledged value as a sibling', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     const all = await Promise.allSettled(
       Array.from({ length: 10 }, (_, n) => put(node, `v${n}`, { ifNoneMatch: true })),
     )
@@ -214,13 +216,13 @@ describe('conditional puts (scenario 32)', () => {
 
 describe('delete', () => {
   test('writes no tombstone for a missing key', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await node.delete(posts, bytes('none'), {})
     expect((await node.get(posts, bytes('none'), {})).kind).toBe('notfound')
   })
 
   test('leaves a tombstone whose vector clock the next put continues (captures/pb-raw-2)', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'v', {}, raw)
     await node.delete(raw, bytes('k'), {})
     const deleted = await node.get(raw, bytes('k'), {})
@@ -232,13 +234,13 @@ describe('delete', () => {
   })
 
   test('reaps the tombstone from all replicas after the delete_mode delay', async () => {
-    const { node, clock, disk } = await opened()
+    const { node, clock, disk } = await openNode()
     await put(node, 'v')
     await node.delete(posts, bytes('k'), {})
     clock.advance(2)
-    await turns()
+    await flushEventLoop()
     clock.advance(3_000)
-    await turns()
+    await flushEventLoop()
     expect((await node.get(posts, bytes('k'), {})).kind).toBe('notfound')
     for (let partition = 0; partition < 64; partition++) {
       for await (const entry of disk.scan(partitionRange('o', partition)))
@@ -247,11 +249,11 @@ describe('delete', () => {
   })
 
   test('preserves a concurrent write', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'one')
     const read = await node.get(posts, bytes('k'), {})
     await put(node, 'beside')
-    await node.delete(posts, bytes('k'), contextOf(read))
+    await node.delete(posts, bytes('k'), withContext(read))
     expect(texts(await node.get(posts, bytes('k'), {}))).toEqual(['(deleted)', 'beside'])
   })
 
@@ -260,7 +262,7 @@ describe('delete', () => {
     [{ r: 4 }, '{n_val_violation,3}'],
     [{ w: 4 }, '{n_val_violation,3}'],
   ])('rejects a quorum greater than N: %o', async (options, expected) => {
-    const { node } = await opened()
+    const { node } = await openNode()
     await put(node, 'v')
     await expect(node.delete(posts, bytes('k'), options)).rejects.toThrow(expected)
     expect((await node.get(posts, bytes('k'), {})).kind).toBe('found')
@@ -271,7 +273,7 @@ describe('a corrupt replica', () => {
   test('is logged, treated as missing, and replaced by read repair or a put', async () => {
     const log: string[] = []
     const disk = new MemoryDisk()
-    const start = () => opened({ disk, log: { write: (_, event) => void log.push(event) } })
+    const start = () => openNode({ disk, log: { write: (_, event) => void log.push(event) } })
     let { node } = await start()
     await put(node, 'v')
     const at = { ...posts, key: bytes('k') }
@@ -281,7 +283,7 @@ describe('a corrupt replica', () => {
     ;({ node } = await start())
     expect(texts(await node.get(posts, bytes('k'), { r: 3 }))).toEqual(['v'])
     expect(log).toContain('stored object is corrupt and is treated as missing')
-    await turns()
+    await flushEventLoop()
     expect((await disk.get(damaged))?.[0]).toBe(53)
     for (const { partition } of node.preflist(posts, bytes('k'))) {
       await disk.write([{ kind: 'put', key: objectKey(partition, at), value: bytes('rubbish') }])
@@ -295,21 +297,21 @@ describe('a corrupt replica', () => {
 
 describe('overload and shutdown', () => {
   test('requests beyond fsmLimit fail with overload and are counted', async () => {
-    const { node } = await opened({ fsmLimit: 3 })
+    const { node } = await openNode({ fsmLimit: 3 })
     const all = await Promise.allSettled(Array.from({ length: 10 }, (_, n) => put(node, `v${n}`)))
-    const refused = all.filter((result) => result.status === 'rejected')
-    expect(refused.length).toBe(7)
-    expect(refused.every((result) => String(result.reason).includes('overload'))).toBe(true)
+    const rejected = all.filter((result) => result.status === 'rejected')
+    expect(rejected.length).toBe(7)
+    expect(rejected.every((result) => String(result.reason).includes('overload'))).toBe(true)
     expect(node.stats()['node_put_fsm_rejected_total']).toBe(7)
     await put(node, 'later')
   })
 
   test('stop completes in-flight requests and rejects new ones', async () => {
     const disk = new MemoryDisk()
-    const { node } = await opened({ disk })
-    const under = put(node, 'v')
+    const { node } = await openNode({ disk })
+    const inFlight = put(node, 'v')
     const stopped = node.stop()
-    await under
+    await inFlight
     await stopped
     await expect(put(node, 'late')).rejects.toThrow('all_nodes_down')
     await node.stop()
@@ -317,7 +319,7 @@ describe('overload and shutdown', () => {
 
   test('disk write errors fail puts but not gets', async () => {
     const disk = new FaultyDisk()
-    const { node } = await opened({ disk })
+    const { node } = await openNode({ disk })
     await put(node, 'v')
     disk.failWrites(new Error('disk full'))
     await expect(put(node, 'w')).rejects.toThrow('disk_failure')
@@ -349,7 +351,7 @@ describe('node startup and statistics', () => {
   })
 
   test('a standalone node reports its request counts and owns the entire ring', async () => {
-    const { node } = await opened()
+    const { node } = await openNode()
     expect(node.ring()).toMatchObject({ size: 64, members: ['dev1@127.0.0.1'] })
     await put(node, 'v')
     await node.get(posts, bytes('k'), {})
@@ -371,7 +373,7 @@ describe('node startup and statistics', () => {
   })
 
   test('one-minute statistics expire while totals remain', async () => {
-    const { node, clock } = await opened()
+    const { node, clock } = await openNode()
     await put(node, 'v')
     clock.advance(61_000)
     expect(node.stats()).toMatchObject({ node_puts: 0, node_puts_total: 1 })

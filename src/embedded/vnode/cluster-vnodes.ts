@@ -114,7 +114,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     this.terms = this.#paged('vnode.terms', termFold, folds.terms.bind(folds))
     this.buckets = this.#paged('vnode.buckets', bucketFold, folds.buckets.bind(folds))
     this.#serve()
-    peers.answer(eventService, (node, { id, partition, event }) => {
+    peers.handle(eventService, (node, { id, partition, event }) => {
       const pending = this.#puts.get(id)
       if (pending?.node !== node) return
       const { put, awaited, on } = pending
@@ -202,7 +202,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
 
   #serve(): void {
     const [peers, local] = [this.#peers, this.#local]
-    peers.answer(getService, (_from, { at, partitions }) => {
+    peers.handle(getService, (_from, { at, partitions }) => {
       const vnodes = partitions.map(this.#localVnode)
       return new Promise((resolve) => {
         const found = new Map<VnodeRef, GetReply>()
@@ -212,10 +212,10 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
         })
       })
     })
-    peers.answer(readService, (_from, reads) =>
+    peers.handle(readService, (_from, reads) =>
       local.getMany(reads.map(({ at, partition }) => ({ at, vnode: this.#localVnode(partition) }))),
     )
-    peers.answer(putService, (from, { id, partitions, isCoordinated, put: stored }) => {
+    peers.handle(putService, (from, { id, partitions, isCoordinated, put: stored }) => {
       const put = { ...stored, object: decodeObject(stored.object) }
       const on: OnPutEvent = ({ partition }, event) => {
         // `stored` implies `received`: that message is sent only where the caller counts receipts separately.
@@ -228,7 +228,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
       if (isCoordinated && first !== undefined) local.coordinate(first, others, put, on)
       else for (const vnode of vnodes) local.put(vnode, put, on)
     })
-    peers.answer(reapService, (_from, { at, partition, tombstone }) => {
+    peers.handle(reapService, (_from, { at, partition, tombstone }) => {
       local.reap(this.#localVnode(partition), at, decodeObject(tombstone))
     })
   }
@@ -250,7 +250,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     const peers = this.#peers
     const page = z.custom<{ entries: Entry[]; isLast: boolean }>()
     const pageService = service(name, z.object({ partition, fold: schema }), page)
-    peers.answer(pageService, async (_from, { partition, fold }) => {
+    peers.handle(pageService, async (_from, { partition, fold }) => {
       const entries: Entry[] = []
       let size = 0
       for await (const entry of read(this.#localVnode(partition), fold)) {

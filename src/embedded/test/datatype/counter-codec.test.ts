@@ -50,7 +50,7 @@ describe('counter codec', () => {
     }))
     const plain = encodeCounter('counter', many)
     const head = plain.subarray(0, 25)
-    const term = encodeTerm(many.map((one) => ({ tuple: [one.actor, one.up, one.down] })))
+    const term = encodeTerm(many.map((entry) => ({ tuple: [entry.actor, entry.up, entry.down] })))
     const length = Buffer.alloc(4)
     length.writeUInt32BE(term.length - 1)
     const zipped = deflateSync(term.subarray(1), { level: 1 })
@@ -67,9 +67,9 @@ describe('counter codec', () => {
   })
 
   test('rejects truncated input and never throws on corrupt input', () => {
-    const whole = encodeCounter('counter', [{ actor, up: 5n, down: 7n }])
+    const typed = encodeCounter('counter', [{ actor, up: 5n, down: 7n }])
     const old = encodeCounter('old', [{ actor, up: 5n, down: 7n }])
-    for (const bytes of [whole, old]) {
+    for (const bytes of [typed, old]) {
       for (let end = 0; end < bytes.length; end++) {
         expect(decodeData(bytes.subarray(0, end))).toBeUndefined()
       }
@@ -78,7 +78,7 @@ describe('counter codec', () => {
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.nat(60), fc.nat(255), (noise, at, byte) => {
         decodeData(Buffer.concat([Buffer.of(69, 1), noise]))
         decodeData(Buffer.concat([Buffer.of(69, 2), noise]))
-        const changed = Buffer.from(whole)
+        const changed = Buffer.from(typed)
         changed[at % changed.length] = byte
         decodeData(changed)
         return true

@@ -19,7 +19,7 @@ beforeEach(async () => {
 
 const read = async (r?: number): Promise<bigint> =>
   readCounterValue(found(await cluster.get('k', r === undefined ? {} : { r })).values, 'counter')
-const held = (): Promise<(bigint | undefined)[]> =>
+const replicaValues = (): Promise<(bigint | undefined)[]> =>
   Promise.all(
     cluster.preflist('k').map(async (vnode) => {
       const object = await cluster.stored(vnode, 'k')
@@ -39,7 +39,7 @@ describe('a counter on three replicas', () => {
 
   test('sums increments from different coordinators without siblings', async () => {
     for (const [n, by] of names().entries()) await cluster.count('k', 10 ** n, { by, dw: 3 })
-    expect(await held()).toEqual([111n, 111n, 111n])
+    expect(await replicaValues()).toEqual([111n, 111n, 111n])
     expect(found(await cluster.get('k')).values.length).toBe(1)
   })
 
@@ -54,16 +54,16 @@ describe('a counter on three replicas', () => {
 
   test('accepts increments while a replica is down, and read-repairs it afterwards', async () => {
     await cluster.count('k', 5, { dw: 3 })
-    const away = names()[2]!
-    cluster.stop(away)
+    const downNode = names()[2]!
+    cluster.stop(downNode)
     await cluster.count('k', 2, { dw: 2 })
     await cluster.settle()
-    cluster.up(away)
-    expect(await held()).toEqual([7n, 7n, 5n])
+    cluster.up(downNode)
+    expect(await replicaValues()).toEqual([7n, 7n, 5n])
     expect(await read(3)).toBe(7n)
     await cluster.settle()
     expect(await read(3)).toBe(7n)
-    expect(await held()).toEqual([7n, 7n, 7n])
+    expect(await replicaValues()).toEqual([7n, 7n, 7n])
   })
 
   test('sums the increments from both sides of a partition without siblings', async () => {
@@ -89,7 +89,7 @@ describe('a counter on three replicas', () => {
     expect(await read(3)).toBe(7n)
     await cluster.settle()
     expect(await read(3)).toBe(7n)
-    expect(await held()).toEqual([7n, 7n, 7n])
+    expect(await replicaValues()).toEqual([7n, 7n, 7n])
   })
 
   test('keeps an acknowledged increment across a restart', async () => {
@@ -102,15 +102,15 @@ describe('a counter on three replicas', () => {
 describe('counter siblings', () => {
   const actor = (n: number): Uint8Array => Buffer.of(1, 1, 1, 1, 0, 0, 0, n)
   const dot = { actor: actor(9), counter: 1, timestamp: 1 }
-  const carrier = (value: Uint8Array, micros: number, more: object = {}): CrdtSibling => ({
+  const sibling = (value: Uint8Array, micros: number, overrides: object = {}): CrdtSibling => ({
     value,
     dot: undefined,
     vtag: `tag${micros}`,
     lastModified: { seconds: 1, micros },
-    ...more,
+    ...overrides,
   })
   const counter = (form: 'counter' | 'old', who: number, up: number, micros = up): CrdtSibling =>
-    carrier(encodeCounter(form, [{ actor: actor(who), up: BigInt(up), down: 0n }]), micros)
+    sibling(encodeCounter(form, [{ actor: actor(who), up: BigInt(up), down: 0n }]), micros)
 
   test('merge into one value with the vtag of the newest', () => {
     const merged = mergeDataValues([counter('counter', 1, 5), counter('counter', 2, 7)])
@@ -126,15 +126,15 @@ describe('counter siblings', () => {
   })
 
   test('are all merged by an increment, which leaves other values unchanged', () => {
-    const other = carrier(Buffer.from('E, a text'), 3)
-    const raised = updateDataValues(
+    const other = sibling(Buffer.from('E, a text'), 3)
+    const updated = updateDataValues(
       [other, counter('counter', 1, 5), { ...counter('counter', 2, 7), dot }],
       actor(1),
       { form: 'counter', by: -20n },
     )
-    expect(raised.length).toBe(2)
-    expect(raised).toContain(other)
-    expect(readCounterValue(raised, 'counter')).toBe(-8n)
+    expect(updated.length).toBe(2)
+    expect(updated).toContain(other)
+    expect(readCounterValue(updated, 'counter')).toBe(-8n)
   })
 
   test('stay separate if one is a legacy counter and the other is typed', () => {
@@ -150,9 +150,9 @@ describe('counter siblings', () => {
       maxLength: 6,
     })
     fc.assert(
-      fc.property(entries, (made) => {
-        const values = made.map(({ who, up, micros }) =>
-          carrier(
+      fc.property(entries, (generated) => {
+        const values = generated.map(({ who, up, micros }) =>
+          sibling(
             encodeCounter(
               'counter',
               counterFrom([{ actor: actor(who), up: BigInt(up), down: 1n }]),

@@ -53,11 +53,11 @@ function histories<F extends Form>(form: F): fc.Arbitrary<readonly DataStates[F]
   return fc.array(step, { maxLength: 14 }).map((steps) => {
     const states = [empty, empty, empty]
     for (const [n, { at, from, by }] of steps.entries()) {
-      const own = states[at]!
-      const theirs = states[from]!
-      const context = 'seen' in theirs ? theirs.seen : undefined
+      const local = states[at]!
+      const remote = states[from]!
+      const context = 'seen' in remote ? remote.seen : undefined
       const change = { actor: `actor${at}`, micros: n + 1, context }
-      states[at] = by === null ? merge(own, theirs) : update(own, by, change)
+      states[at] = by === null ? merge(local, remote) : update(local, by, change)
     }
     return states
   })
@@ -72,7 +72,7 @@ describe.each(Object.keys(changes) as Form[])('%s merge', (form) => {
    * Maps are compared by their client-visible value, because their deferred removals may differ (`pairwise_equals` in
    * riak_dt).
    */
-  const shown = (state: DataStates['set']): unknown => {
+  const comparable = (state: DataStates['set']): unknown => {
     const value = encode(state)
     return form === 'map' ? readCrdtResult([{ ...stamp, value }], form) : value.toString('latin1')
   }
@@ -81,9 +81,9 @@ describe.each(Object.keys(changes) as Form[])('%s merge', (form) => {
     fc.assert(
       fc.property(states, ([a, b, c]) => {
         const all = merge(merge(a!, b!), c!)
-        expect(shown(merge(a!, merge(b!, c!)))).toEqual(shown(all))
-        expect(shown(merge(merge(c!, b!), a!))).toEqual(shown(all))
-        expect(shown(merge(a!, a!))).toEqual(shown(a!))
+        expect(comparable(merge(a!, merge(b!, c!)))).toEqual(comparable(all))
+        expect(comparable(merge(merge(c!, b!), a!))).toEqual(comparable(all))
+        expect(comparable(merge(a!, a!))).toEqual(comparable(a!))
         const read = decodeData(encode(all))
         expect(read?.form).toBe(form)
         expect(encode(read?.state as DataStates['set']).equals(encode(all))).toBe(true)
@@ -101,7 +101,7 @@ describe('a set', () => {
       names.map((name) => Buffer.from(name)),
     ),
   ]
-  const valueOf = (set: DataStates['set']) =>
+  const readSet = (set: DataStates['set']) =>
     readCrdtResult([{ ...stamp, value: encode(set) }], 'set').value
   const both = update(empty, by('add_all', 'x', 'y'), { actor: 'a', micros: 1 })
 
@@ -112,8 +112,8 @@ describe('a set', () => {
       micros: 2,
       context: both.seen,
     })
-    expect(valueOf(removed)).toEqual([])
-    expect(valueOf(merge(added, removed))).toEqual(['x'])
+    expect(readSet(removed)).toEqual([])
+    expect(readSet(merge(added, removed))).toEqual(['x'])
   })
 
   test('defers a removal until the addition in its context arrives', () => {
@@ -122,7 +122,7 @@ describe('a set', () => {
       micros: 2,
       context: both.seen,
     })
-    expect(valueOf(merge(removed, both))).toEqual(['y'])
+    expect(readSet(merge(removed, both))).toEqual(['y'])
   })
 
   test('rejects removing a missing element without a context', () => {
@@ -161,20 +161,20 @@ test('decodeData never throws on corrupt input', () => {
   const inner = [fieldUpdate({ kind: 'counter', name: 'n' }, 5)]
   const fields = [fieldUpdate({ kind: 'map', name: 'm' }, inner)]
   const change = { actor: 'actor', micros: 1 }
-  const whole = [
+  const encodings = [
     dataTypes.map.encode(dataTypes.map.update(dataTypes.map.empty, fields, change)),
     dataTypes.hll.encode(addToHyperLogLog(emptyHyperLogLog(4), [Buffer.from('x')])),
   ]
   fc.assert(
     fc.property(
-      fc.constantFrom(...whole),
+      fc.constantFrom(...encodings),
       fc.nat(),
       fc.nat(255),
       fc.boolean(),
-      (of, at, to, cut) => {
-        const place = at % of.length
-        const changed = Buffer.from(cut ? of.subarray(0, place) : of)
-        if (!cut) changed[place] = to
+      (encoded, at, byte, truncate) => {
+        const offset = at % encoded.length
+        const changed = Buffer.from(truncate ? encoded.subarray(0, offset) : encoded)
+        if (!truncate) changed[offset] = byte
         const form = decodeData(changed)?.form
         expect([undefined, 'map', 'hll']).toContain(form)
       },

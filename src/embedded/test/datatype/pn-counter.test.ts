@@ -32,12 +32,12 @@ describe('PN-counter', () => {
   test('equals the sum of all increments, regardless of actor and order', () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 0, max: 4 }), amounts), { maxLength: 30 })
     fc.assert(
-      fc.property(steps, (made) => {
-        const counter = made.reduce<PnCounter>(
-          (before, [who, by]) => incrementCounter(before, actor(who), by),
+      fc.property(steps, (increments) => {
+        const counter = increments.reduce<PnCounter>(
+          (before, [actorId, amount]) => incrementCounter(before, actor(actorId), amount),
           emptyCounter,
         )
-        expect(counterValue(counter)).toBe(made.reduce((sum, [, by]) => sum + by, 0n))
+        expect(counterValue(counter)).toBe(increments.reduce((sum, [, amount]) => sum + amount, 0n))
         expect(counterFrom(counter.toReversed())).toEqual(counter)
       }),
     )
@@ -49,15 +49,15 @@ describe('PN-counter', () => {
       { maxLength: 30 },
     )
     fc.assert(
-      fc.property(steps, (made) => {
+      fc.property(steps, (increments) => {
         // Replica i counts as actor i; after each step it may take in another replica's state.
         const replicas: PnCounter[] = [emptyCounter, emptyCounter, emptyCounter]
-        for (const [who, by, from] of made) {
-          replicas[who] = incrementCounter(replicas[who]!, actor(who), by)
-          replicas[who] = mergeCounters(replicas[who], replicas[from]!)
+        for (const [actorId, amount, from] of increments) {
+          replicas[actorId] = incrementCounter(replicas[actorId]!, actor(actorId), amount)
+          replicas[actorId] = mergeCounters(replicas[actorId], replicas[from]!)
         }
         const all = replicas.reduce(mergeCounters)
-        expect(counterValue(all)).toBe(made.reduce((sum, [, by]) => sum + by, 0n))
+        expect(counterValue(all)).toBe(increments.reduce((sum, [, amount]) => sum + amount, 0n))
       }),
     )
   })

@@ -16,20 +16,20 @@ import {
 } from '../../../../test/support/fake-threads.ts'
 import { createVirtualClock, type VirtualClock } from '../../../../test/support/virtual-clock.ts'
 
-interface World {
+interface Fixture {
   readonly clock: VirtualClock
   readonly threads: FakeThreads
   readonly engine: JavascriptEngine
   readonly logged: string[]
   /** Submits a call. Its source serves as its name in assertions. */
-  readonly ask: (source: string, options?: { timeoutMs?: number; job?: object }) => Asked
+  readonly submit: (source: string, options?: { timeoutMs?: number; job?: object }) => Submitted
 }
 
-interface Asked {
+interface Submitted {
   results: readonly JavascriptResult[] | undefined
 }
 
-function createWorld(workers = 2): World {
+function createFixture(workers = 2): Fixture {
   const clock = createVirtualClock()
   const threads = createFakeThreads()
   const logged: string[] = []
@@ -40,8 +40,8 @@ function createWorld(workers = 2): World {
     threads,
     engine,
     logged,
-    ask(source, { timeoutMs = 60_000, job } = {}) {
-      const asked: Asked = { results: undefined }
+    submit(source, { timeoutMs = 60_000, job } = {}) {
+      const submitted: Submitted = { results: undefined }
       const what = { kind: 'source' as const, source }
       const call = {
         what,
@@ -49,8 +49,8 @@ function createWorld(workers = 2): World {
         timeoutMs,
         ...(job === undefined ? {} : { job }),
       }
-      void engine.call(call).then((results) => (asked.results = results))
-      return asked
+      void engine.call(call).then((results) => (submitted.results = results))
+      return submitted
     },
   }
 }
@@ -62,12 +62,12 @@ const done = { lines: 'L[1]\n', end: 'done', reason: '', isReusable: true }
 const stopped = { lines: '', end: 'stopped', reason: 'interrupted', isReusable: true }
 
 /** Returns the source of the last call sent to the thread. */
-function sourceIn(thread: FakeThread | undefined): string | undefined {
+function lastSource(thread: FakeThread | undefined): string | undefined {
   const what = (thread?.posted.at(-1) as SandboxCall | undefined)?.what
   return what?.kind === 'source' ? what.source : undefined
 }
 
-async function say(thread: FakeThread | undefined, message: unknown): Promise<void> {
+async function emit(thread: FakeThread | undefined, message: unknown): Promise<void> {
   thread?.say(message)
   await settle()
 }
@@ -77,282 +77,282 @@ const failed = (fault: string): object => [{ kind: 'error', fault }]
 
 describe('JavaScript thread pool', () => {
   test('starts a thread on the first call and reuses it', async () => {
-    const { threads, ask } = createWorld()
+    const { threads, submit } = createFixture()
     expect(threads.started.length).toBe(0)
-    const first = ask('one')
-    await say(threads.started[0], 'ready')
-    await say(threads.started[0], done)
-    const second = ask('two')
-    await say(threads.started[0], done)
+    const first = submit('one')
+    await emit(threads.started[0], 'ready')
+    await emit(threads.started[0], done)
+    const second = submit('two')
+    await emit(threads.started[0], done)
     expect([first.results, second.results]).toEqual([list, list])
     expect(threads.started.length).toBe(1)
   })
 
   test('queues a call when all workers are busy', async () => {
-    const { threads, ask } = createWorld()
-    for (const source of ['one', 'two', 'three']) ask(source)
-    for (const thread of threads.started) await say(thread, 'ready')
-    expect(threads.started.map(sourceIn)).toEqual(['one', 'two'])
-    await say(threads.started[1], done)
-    expect(threads.started.map(sourceIn)).toEqual(['one', 'three'])
+    const { threads, submit } = createFixture()
+    for (const source of ['one', 'two', 'three']) submit(source)
+    for (const thread of threads.started) await emit(thread, 'ready')
+    expect(threads.started.map(lastSource)).toEqual(['one', 'two'])
+    await emit(threads.started[1], done)
+    expect(threads.started.map(lastSource)).toEqual(['one', 'three'])
   })
 
   test('sends a call to the thread that last ran its job', async () => {
-    const { threads, ask } = createWorld()
+    const { threads, submit } = createFixture()
     const [a, b] = [{}, {}]
-    ask('a', { job: a })
-    ask('b', { job: b })
-    for (const thread of threads.started) await say(thread, 'ready')
-    for (const thread of threads.started) await say(thread, done)
-    ask('a again', { job: a })
-    expect(threads.started.map(sourceIn)).toEqual(['a again', 'b'])
+    submit('a', { job: a })
+    submit('b', { job: b })
+    for (const thread of threads.started) await emit(thread, 'ready')
+    for (const thread of threads.started) await emit(thread, done)
+    submit('a again', { job: a })
+    expect(threads.started.map(lastSource)).toEqual(['a again', 'b'])
     const names = threads.started.map(({ posted }) =>
-      posted.map((each) => (each as SandboxCall).job),
+      posted.map((entry) => (entry as SandboxCall).job),
     )
     expect(names).toEqual([['job 1', 'job 1'], ['job 2']])
   })
 
   test('terminates idle threads and starts new ones on demand', async () => {
-    const { clock, threads, ask } = createWorld()
-    ask('one')
-    await say(threads.started[0], 'ready')
-    await say(threads.started[0], done)
+    const { clock, threads, submit } = createFixture()
+    submit('one')
+    await emit(threads.started[0], 'ready')
+    await emit(threads.started[0], done)
     clock.advance(javascriptIdleMs - 1)
     expect(threads.started[0]?.isTerminated).toBe(false)
     clock.advance(1)
     expect(threads.started[0]?.isTerminated).toBe(true)
-    const next = ask('two')
-    await say(threads.started[1], 'ready')
-    await say(threads.started[1], done)
+    const next = submit('two')
+    await emit(threads.started[1], 'ready')
+    await emit(threads.started[1], done)
     expect(next.results).toEqual(list)
   })
 
   test('fails the call when a thread does not start in time', async () => {
-    const { clock, threads, ask, logged } = createWorld()
-    const asked = ask('one')
+    const { clock, threads, submit, logged } = createFixture()
+    const submitted = submit('one')
     clock.advance(javascriptStartMsMax)
     await settle()
-    expect(asked.results).toMatchObject(failed('unavailable'))
+    expect(submitted.results).toMatchObject(failed('unavailable'))
     expect(threads.started[0]?.isTerminated).toBe(true)
     expect(logged).toEqual(['JavaScript worker terminated'])
   })
 
   test('replaces a crashed thread and fails only its current call', async () => {
-    const { threads, ask } = createWorld(1)
-    const broken = ask('one')
-    const next = ask('two')
-    await say(threads.started[0], 'ready')
+    const { threads, submit } = createFixture(1)
+    const broken = submit('one')
+    const next = submit('two')
+    await emit(threads.started[0], 'ready')
     threads.started[0]?.break('no memory')
     await settle()
     expect(broken.results).toMatchObject([{ fault: 'unavailable', message: 'no memory' }])
-    await say(threads.started[1], 'ready')
-    await say(threads.started[1], done)
+    await emit(threads.started[1], 'ready')
+    await emit(threads.started[1], done)
     expect(next.results).toEqual(list)
   })
 
   test('does not reuse a thread that crashed while idle', async () => {
-    const { threads, ask } = createWorld(1)
-    ask('one')
-    await say(threads.started[0], 'ready')
-    await say(threads.started[0], done)
+    const { threads, submit } = createFixture(1)
+    submit('one')
+    await emit(threads.started[0], 'ready')
+    await emit(threads.started[0], done)
     threads.started[0]?.break('no memory')
-    const next = ask('two')
-    await say(threads.started[1], 'ready')
-    await say(threads.started[1], done)
+    const next = submit('two')
+    await emit(threads.started[1], 'ready')
+    await emit(threads.started[1], done)
     expect(next.results).toEqual(list)
   })
 
   test('replaces a thread that reports it is not reusable', async () => {
-    const { threads, ask } = createWorld(1)
-    const first = ask('one')
-    await say(threads.started[0], 'ready')
-    await say(threads.started[0], { ...done, isReusable: false })
+    const { threads, submit } = createFixture(1)
+    const first = submit('one')
+    await emit(threads.started[0], 'ready')
+    await emit(threads.started[0], { ...done, isReusable: false })
     expect(first.results).toEqual(list)
     expect(threads.started[0]?.isTerminated).toBe(true)
-    ask('two')
-    await say(threads.started[1], 'ready')
-    expect(sourceIn(threads.started[1])).toBe('two')
+    submit('two')
+    await emit(threads.started[1], 'ready')
+    expect(lastSource(threads.started[1])).toBe('two')
   })
 })
 
 describe('JavaScript call timeouts', () => {
   test('a call that exceeds its limit returns its partial results and a timeout', async () => {
-    const { clock, threads, ask } = createWorld()
-    const asked = ask('loop')
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture()
+    const submitted = submit('loop')
+    await emit(threads.started[0], 'ready')
     clock.advance(javascriptCallMsMax)
-    await say(threads.started[0], { ...stopped, lines: 'L[0]\n' })
-    expect(asked.results).toMatchObject([{ json: '[0]' }, { fault: 'timeout' }])
+    await emit(threads.started[0], { ...stopped, lines: 'L[0]\n' })
+    expect(submitted.results).toMatchObject([{ json: '[0]' }, { fault: 'timeout' }])
     expect(threads.started[0]?.isTerminated).toBe(false)
   })
 
   test('thread startup does not count towards the call limit', async () => {
-    const { clock, threads, ask } = createWorld()
-    const asked = ask('one')
+    const { clock, threads, submit } = createFixture()
+    const submitted = submit('one')
     clock.advance(javascriptCallMsMax + javascriptGraceMs)
-    await say(threads.started[0], 'ready')
-    await say(threads.started[0], done)
-    expect(asked.results).toEqual(list)
+    await emit(threads.started[0], 'ready')
+    await emit(threads.started[0], done)
+    expect(submitted.results).toEqual(list)
   })
 
   test('a thread that ignores an interrupt is terminated and its call times out', async () => {
-    const { clock, threads, ask } = createWorld()
-    const asked = ask('deaf')
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture()
+    const submitted = submit('deaf')
+    await emit(threads.started[0], 'ready')
     clock.advance(javascriptCallMsMax)
     clock.advance(javascriptGraceMs - 1)
     expect(threads.started[0]?.isTerminated).toBe(false)
     clock.advance(1)
     await settle()
     expect(threads.started[0]?.isTerminated).toBe(true)
-    expect(asked.results).toMatchObject(failed('timeout'))
+    expect(submitted.results).toMatchObject(failed('timeout'))
   })
 
   test('the job deadline fails a call that is running, queued or waiting for a thread to start', async () => {
-    const { clock, threads, ask } = createWorld(1)
-    const starting = ask('starting', { timeoutMs: 10 })
+    const { clock, threads, submit } = createFixture(1)
+    const starting = submit('starting', { timeoutMs: 10 })
     clock.advance(10)
     await settle()
     expect(starting.results).toMatchObject(failed('timeout'))
-    const running = ask('running', { timeoutMs: 10 })
-    const waiting = ask('waiting', { timeoutMs: 10 })
-    await say(threads.started[0], 'ready')
+    const running = submit('running', { timeoutMs: 10 })
+    const waiting = submit('waiting', { timeoutMs: 10 })
+    await emit(threads.started[0], 'ready')
     clock.advance(10)
     await settle()
     expect([running.results, waiting.results]).toMatchObject([failed('timeout'), failed('timeout')])
-    await say(threads.started[0], stopped)
-    const next = ask('next')
-    await say(threads.started[0], done)
+    await emit(threads.started[0], stopped)
+    const next = submit('next')
+    await emit(threads.started[0], done)
     expect(next.results).toEqual(list)
   })
 
   test('endJob cancels the running and queued calls of that job only', async () => {
-    const { threads, engine, ask } = createWorld(1)
-    const [over, other] = [{}, {}]
-    const ended = [ask('running', { job: over }), ask('waiting', { job: over })]
-    const next = ask('next', { job: other })
-    await say(threads.started[0], 'ready')
-    engine.endJob(over)
+    const { threads, engine, submit } = createFixture(1)
+    const [endedJob, other] = [{}, {}]
+    const ended = [submit('running', { job: endedJob }), submit('waiting', { job: endedJob })]
+    const next = submit('next', { job: other })
+    await emit(threads.started[0], 'ready')
+    engine.endJob(endedJob)
     engine.endJob({})
     await settle()
     for (const { results } of ended) expect(results).toMatchObject(failed('unavailable'))
-    await say(threads.started[0], stopped)
-    expect(sourceIn(threads.started[0])).toBe('next')
-    await say(threads.started[0], done)
+    await emit(threads.started[0], stopped)
+    expect(lastSource(threads.started[0])).toBe('next')
+    await emit(threads.started[0], done)
     expect(next.results).toEqual(list)
   })
 
   test('a result that arrives after the deadline is ignored', async () => {
-    const { clock, threads, ask } = createWorld()
-    const asked = ask('late', { timeoutMs: 10 })
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture()
+    const submitted = submit('late', { timeoutMs: 10 })
+    await emit(threads.started[0], 'ready')
     clock.advance(10)
     await settle()
-    await say(threads.started[0], done)
-    expect(asked.results).toMatchObject(failed('timeout'))
+    await emit(threads.started[0], done)
+    expect(submitted.results).toMatchObject(failed('timeout'))
   })
 })
 
 describe('preemption of slow JavaScript calls', () => {
   test('the most recently started slow call is preempted for a new call', async () => {
-    const { clock, threads, ask } = createWorld()
-    ask('slow 1')
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture()
+    submit('slow 1')
+    await emit(threads.started[0], 'ready')
     clock.advance(1)
-    const second = ask('slow 2')
-    await say(threads.started[1], 'ready')
+    const second = submit('slow 2')
+    await emit(threads.started[1], 'ready')
     clock.advance(javascriptQuickMs)
-    const fresh = ask('fresh')
-    await say(threads.started[1], stopped)
-    expect(threads.started.map(sourceIn)).toEqual(['slow 1', 'fresh'])
-    await say(threads.started[1], done)
+    const fresh = submit('fresh')
+    await emit(threads.started[1], stopped)
+    expect(threads.started.map(lastSource)).toEqual(['slow 1', 'fresh'])
+    await emit(threads.started[1], done)
     expect(fresh.results).toEqual(list)
-    expect(threads.started.map(sourceIn)).toEqual(['slow 1', 'slow 2'])
-    await say(threads.started[1], done)
+    expect(threads.started.map(lastSource)).toEqual(['slow 1', 'slow 2'])
+    await emit(threads.started[1], done)
     expect(second.results).toEqual(list)
   })
 
   test('ten infinite loops leave one thread available for other calls', async () => {
-    const { clock, threads, ask } = createWorld()
-    const endless = Array.from({ length: 10 }, (_each, n) => ask(`endless ${n}`))
-    for (const thread of threads.started) await say(thread, 'ready')
-    const fresh = ask('fresh')
+    const { clock, threads, submit } = createFixture()
+    const endless = Array.from({ length: 10 }, (_each, n) => submit(`endless ${n}`))
+    for (const thread of threads.started) await emit(thread, 'ready')
+    const fresh = submit('fresh')
     // Each loop is classified as slow after a quarter of a second on the thread that serves new calls.
-    for (let n = 0; n < 10 && sourceIn(threads.started[1]) !== 'fresh'; n++) {
+    for (let n = 0; n < 10 && lastSource(threads.started[1]) !== 'fresh'; n++) {
       clock.advance(javascriptQuickMs)
-      await say(threads.started[1], stopped)
+      await emit(threads.started[1], stopped)
     }
-    await say(threads.started[1], done)
+    await emit(threads.started[1], done)
     expect(fresh.results).toEqual(list)
-    expect(endless.every((each) => each.results === undefined)).toBe(true)
-    const next = ask('next')
-    await say(threads.started[1], stopped)
-    await say(threads.started[1], done)
+    expect(endless.every((entry) => entry.results === undefined)).toBe(true)
+    const next = submit('next')
+    await emit(threads.started[1], stopped)
+    await emit(threads.started[1], done)
     expect(next.results).toEqual(list)
   })
 
   test('a stream of new calls does not starve a slow call', async () => {
-    const { clock, threads, ask } = createWorld()
-    const slow = ask('slow')
-    ask('other')
-    for (const thread of threads.started) await say(thread, 'ready')
+    const { clock, threads, submit } = createFixture()
+    const slow = submit('slow')
+    submit('other')
+    for (const thread of threads.started) await emit(thread, 'ready')
     clock.advance(javascriptQuickMs)
     for (let n = 0; n < 5; n++) {
-      ask(`fresh ${n}`)
-      await say(threads.started[1], n === 0 ? stopped : done)
+      submit(`fresh ${n}`)
+      await emit(threads.started[1], n === 0 ? stopped : done)
     }
-    expect(sourceIn(threads.started[0])).toBe('slow')
-    await say(threads.started[0], done)
+    expect(lastSource(threads.started[0])).toBe('slow')
+    await emit(threads.started[0], done)
     expect(slow.results).toEqual(list)
-    expect(sourceIn(threads.started[0])).toBe('other')
+    expect(lastSource(threads.started[0])).toBe('other')
   })
 
   test('a call that completes while being preempted is not restarted', async () => {
-    const { clock, threads, ask } = createWorld(1)
-    const slow = ask('slow')
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture(1)
+    const slow = submit('slow')
+    await emit(threads.started[0], 'ready')
     clock.advance(javascriptQuickMs)
-    ask('fresh')
-    await say(threads.started[0], done)
+    submit('fresh')
+    await emit(threads.started[0], done)
     expect(slow.results).toEqual(list)
-    expect(sourceIn(threads.started[0])).toBe('fresh')
+    expect(lastSource(threads.started[0])).toBe('fresh')
   })
 
   test('a call that ignores preemption is restarted on a new thread', async () => {
-    const { clock, threads, ask } = createWorld(1)
-    const slow = ask('deaf')
-    await say(threads.started[0], 'ready')
+    const { clock, threads, submit } = createFixture(1)
+    const slow = submit('deaf')
+    await emit(threads.started[0], 'ready')
     clock.advance(javascriptQuickMs)
-    ask('fresh')
+    submit('fresh')
     clock.advance(javascriptGraceMs)
     await settle()
     expect(threads.started[0]?.isTerminated).toBe(true)
-    await say(threads.started[1], 'ready')
-    expect(sourceIn(threads.started[1])).toBe('fresh')
-    await say(threads.started[1], done)
-    expect(sourceIn(threads.started[1])).toBe('deaf')
-    await say(threads.started[1], done)
+    await emit(threads.started[1], 'ready')
+    expect(lastSource(threads.started[1])).toBe('fresh')
+    await emit(threads.started[1], done)
+    expect(lastSource(threads.started[1])).toBe('deaf')
+    await emit(threads.started[1], done)
     expect(slow.results).toEqual(list)
   })
 })
 
 describe('JavaScript engine limits and shutdown', () => {
   test('rejects calls with overload when the queue is full', async () => {
-    const { ask } = createWorld(1)
-    for (let n = 0; n <= javascriptCallsMax; n++) ask('wait')
-    const refused = ask('too many')
+    const { submit } = createFixture(1)
+    for (let n = 0; n <= javascriptCallsMax; n++) submit('wait')
+    const rejected = submit('too many')
     await settle()
-    expect(refused.results).toMatchObject(failed('overload'))
+    expect(rejected.results).toMatchObject(failed('overload'))
   })
 
   test('close fails running, queued and later calls, and is idempotent', async () => {
-    const { threads, engine, ask, clock, logged } = createWorld(1)
-    const asked = [ask('running'), ask('waiting')]
-    await say(threads.started[0], 'ready')
+    const { threads, engine, submit, clock, logged } = createFixture(1)
+    const submitted = [submit('running'), submit('waiting')]
+    await emit(threads.started[0], 'ready')
     await Promise.all([engine.close(), engine.close()])
-    asked.push(ask('late'))
+    submitted.push(submit('late'))
     await settle()
-    for (const { results } of asked) expect(results).toMatchObject(failed('unavailable'))
+    for (const { results } of submitted) expect(results).toMatchObject(failed('unavailable'))
     expect(threads.started[0]?.isTerminated).toBe(true)
     clock.advance(100_000)
     expect(threads.started.length).toBe(1)

@@ -9,9 +9,9 @@ beforeAll(async () => {
 })
 
 /** Returns the built-in's result, or its error message. */
-function call(name: string, ...given: readonly unknown[]): unknown {
+function call(name: string, ...args: readonly unknown[]): unknown {
   const { lines } = sandbox.run(
-    { what: { kind: 'name', name }, argumentLists: [JSON.stringify(given)] },
+    { what: { kind: 'name', name }, argumentLists: [JSON.stringify(args)] },
     () => false,
   )
   const [result] = parseSandboxOutput(lines, '').results
@@ -22,7 +22,7 @@ const object = (...data: readonly unknown[]): unknown => ({
   bucket: 'posts',
   key: 'a',
   vclock: 'a85hYGBgzGDKBVIcypz/fgZ',
-  values: data.map((each) => ({ metadata: {}, data: each })),
+  values: data.map((value) => ({ metadata: {}, data: value })),
 })
 const missing = { not_found: { bucket: 'posts', key: 'gone', keydata: 'undefined' } }
 

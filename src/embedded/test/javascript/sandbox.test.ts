@@ -11,23 +11,23 @@ import {
 /** Most tests share one pool, which checks that it survives all of them. */
 let shared = await openSandboxPool()
 
-interface Told extends SandboxOutput, SandboxResult {}
+interface RunOutput extends SandboxOutput, SandboxResult {}
 
 /** @param pollsMax - the number of interrupt polls, about 10,000 steps apart, before the call is stopped. */
 function run(
   source: string,
   lists: readonly string[] = ['[null]'],
   { pollsMax = 2_000, job }: { readonly pollsMax?: number; readonly job?: string | undefined } = {},
-): Told {
-  let asks = 0
+): RunOutput {
+  let polls = 0
   const call = { what: { kind: 'source' as const, source }, argumentLists: lists, job }
-  const answer = shared.run(call, () => ++asks > pollsMax)
-  return { ...answer, ...parseSandboxOutput(answer.lines, source) }
+  const result = shared.run(call, () => ++polls > pollsMax)
+  return { ...result, ...parseSandboxOutput(result.lines, source) }
 }
 
 /** Wraps `expect.stringMatching`, which returns `any`. */
-const startingWith = (words: string): unknown =>
-  expect.stringMatching(new RegExp(`^${words}`)) as unknown
+const startingWith = (prefix: string): unknown =>
+  expect.stringMatching(new RegExp(`^${prefix}`)) as unknown
 
 const list = (...values: readonly unknown[]): unknown => ({
   kind: 'list',
@@ -263,7 +263,7 @@ describe('the sandbox enforces memory and stack limits', () => {
 })
 
 describe('the sandbox isolates jobs from each other', () => {
-  const traces = `function () {
+  const probe = `function () {
     return [typeof leak, typeof Array.prototype.leak, typeof JSON.parse, [1].map(String)[0], typeof Riak.mapValues]
   }`
   const untouched = list('undefined', 'undefined', 'function', '1', 'function')
@@ -291,11 +291,11 @@ describe('the sandbox isolates jobs from each other', () => {
     ['overwriting the Riak built-ins', 'Riak.mapValues = null; RiakHelper = 1'],
     ['setting a global and throwing', 'leak = 1; throw 1'],
     ['setting a global and looping', 'leak = 1; while (1);'],
-  ])('%s', (_what, deed) => {
+  ])('%s', (_what, tampering) => {
     for (const job of [undefined, 'one']) {
-      run(`function () { ${deed}; return [1] }`, ['[null]'], { pollsMax: 3, job })
-      expect(run(traces).results, job).toEqual([untouched])
-      expect(run(traces, ['[null]'], { job: 'other' }).results).toEqual([untouched])
+      run(`function () { ${tampering}; return [1] }`, ['[null]'], { pollsMax: 3, job })
+      expect(run(probe).results, job).toEqual([untouched])
+      expect(run(probe, ['[null]'], { job: 'other' }).results).toEqual([untouched])
     }
   })
 

@@ -39,14 +39,16 @@ const read = (text: string | Uint8Array): JsonParseResult => readCounting(text).
  * Formats a result for comparison with mochijson2. Syntax error details are omitted, since ours give a line and column
  * instead.
  */
-function shown(result: JsonParseResult): string {
+function formatResult(result: JsonParseResult): string {
   if (result.kind === 'term') return prettyTerm(result.term)
   return result.kind === 'bad-utf8' ? 'invalid_utf8' : result.kind
 }
 
 describe('readJson', () => {
-  test.each(golden.decoded)('matches mochijson2 on $json', (each) => {
-    expect(shown(read(each.json))).toBe(each.term.startsWith("{'EXIT'") ? 'invalid' : each.term)
+  test.each(golden.decoded)('matches mochijson2 on $json', (sample) => {
+    expect(formatResult(read(sample.json))).toBe(
+      sample.term.startsWith("{'EXIT'") ? 'invalid' : sample.term,
+    )
   })
 
   test('reports the line and column of a syntax error', () => {
@@ -76,8 +78,8 @@ describe('readJson', () => {
       }),
     )
     fc.assert(
-      fc.property(bytes, (of) => {
-        expect(['term', 'invalid', 'bad-utf8', 'too-large']).toContain(read(of).kind)
+      fc.property(bytes, (input) => {
+        expect(['term', 'invalid', 'bad-utf8', 'too-large']).toContain(read(input).kind)
       }),
     )
   })
@@ -127,8 +129,8 @@ describe('writeJson', () => {
   }
 
   test('includes the offending non-pair in the error, since clients match on it', () => {
-    const nodesAway = tuple(atom('struct'), [atom('preflist_exhausted')])
-    expect(() => writeJson(nodesAway)).toThrow(
+    const exhausted = tuple(atom('struct'), [atom('preflist_exhausted')])
+    expect(() => writeJson(exhausted)).toThrow(
       expect.objectContaining({
         reason: atom('function_clause'),
         stackTerms: [atom('preflist_exhausted')],

@@ -13,7 +13,7 @@ import type { JsonValue } from '../../../kernel/json.ts'
 
 const pattern = createPatternCompiler(systemClock())
 
-function make(exprs: readonly JsonValue[]) {
+function compile(exprs: readonly JsonValue[]) {
   return compileKeyFilters(
     exprs.map((expr): Term => jsonToTerm(expr)),
     pattern,
@@ -21,7 +21,7 @@ function make(exprs: readonly JsonValue[]) {
 }
 
 function accepts(exprs: readonly JsonValue[], key: string): boolean {
-  const filters = make(exprs)
+  const filters = compile(exprs)
   if (filters.kind !== 'filters') throw new Error(filters.kind)
   return filters.accepts(Buffer.from(key))
 }
@@ -169,12 +169,12 @@ describe('key filters', () => {
     ['not inverts a chain', [['not', [['eq', 'a']]]], 'a', false],
     ['a chain without a predicate accepts nothing', [['to_upper']], 'a', false],
     ['neq accepts a different key', [['neq', 'a']], 'b', true],
-  ])('%s', (_promise, exprs, key, expected) => {
+  ])('%s', (_title, exprs, key, expected) => {
     expect(accepts(exprs, key)).toBe(expected)
   })
 
   test('an unknown filter name is reported', () => {
-    expect(make([['nosuch', 'x']])).toMatchObject({ kind: 'unknown' })
+    expect(compile([['nosuch', 'x']])).toMatchObject({ kind: 'unknown' })
   })
 
   test.each<[string, JsonValue[]]>([
@@ -184,7 +184,7 @@ describe('key filters', () => {
     ['an unknown name inside and', [['and', [['nosuch']]]]],
     ['not with a non-list operand', [['not', 'x']]],
   ])('invalid arguments are detected at compile time (%s)', (_name, exprs) => {
-    expect(make(exprs)).toEqual({ kind: 'broken' })
+    expect(compile(exprs)).toEqual({ kind: 'broken' })
   })
 
   test('a filter throws on a key that it cannot process', () => {

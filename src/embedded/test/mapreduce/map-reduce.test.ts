@@ -43,8 +43,8 @@ const modules: RegisteredModules = new Map([
 let node: EmbeddedRiakNode
 let clock: FakeClock
 
-async function open(more: { readonly javascript?: JavascriptEngine } = {}): Promise<void> {
-  ;({ node, clock } = await openEmbedded({ modules, ringSize: 8, ...more }))
+async function open(options: { readonly javascript?: JavascriptEngine } = {}): Promise<void> {
+  ;({ node, clock } = await openEmbedded({ modules, ringSize: 8, ...options }))
   for (let n = 1; n <= 8; n++) {
     await node.put(bucketId('default', 'num'), bytes(String(n)), { value: bytes(String(n)) }, {})
   }
@@ -107,24 +107,33 @@ describe('a MapReduce job', () => {
     ['returns a non-list', erlang('own', 'noList'), 'non_list_result'],
   ])(
     'fails with a Riak-style error when a registered map function %s',
-    async (_how, spec, words) => {
+    async (_how, spec, expectedError) => {
       await open()
-      const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query: [{ map: spec }] }))
-      expect(told).toMatchObject({ phase: 0, error: words })
-      expect(told['input']).toContain('{ok,{r_object,<<"num">>,<<"1">>')
-      expect(JSON.stringify(told)).not.toMatch(/\.ts:|node_modules/)
+      const details = toldOf(
+        await failureOf(node, { inputs: [['num', '1']], query: [{ map: spec }] }),
+      )
+      expect(details).toMatchObject({ phase: 0, error: expectedError })
+      expect(details['input']).toContain('{ok,{r_object,<<"num">>,<<"1">>')
+      expect(JSON.stringify(details)).not.toMatch(/\.ts:|node_modules/)
     },
   )
 
   test.each([
     ['all', undefined],
     ['noList', 'non_list_result'],
-  ])('fails only if a registered reduce function returns a non-list (%s)', async (name, words) => {
-    await open()
-    const job = { inputs: 'num', query: [{ reduce: erlang('own', name) }] }
-    if (words === undefined) expect((await runJob(node, job))[0]).toHaveLength(8)
-    else expect(toldOf(await failureOf(node, job))).toMatchObject({ error: words, input: null })
-  })
+  ])(
+    'fails only if a registered reduce function returns a non-list (%s)',
+    async (name, expectedError) => {
+      await open()
+      const job = { inputs: 'num', query: [{ reduce: erlang('own', name) }] }
+      if (expectedError === undefined) expect((await runJob(node, job))[0]).toHaveLength(8)
+      else
+        expect(toldOf(await failureOf(node, job))).toMatchObject({
+          error: expectedError,
+          input: null,
+        })
+    },
+  )
 
   test('does not resolve Object.prototype members as functions', async () => {
     await open()
@@ -139,17 +148,17 @@ describe('a MapReduce job', () => {
   })
 
   test('reports a timeout when key listing times out before the job timer fires', async () => {
-    const hand = fakeClock()
-    let isHurried = false
+    const baseClock = fakeClock()
+    let isAdvancing = false
     let passedMs = 0
     const monotonicMs = (): number => {
       // Advance the time on each clock read without firing any timers.
-      if (isHurried) passedMs += 10_000
-      return hand.monotonicMs() + passedMs
+      if (isAdvancing) passedMs += 10_000
+      return baseClock.monotonicMs() + passedMs
     }
-    ;({ node } = await openEmbedded({ modules, ringSize: 8, clock: { ...hand, monotonicMs } }))
+    ;({ node } = await openEmbedded({ modules, ringSize: 8, clock: { ...baseClock, monotonicMs } }))
     await node.put(bucketId('default', 'num'), bytes('1'), { value: bytes('1') }, {})
-    isHurried = true
+    isAdvancing = true
     const job = { inputs: 'num', query: [{ map: builtIn('map_object_value') }], timeout: 5_000 }
     expect(await failureOf(node, job)).toMatchObject({ kind: 'timeout' })
   })
@@ -247,7 +256,7 @@ describe('a MapReduce job', () => {
 })
 
 /** A fake engine that records its calls. A string returned by `respond` becomes an exception. */
-function fakeEngine(answer: (list: readonly unknown[]) => unknown): JavascriptEngine & {
+function fakeEngine(respond: (list: readonly unknown[]) => unknown): JavascriptEngine & {
   readonly calls: JavascriptCall[]
 } {
   const calls: JavascriptCall[] = []
@@ -257,7 +266,7 @@ function fakeEngine(answer: (list: readonly unknown[]) => unknown): JavascriptEn
       calls.push(call)
       return Promise.resolve(
         call.argumentLists.map((list) => {
-          const result = answer(JSON.parse(list) as unknown[])
+          const result = respond(JSON.parse(list) as unknown[])
           if (typeof result === 'string') {
             const source = 'unknown'
             return {
@@ -367,8 +376,8 @@ describe('a JavaScript phase', () => {
   test('fails with a Riak-style error when the code throws', async () => {
     await open({ javascript: fakeEngine(() => 'TypeError: x is undefined') })
     const job = { inputs: [['num', '1']], query: [{ map: source }] }
-    const told = toldOf(await failureOf(node, job))
-    expect(told).toEqual({
+    const details = toldOf(await failureOf(node, job))
+    expect(details).toEqual({
       phase: 0,
       error:
         '[{<<"lineno">>,3},\n {<<"message">>,<<"TypeError: x is undefined">>},\n {<<"source">>,<<"unknown">>}]',

@@ -27,7 +27,7 @@ function makeContext(): JobContext {
   }
 }
 
-async function* batchesOf(batches: readonly (readonly JsonValue[])[]): RowStream {
+async function* streamBatches(batches: readonly (readonly JsonValue[])[]): RowStream {
   for (const list of batches) yield { kind: 'values', list }
 }
 
@@ -41,9 +41,9 @@ async function reduce(
   readonly calls: readonly (readonly JsonValue[])[]
 }> {
   const calls: (readonly JsonValue[])[] = []
-  const counted: ReduceFunction = (values, given) => {
+  const counted: ReduceFunction = (values, input) => {
     calls.push([...values])
-    return call(values, given)
+    return call(values, input)
   }
   const term: Term = arg === undefined ? { atom: 'none' } : jsonToTerm(arg)
   const phase = {
@@ -53,8 +53,8 @@ async function reduce(
     isKept: false,
   } as const
   const rows: unknown[] = []
-  for await (const made of runReduce(makeContext(), 0, phase, batchesOf(batches))) {
-    rows.push(...made.list)
+  for await (const batch of runReduce(makeContext(), 0, phase, streamBatches(batches))) {
+    rows.push(...batch.list)
   }
   return { rows, calls }
 }
@@ -113,9 +113,9 @@ describe('a reduce phase', () => {
       maxLength: 6,
     })
     await fc.assert(
-      fc.asyncProperty(batches, fc.integer({ min: 1, max: 50 }), async (given, size) => {
-        const { rows } = await reduce(given, sum, { reduce_phase_batch_size: size })
-        expect(rows).toEqual([given.flat().reduce((all, value) => all + value, 0)])
+      fc.asyncProperty(batches, fc.integer({ min: 1, max: 50 }), async (input, size) => {
+        const { rows } = await reduce(input, sum, { reduce_phase_batch_size: size })
+        expect(rows).toEqual([input.flat().reduce((all, value) => all + value, 0)])
       }),
       { numRuns: 60 },
     )
@@ -124,9 +124,9 @@ describe('a reduce phase', () => {
   test('receives every input exactly once', async () => {
     const lists = fc.array(fc.array(fc.nat(), { maxLength: 40 }), { maxLength: 5 })
     await fc.assert(
-      fc.asyncProperty(lists, async (given) => {
-        const { rows } = await reduce(given, (values) => values)
-        expect(rows).toEqual(given.flat())
+      fc.asyncProperty(lists, async (input) => {
+        const { rows } = await reduce(input, (values) => values)
+        expect(rows).toEqual(input.flat())
       }),
       { numRuns: 60 },
     )
@@ -145,7 +145,7 @@ describe('a reduce phase', () => {
       arg: { atom: 'none' },
       isKept: false,
     } as const
-    for await (const { list } of runReduce(context, 0, phase, batchesOf([numbers(50)]))) {
+    for await (const { list } of runReduce(context, 0, phase, streamBatches([numbers(50)]))) {
       expect(list).toHaveLength(50)
     }
     expect(total.bytes).toBe(0)

@@ -20,7 +20,7 @@ import {
 import type { Vclock } from '../../objects/vclock.ts'
 
 const hex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))
-const show = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
+const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const actor = (n: number): Uint8Array => Uint8Array.of(9, 9, 9, 9, 0, 0, 0, n)
 
 const clocks: fc.Arbitrary<Vclock> = fc
@@ -53,7 +53,7 @@ describe('vclock on the wire', () => {
     ],
   ])('decodes a clock captured from Riak: %s', (bytes, entries) => {
     const clock = decodeVclock(hex(bytes))
-    expect(clock.map((entry) => [show(entry.actor), entry.counter])).toEqual(entries)
+    expect(clock.map((entry) => [toHex(entry.actor), entry.counter])).toEqual(entries)
     expect(clock.every((entry) => entry.timestamp > gregorianEpochSeconds)).toBe(true)
     expect(decodeVclock(encodeVclock(clock))).toEqual(clock)
   })
@@ -67,7 +67,7 @@ describe('vclock on the wire', () => {
   })
 
   test('encodes the empty clock to the same bytes as zlib', () => {
-    expect(show(encodeVclock([]))).toBe('6bce0200')
+    expect(toHex(encodeVclock([]))).toBe('6bce0200')
     expect(Buffer.from(encodeVclock([])).toString('base64')).toBe('a84CAA==')
     expect(decodeVclock(hex('6bce0200'))).toEqual([])
   })
@@ -184,9 +184,9 @@ describe('vclock pruning', () => {
       [5_000, 4_000, 3_000, 2_500, 2_400, 2_300],
       3,
     ],
-  ])('%s', (_, ages, left) => {
+  ])('%s', (_, ages, remaining) => {
     const pruned = prune(aged(...ages), 10_000, limits)
-    expect(pruned.length).toBe(left)
+    expect(pruned.length).toBe(remaining)
   })
 
   test('removes the oldest entry and preserves actor order', () => {

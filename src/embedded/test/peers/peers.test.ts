@@ -16,12 +16,12 @@ afterEach(async () => {
   await Promise.all(opened.splice(0).map((peers) => peers.close()))
 })
 
-interface World {
+interface Fixture {
   readonly clock: FakeClock
   readonly open: (self: string, options?: Partial<PeerOptions>) => Promise<Peers>
 }
 
-function world(): World {
+function createFixture(): Fixture {
   const clock = fakeClock()
   const network = memoryNetwork()
   let seed = 0
@@ -53,51 +53,53 @@ function introduce(...nodes: readonly Peers[]): void {
 }
 
 /** Advances the clock until the condition holds, yielding so that the network can deliver messages. */
-async function until(clock: FakeClock, holds: () => boolean): Promise<void> {
+async function until(clock: FakeClock, condition: () => boolean): Promise<void> {
   await vi.waitFor(
     () => {
       clock.advance(10)
-      if (!holds()) throw new Error('not yet')
+      if (!condition()) throw new Error('not yet')
     },
     { interval: 1, timeout: 10_000 },
   )
 }
 
 async function linkedPair(): Promise<{ clock: FakeClock; a: Peers; b: Peers }> {
-  const { clock, open } = world()
+  const { clock, open } = createFixture()
   const [a, b] = [await open('a'), await open('b')]
   introduce(a, b)
   await until(clock, () => a.isUp('b') && b.isUp('a'))
   return { clock, a, b }
 }
 
-const named = (name: string) => service(name, bytesSchema, bytesSchema)
+const bytesService = (name: string) => service(name, bytesSchema, bytesSchema)
 const news = service('news', bytesSchema)
 
 describe('links between nodes', () => {
   test('messages arrive in the order in which they were sent', async () => {
     const { clock, a, b } = await linkedPair()
-    const got: string[] = []
-    b.answer(news, (from, body) => void got.push(`${from}:${text(body)}`))
+    const received: string[] = []
+    b.handle(news, (from, body) => void received.push(`${from}:${text(body)}`))
     const sent = Array.from({ length: 50 }, (_, n) => `${n}`.padEnd(n % 7 === 0 ? 40_000 : 3))
     for (const word of sent) expect(a.send('b', news, bytes(word))).toBe(true)
-    await until(clock, () => got.length === sent.length)
+    await until(clock, () => received.length === sent.length)
     // Compare to a boolean, because a failure diff would be megabytes long.
-    expect(got.join() === sent.map((word) => `a:${word}`).join()).toBe(true)
+    expect(received.join() === sent.map((word) => `a:${word}`).join()).toBe(true)
   })
 
   test('a call resolves with the reply or rejects with the remote error', async () => {
     const { clock, a, b } = await linkedPair()
-    b.answer(named('double'), (_from, request) => bytes(text(request).repeat(2)))
-    b.answer(named('broken'), () => Promise.reject(new Error('no luck')))
-    expect(text(await pumped(clock, a.call('b', named('double'), bytes('ab'), 500)))).toBe('abab')
-    await expect(pumped(clock, a.call('b', named('broken'), bytes(''), 500))).rejects.toMatchObject(
-      {
-        reason: 'no luck',
-      },
-    )
+    b.handle(bytesService('double'), (_from, request) => bytes(text(request).repeat(2)))
+    b.handle(bytesService('broken'), () => Promise.reject(new Error('no luck')))
+    expect(
+      text(await runUntilSettled(clock, a.call('b', bytesService('double'), bytes('ab'), 500))),
+    ).toBe('abab')
     await expect(
-      pumped(clock, a.call('b', named('unheard'), bytes(''), 500)),
+      runUntilSettled(clock, a.call('b', bytesService('broken'), bytes(''), 500)),
+    ).rejects.toMatchObject({
+      reason: 'no luck',
+    })
+    await expect(
+      runUntilSettled(clock, a.call('b', bytesService('unheard'), bytes(''), 500)),
     ).rejects.toMatchObject({
       reason: 'undef unheard',
     })
@@ -107,37 +109,41 @@ describe('links between nodes', () => {
     const { a, b, clock } = await linkedPair()
     const sent = new Map([['ü', [-(2n ** 70n), bytes('k\0')]]])
     const any = service('echo', z.unknown(), z.unknown())
-    b.answer(service('echo', z.map(z.string(), z.unknown()), z.unknown()), (_from, value) => value)
-    expect(await pumped(clock, a.call('b', any, sent, 500))).toEqual(sent)
-    await expect(pumped(clock, a.call('b', any, 'no map', 500))).rejects.toThrow('expected map')
+    b.handle(service('echo', z.map(z.string(), z.unknown()), z.unknown()), (_from, value) => value)
+    expect(await runUntilSettled(clock, a.call('b', any, sent, 500))).toEqual(sent)
+    await expect(runUntilSettled(clock, a.call('b', any, 'no map', 500))).rejects.toThrow(
+      'expected map',
+    )
   })
 
   test('a pending call rejects on timeout or when the link closes', async () => {
     const { clock, a, b } = await linkedPair()
-    b.answer(named('never'), () => new Promise(() => undefined))
-    await expect(pumped(clock, a.call('b', named('never'), bytes(''), 50))).rejects.toMatchObject({
+    b.handle(bytesService('never'), () => new Promise(() => undefined))
+    await expect(
+      runUntilSettled(clock, a.call('b', bytesService('never'), bytes(''), 50)),
+    ).rejects.toMatchObject({
       reason: 'timeout',
     })
-    const asked = a.call('b', named('never'), bytes(''), 1_000_000)
+    const pending = a.call('b', bytesService('never'), bytes(''), 1_000_000)
     await b.close()
-    await expect(pumped(clock, asked)).rejects.toMatchObject({ reason: 'nodedown' })
+    await expect(runUntilSettled(clock, pending)).rejects.toMatchObject({ reason: 'nodedown' })
   })
 
   test('a node with the wrong cookie cannot connect', async () => {
-    const { clock, open } = world()
+    const { clock, open } = createFixture()
     const a = await open('a')
-    const stranger = await open('b', { cookie: bytes('guess') })
+    const foreignNode = await open('b', { cookie: bytes('guess') })
     const news = vi.fn()
     a.onChange(news)
-    stranger.onChange(news)
-    introduce(a, stranger)
+    foreignNode.onChange(news)
+    introduce(a, foreignNode)
     for (let n = 0; n < 50; n++) {
       clock.advance(20)
       await new Promise((resolve) => setImmediate(resolve))
     }
     expect(news).not.toHaveBeenCalled()
     await expect(
-      pumped(clock, stranger.callAt(a.address, named('x'), bytes(''), 500)),
+      runUntilSettled(clock, foreignNode.callAt(a.address, bytesService('x'), bytes(''), 500)),
     ).rejects.toMatchObject({ reason: 'nodedown' })
   })
 
@@ -158,20 +164,20 @@ describe('links between nodes', () => {
 
   test('injected latency delays messages and preserves their order when it is removed', async () => {
     const { clock, a, b } = await linkedPair()
-    const got: string[] = []
-    b.answer(news, (_from, body) => void got.push(text(body)))
+    const received: string[] = []
+    b.handle(news, (_from, body) => void received.push(text(body)))
     a.lag(300)
     const beganMs = clock.monotonicMs()
     a.send('b', news, bytes('1'))
     a.lag(0)
     a.send('b', news, bytes('2'))
-    await until(clock, () => got.length === 2)
-    expect(got).toEqual(['1', '2'])
+    await until(clock, () => received.length === 2)
+    expect(received).toEqual(['1', '2'])
     expect(clock.monotonicMs() - beganMs).toBeGreaterThanOrEqual(300)
   })
 
   test('a member that restarts at the same address is reconnected', async () => {
-    const { clock, open } = world()
+    const { clock, open } = createFixture()
     const a = await open('a')
     const b = await open('b', { port: 7_001 })
     introduce(a, b)
@@ -183,20 +189,20 @@ describe('links between nodes', () => {
   })
 
   test('a non-member can call a node by its address', async () => {
-    const { clock, open } = world()
+    const { clock, open } = createFixture()
     const [a, joiner] = [await open('a'), await open('new')]
-    a.answer(named('ring'), (from) => bytes(`for ${from}`))
-    const { node, answer } = await pumped(
+    a.handle(bytesService('ring'), (from) => bytes(`for ${from}`))
+    const { node, handle } = await runUntilSettled(
       clock,
-      joiner.callAt(a.address, named('ring'), bytes(''), 500),
+      joiner.callAt(a.address, bytesService('ring'), bytes(''), 500),
     )
-    expect([node, text(answer)]).toEqual(['a', 'for new'])
+    expect([node, text(handle)]).toEqual(['a', 'for new'])
     await until(clock, () => !a.isUp('new'))
   })
 
   test('invalid data on a TCP connection closes only that connection', async () => {
     const network = tcpNetwork()
-    const { open } = world()
+    const { open } = createFixture()
     const options = { network, clock: realClock(), timers: riakTimers }
     const [a, b] = [await open('a', options), await open('b', options)]
     introduce(a, b)
@@ -213,18 +219,20 @@ describe('links between nodes', () => {
       connection.write(Buffer.from(junk, 'latin1'))
       await closed
     }
-    b.answer(named('echo'), (_from, request) => request)
-    expect(text(await a.call('b', named('echo'), bytes('still here'), 5_000))).toBe('still here')
+    b.handle(bytesService('echo'), (_from, request) => request)
+    expect(text(await a.call('b', bytesService('echo'), bytes('still here'), 5_000))).toBe(
+      'still here',
+    )
   })
 })
 
 /** Advances the clock and the event loop until the promise settles. */
-async function pumped<T>(clock: FakeClock, promise: Promise<T>): Promise<T> {
-  let isOver = false
+async function runUntilSettled<T>(clock: FakeClock, promise: Promise<T>): Promise<T> {
+  let isSettled = false
   const settle = (): void => {
-    isOver = true
+    isSettled = true
   }
   promise.then(settle, settle)
-  await until(clock, () => isOver)
+  await until(clock, () => isSettled)
   return promise
 }

@@ -42,9 +42,9 @@ describe('coverage plan', () => {
           expect(firsts.toSorted((a, b) => a - b)).toEqual(
             Array.from({ length: size }, (_, p) => p),
           )
-          for (const { vnode, firsts: own } of plan) {
+          for (const { vnode, firsts: assigned } of plan) {
             expect(down).not.toContain(vnode.node)
-            for (const first of own) {
+            for (const first of assigned) {
               expect((vnode.partition - first + size) % size).toBeLessThan(n)
             }
           }
@@ -70,7 +70,7 @@ async function* from<T>(values: readonly T[], onEnd: () => void = () => undefine
     onEnd()
   }
 }
-async function all<T>(source: AsyncIterable<T>): Promise<T[]> {
+async function collect<T>(source: AsyncIterable<T>): Promise<T[]> {
   const values: T[] = []
   for await (const value of source) values.push(value)
   return values
@@ -81,7 +81,7 @@ describe('mergeSorted', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.array(fc.nat(20)), { maxLength: 6 }), async (lists) => {
         const sorted = lists.map((list) => list.toSorted((a, b) => a - b))
-        const merged = await all(
+        const merged = await collect(
           mergeSorted(
             sorted.map((list) => from(list)),
             (a, b) => a - b,
@@ -107,7 +107,7 @@ describe('mergeSorted', () => {
       throw new Error('torn')
     }
     const sources = [failing(), from([2, 3], () => closed++)]
-    await expect(all(mergeSorted(sources, (a, b) => a - b))).rejects.toThrow('torn')
+    await expect(collect(mergeSorted(sources, (a, b) => a - b))).rejects.toThrow('torn')
     expect(closed).toBe(1)
   })
 })

@@ -33,7 +33,11 @@ beforeAll(async () => {
 })
 
 type Match = { value: string } | { from: string; to: string }
-function query(field: string, match: Match, more: Partial<NodeIndexQuery> = {}): NodeIndexQuery {
+function query(
+  field: string,
+  match: Match,
+  overrides: Partial<NodeIndexQuery> = {},
+): NodeIndexQuery {
   return {
     of: idx,
     field: bytes(field),
@@ -42,12 +46,12 @@ function query(field: string, match: Match, more: Partial<NodeIndexQuery> = {}):
         ? { kind: 'equals', value: bytes(match.value) }
         : { kind: 'range', from: bytes(match.from), to: bytes(match.to) },
     returnTerms: false,
-    ...more,
+    ...overrides,
   }
 }
-async function run(what: NodeIndexQuery) {
+async function run(request: NodeIndexQuery) {
   const results: string[] = []
-  const batches = node.index(what)
+  const batches = node.index(request)
   for (;;) {
     const next = await batches.next()
     if (next.done === true) {
@@ -58,7 +62,8 @@ async function run(what: NodeIndexQuery) {
     }
   }
 }
-const keys = async (what: NodeIndexQuery): Promise<string[]> => (await run(what)).results.toSorted()
+const keys = async (request: NodeIndexQuery): Promise<string[]> =>
+  (await run(request)).results.toSorted()
 
 describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   test.each<[string, string, Match, string[]]>([
@@ -105,7 +110,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     ['$bucket', '$bucket', { value: 'x' }],
     ['exact', 'tag_bin', { value: 't1' }],
   ])('pages of any size concatenate to the full sorted result: %s', async (_, field, match) => {
-    const whole = (await run(query(field, match, { paginationSort: true, returnTerms: true })))
+    const unpaged = (await run(query(field, match, { paginationSort: true, returnTerms: true })))
       .results
     for (const maxResults of [1, 2, 3, 4, 7]) {
       const paged: string[] = []
@@ -122,7 +127,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
         expect(page.continuation === undefined).toBe(page.results.length < maxResults)
         continuation = page.continuation
       } while (continuation !== undefined)
-      expect(paged).toEqual(whole)
+      expect(paged).toEqual(unpaged)
     }
   })
 
@@ -144,10 +149,10 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
       const indexes = [{ field: 'x_bin', value: Buffer.from([0x76, n & 0xff, 0x80 | (n & 0x7f)]) }]
       await node.put(of, bytes(`k${n}`), { value: bytes(''), indexes }, {})
     }
-    const what = { ...query('x_bin', { from: 'a', to: 'z' }, { termRegex: '^v.\\x81$' }), of }
+    const request = { ...query('x_bin', { from: 'a', to: 'z' }, { termRegex: '^v.\\x81$' }), of }
     const expected = [1, 129, 257, 385].map((n) => `k${n}`).toSorted()
-    expect(await keys(what)).toEqual(expected)
-    expect((await run({ ...what, maxResults: 3 })).results.length).toBe(3)
+    expect(await keys(request)).toEqual(expected)
+    expect((await run({ ...request, maxResults: 3 })).results.length).toBe(3)
   })
 
   test.each([
@@ -155,13 +160,13 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
     ['has hundreds of greedy groups', '(.*)'.repeat(200) + '\\1z', 't[ao]'],
   ])(
     'a term_regex that %s fails in bounded time without affecting later queries',
-    async (_, termRegex, why) => {
+    async (_, termRegex, reason) => {
       const of = bucketId('default', 'long')
       await node.put(of, bytes(`${'a'.repeat(2_000)}!`), { value: bytes('') }, {})
       const began = cpuMs()
       const hostile = { ...query('$key', { from: 'a', to: 'b' }, { termRegex }), of }
       await expect(run(hostile)).rejects.toThrow(
-        new RegExp(`^Invalid term regular expression .*: ${why}`, 's'),
+        new RegExp(`^Invalid term regular expression .*: ${reason}`, 's'),
       )
       expect(cpuMs() - began).toBeLessThan(2_000)
       const plain = { ...hostile, termRegex: '!$' }
@@ -191,21 +196,21 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
       query('n_int', { value: 'abc' }),
       '{field_parsing_failed,{<<"n_int">>,<<"abc">>}}',
     ],
-  ])('an invalid query fails with the same error as in Riak: %s', async (_, what, expected) => {
-    await expect(run(what)).rejects.toThrow(expected)
+  ])('an invalid query fails with the same error as in Riak: %s', async (_, request, expected) => {
+    await expect(run(request)).rejects.toThrow(expected)
   })
 
   test.each(['zzz', 'g2gB', 'AAAA', 'g20AAAACazI', '!'])(
     'an invalid continuation throws ContinuationError: %s',
     async (continuation) => {
-      const what = query('tag_bin', { value: 'all' }, { continuation: bytes(continuation) })
-      await expect(run(what)).rejects.toThrow(ContinuationError)
+      const request = query('tag_bin', { value: 'all' }, { continuation: bytes(continuation) })
+      await expect(run(request)).rejects.toThrow(ContinuationError)
     },
   )
 
   test('an unknown bucket type is rejected', async () => {
-    const what = { ...query('n_int', { value: '1' }), of: bucketId('nosuch', 'b') }
-    await expect(run(what)).rejects.toThrow("No bucket-type named 'nosuch'")
+    const request = { ...query('n_int', { value: '1' }), of: bucketId('nosuch', 'b') }
+    await expect(run(request)).rejects.toThrow("No bucket-type named 'nosuch'")
   })
 
   test('all siblings are indexed, and a delete removes all their entries', async () => {
@@ -230,8 +235,8 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
       const indexes = [{ field: 'x_bin', value: bytes(`v${n}`) }]
       await node.put(bucketId('default', 'many'), bytes(`k${n}`), { value: bytes(''), indexes }, {})
     }
-    const what = query('x_bin', { from: 'a', to: 'z' }, { timeoutMs: 50, paginationSort: true })
-    const batches = node.index({ ...what, of: bucketId('default', 'many') })
+    const request = query('x_bin', { from: 'a', to: 'z' }, { timeoutMs: 50, paginationSort: true })
+    const batches = node.index({ ...request, of: bucketId('default', 'many') })
     await batches.next()
     opened.clock.advance(100)
     await expect(batches.next().then(() => batches.next())).rejects.toThrow('timeout')
@@ -249,52 +254,58 @@ describe('key and bucket listing', () => {
   }
 
   test('lists each key once, including tombstones until they are reaped', async () => {
-    const { node: own, clock } = await openEmbedded()
+    const { node: freshNode, clock } = await openEmbedded()
     const of = bucketId('default', 'b')
     const names = Array.from({ length: 250 }, (_, n) => `key ${String(n).padStart(3, '0')}\0é`)
-    for (const name of names) await own.put(of, bytes(name), { value: bytes('v') }, {})
-    expect(await collect(own.listKeys(of, {}))).toEqual(names)
-    await own.delete(of, bytes(names[0] ?? ''), {})
-    expect((await collect(own.listKeys(of, {}))).length).toBe(250)
+    for (const name of names) await freshNode.put(of, bytes(name), { value: bytes('v') }, {})
+    expect(await collect(freshNode.listKeys(of, {}))).toEqual(names)
+    await freshNode.delete(of, bytes(names[0] ?? ''), {})
+    expect((await collect(freshNode.listKeys(of, {}))).length).toBe(250)
     clock.advance(2)
     await expect.poll(() => clock.pending).toBe(3)
     clock.advance(3_000)
-    await expect.poll(async () => (await collect(own.listKeys(of, {}))).length).toBe(249)
+    await expect.poll(async () => (await collect(freshNode.listKeys(of, {}))).length).toBe(249)
   })
 
   test('lists each key once after n_val has been lowered', async () => {
-    const { node: own } = await openEmbedded()
+    const { node: freshNode } = await openEmbedded()
     const of = bucketId('default', 'b')
-    for (let n = 0; n < 50; n++) await own.put(of, bytes(`k${n}`), { value: bytes('v') }, {})
-    await own.buckets.setProps(of, new Map([['n_val', 2]]))
-    const listed = await collect(own.listKeys(of, {}))
+    for (let n = 0; n < 50; n++) await freshNode.put(of, bytes(`k${n}`), { value: bytes('v') }, {})
+    await freshNode.buckets.setProps(of, new Map([['n_val', 2]]))
+    const listed = await collect(freshNode.listKeys(of, {}))
     expect(new Set(listed).size).toBe(50)
     expect(listed.length).toBe(50)
   })
 
   test('lists each bucket of the requested type once, regardless of n_val', async () => {
-    const { node: own } = await openEmbedded()
-    await withType(own, 't')
-    await own.buckets.setProps(bucketId('default', 'one'), new Map([['n_val', 1]]))
+    const { node: freshNode } = await openEmbedded()
+    await withType(freshNode, 't')
+    await freshNode.buckets.setProps(bucketId('default', 'one'), new Map([['n_val', 1]]))
     for (const name of ['one', 'two', 'a\0b']) {
       for (const key of ['x', 'y'])
-        await own.put(bucketId('default', name), bytes(key), { value: bytes('v') }, {})
+        await freshNode.put(bucketId('default', name), bytes(key), { value: bytes('v') }, {})
     }
-    await own.put(bucketId('t', 'typed'), bytes('x'), { value: bytes('v') }, {})
-    expect(await collect(own.listBuckets(bytes('default'), {}))).toEqual(['a\0b', 'one', 'two'])
-    expect(await collect(own.listBuckets(bytes('t'), {}))).toEqual(['typed'])
-    await expect(collect(own.listBuckets(bytes('nosuch'), {}))).rejects.toThrow('No bucket-type')
+    await freshNode.put(bucketId('t', 'typed'), bytes('x'), { value: bytes('v') }, {})
+    expect(await collect(freshNode.listBuckets(bytes('default'), {}))).toEqual([
+      'a\0b',
+      'one',
+      'two',
+    ])
+    expect(await collect(freshNode.listBuckets(bytes('t'), {}))).toEqual(['typed'])
+    await expect(collect(freshNode.listBuckets(bytes('nosuch'), {}))).rejects.toThrow(
+      'No bucket-type',
+    )
   })
 
   test('a consumer that stops early is no longer counted as active', async () => {
-    const { node: own } = await openEmbedded()
+    const { node: freshNode } = await openEmbedded()
     const of = bucketId('default', 'b')
-    for (let n = 0; n < 300; n++) await own.put(of, bytes(`k${n}`), { value: bytes('v') }, {})
-    for await (const batch of own.listKeys(of, {})) {
-      expect(own.stats()['list_fsm_active']).toBe(1)
+    for (let n = 0; n < 300; n++) await freshNode.put(of, bytes(`k${n}`), { value: bytes('v') }, {})
+    for await (const batch of freshNode.listKeys(of, {})) {
+      expect(freshNode.stats()['list_fsm_active']).toBe(1)
       expect(batch.length).toBeGreaterThan(0)
       break
     }
-    expect(own.stats()['list_fsm_active']).toBe(0)
+    expect(freshNode.stats()['list_fsm_active']).toBe(0)
   })
 })

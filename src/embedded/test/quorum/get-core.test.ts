@@ -4,7 +4,7 @@ import type { ReadQuorum, VnodeReply } from '../../quorum/get-core.ts'
 import type { ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 
 const rules = { allowMult: true, lastWriteWins: false, dvvEnabled: true }
-const quorum = (more: Partial<ReadQuorum> = {}): ReadQuorum => ({
+const quorum = (overrides: Partial<ReadQuorum> = {}): ReadQuorum => ({
   n: 3,
   r: 2,
   pr: 0,
@@ -12,7 +12,7 @@ const quorum = (more: Partial<ReadQuorum> = {}): ReadQuorum => ({
   basicQuorum: false,
   notFoundOk: true,
   rules,
-  ...more,
+  ...overrides,
 })
 const actor = Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8)
 function object(counter: number, isTombstone = false): RiakObject {
@@ -27,7 +27,7 @@ function object(counter: number, isTombstone = false): RiakObject {
   return { vclock: [dot], values: [value] }
 }
 type Kind = 'new' | 'old' | 'dead' | 'none' | 'fail' | 'overload'
-function answer(
+function vnodeReply(
   kind: Kind,
   partition: number,
   role: 'primary' | 'fallback' = 'primary',
@@ -35,17 +35,17 @@ function answer(
   const from = { partition, node: `n${partition}`, role }
   switch (kind) {
     case 'new':
-      return { from, answer: { kind: 'object', object: object(2) } }
+      return { from, reply: { kind: 'object', object: object(2) } }
     case 'old':
-      return { from, answer: { kind: 'object', object: object(1) } }
+      return { from, reply: { kind: 'object', object: object(1) } }
     case 'dead':
-      return { from, answer: { kind: 'object', object: object(3, true) } }
+      return { from, reply: { kind: 'object', object: object(3, true) } }
     case 'none':
-      return { from, answer: { kind: 'notfound' } }
+      return { from, reply: { kind: 'notfound' } }
     case 'fail':
-      return { from, answer: { kind: 'failed', reason: 'disk_failure' } }
+      return { from, reply: { kind: 'failed', reason: 'disk_failure' } }
     case 'overload':
-      return { from, answer: { kind: 'failed', reason: 'overload' } }
+      return { from, reply: { kind: 'failed', reason: 'overload' } }
   }
 }
 /** Feeds in replies one at a time, and returns the first outcome and the number of replies it took. */
@@ -54,12 +54,12 @@ function run(
   kinds: readonly Kind[],
   roles: readonly ('primary' | 'fallback')[] = [],
 ) {
-  const answers = kinds.map((kind, n) => answer(kind, n, roles[n]))
-  for (let count = 1; count <= answers.length; count++) {
-    const verdict = evaluateRead(q, answers.slice(0, count))
-    if (verdict.kind === 'pending') continue
-    const shown = verdict.kind === 'error' ? verdict.text : verdict.result.kind
-    return `${shown} after ${count}`
+  const replies = kinds.map((kind, n) => vnodeReply(kind, n, roles[n]))
+  for (let count = 1; count <= replies.length; count++) {
+    const outcome = evaluateRead(q, replies.slice(0, count))
+    if (outcome.kind === 'pending') continue
+    const label = outcome.kind === 'error' ? outcome.text : outcome.result.kind
+    return `${label} after ${count}`
   }
   return 'pending'
 }
@@ -142,8 +142,8 @@ describe('read quorum', () => {
       ['none', 'fail', 'new'],
       '{r_val_unsatisfied,2,0} after 2',
     ],
-  ])('%s', (_, more, kinds, expected) => {
-    expect(run(quorum(more), kinds)).toBe(expected)
+  ])('%s', (_, overrides, kinds, expected) => {
+    expect(run(quorum(overrides), kinds)).toBe(expected)
   })
 
   test('PR counts only primaries and is reported before R', () => {
@@ -159,12 +159,12 @@ describe('read quorum', () => {
 
   test('node_confirms counts distinct nodes', () => {
     const same = (kind: Kind, partition: number): VnodeReply => {
-      const { from, answer: what } = answer(kind, partition)
-      return { from: { ...from, node: 'one' }, answer: what }
+      const { from, reply: body } = vnodeReply(kind, partition)
+      return { from: { ...from, node: 'one' }, reply: body }
     }
     const q = quorum({ r: 1, nodeConfirms: 2 })
     expect(evaluateRead(q, [same('new', 0), same('new', 1)]).kind).toBe('pending')
-    expect(evaluateRead(q, [same('new', 0), answer('new', 1)]).kind).toBe('answer')
+    expect(evaluateRead(q, [same('new', 0), vnodeReply('new', 1)]).kind).toBe('answer')
   })
 
   test('the fail threshold is N − max(R, PR) + 1, with basic_quorum a majority at most', () => {
@@ -176,39 +176,43 @@ describe('read quorum', () => {
   test('reaches the correct outcome for every combination of three replies, R, PR and flags', () => {
     const kinds: Kind[] = ['new', 'old', 'dead', 'none', 'fail']
     const choices = kinds.flatMap((a) => kinds.flatMap((b) => kinds.map((c) => [a, b, c])))
-    let judged = 0
+    let checked = 0
     for (const r of [1, 2, 3]) {
       for (const pr of [0, 1, 2, 3]) {
         for (const flags of [0, 1, 2, 3]) {
           const q = quorum({ r, pr, notFoundOk: flags % 2 === 0, basicQuorum: flags > 1 })
           for (const choice of choices) {
-            const answers = choice.map((kind, n) => answer(kind, n))
-            const verdicts = [1, 2, 3].map((count) => evaluateRead(q, answers.slice(0, count)))
+            const replies = choice.map((kind, n) => vnodeReply(kind, n))
+            const outcomes = [1, 2, 3].map((count) => evaluateRead(q, replies.slice(0, count)))
             // The outcome is never pending once all vnodes have replied.
-            expect(verdicts[2]?.kind).not.toBe('pending')
-            for (const [at, verdict] of verdicts.entries()) {
-              const ok = answers
+            expect(outcomes[2]?.kind).not.toBe('pending')
+            for (const [at, outcome] of outcomes.entries()) {
+              const ok = replies
                 .slice(0, at + 1)
                 .filter(
-                  ({ answer: a }) => a.kind === 'object' || (a.kind === 'notfound' && q.notFoundOk),
+                  ({ reply: a }) => a.kind === 'object' || (a.kind === 'notfound' && q.notFoundOk),
                 )
               const isMet = ok.length >= Math.max(r, pr)
-              if (isMet) expect(verdict.kind).toBe('answer')
-              if (verdict.kind === 'answer' && verdict.result.kind === 'found')
+              if (isMet) expect(outcome.kind).toBe('answer')
+              if (outcome.kind === 'answer' && outcome.result.kind === 'found')
                 expect(isMet).toBe(true)
-              judged++
+              checked++
             }
           }
         }
       }
     }
-    expect(judged).toBe(3 * 4 * 4 * 125 * 3)
+    expect(checked).toBe(3 * 4 * 4 * 125 * 3)
   })
 })
 
 describe('read repair and reaping', () => {
   test('stale and absent replicas are repaired with the merged object', () => {
-    const action = finalAction(quorum(), [answer('new', 0), answer('old', 1), answer('none', 2)])
+    const action = finalAction(quorum(), [
+      vnodeReply('new', 0),
+      vnodeReply('old', 1),
+      vnodeReply('none', 2),
+    ])
     expect(action.kind).toBe('repair')
     if (action.kind !== 'repair') return
     expect(action.stale.map(({ partition }) => partition)).toEqual([1, 2])
@@ -217,9 +221,9 @@ describe('read repair and reaping', () => {
 
   test('a replica with the same clock and one sibling less is repaired', () => {
     const both = { vclock: object(2).vclock, values: [...object(1).values, ...object(2).values] }
-    const other = answer('new', 1)
+    const other = vnodeReply('new', 1)
     const action = finalAction(quorum(), [
-      ...[answer('new', 0), { ...other, answer: { kind: 'object', object: both } as const }],
+      ...[vnodeReply('new', 0), { ...other, reply: { kind: 'object', object: both } as const }],
     ])
     if (action.kind !== 'repair') throw new Error('expected a repair action')
     expect(action.stale.map(({ partition }) => partition)).toEqual([0])
@@ -241,13 +245,17 @@ describe('read repair and reaping', () => {
     expect(
       finalAction(
         quorum(),
-        kinds.map((kind, n) => answer(kind, n)),
+        kinds.map((kind, n) => vnodeReply(kind, n)),
       ).kind,
     ).toBe(expected)
   })
 
   test('a tombstone on a fallback is not reaped', () => {
-    const answers = [answer('dead', 0), answer('dead', 1), answer('dead', 2, 'fallback')]
-    expect(finalAction(quorum(), answers).kind).toBe('none')
+    const replies = [
+      vnodeReply('dead', 0),
+      vnodeReply('dead', 1),
+      vnodeReply('dead', 2, 'fallback'),
+    ]
+    expect(finalAction(quorum(), replies).kind).toBe('none')
   })
 })

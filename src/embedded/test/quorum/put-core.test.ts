@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { evaluateWrite, type VnodeEvent, type WriteQuorum } from '../../quorum/put-core.ts'
 import type { PutEvent } from '../../vnode/vnode-transport.ts'
 
-const quorum = (more: Partial<WriteQuorum> = {}): WriteQuorum => ({
+const quorum = (overrides: Partial<WriteQuorum> = {}): WriteQuorum => ({
   n: 3,
   w: 2,
   dw: 2,
   pw: 0,
   nodeConfirms: 0,
-  ...more,
+  ...overrides,
 })
 type Kind = 'w' | 'dw' | 'fail' | 'overload'
 const events: Record<Kind, PutEvent> = {
@@ -28,9 +28,9 @@ const event = (
 })
 function run(q: WriteQuorum, list: readonly VnodeEvent[]): string {
   for (let count = 1; count <= list.length; count++) {
-    const verdict = evaluateWrite(q, list.slice(0, count))
-    if (verdict.kind !== 'pending') {
-      return `${verdict.kind === 'error' ? verdict.text : 'met'} after ${count}`
+    const outcome = evaluateWrite(q, list.slice(0, count))
+    if (outcome.kind !== 'pending') {
+      return `${outcome.kind === 'error' ? outcome.text : 'met'} after ${count}`
     }
   }
   return 'pending'
@@ -62,9 +62,9 @@ describe('write quorum', () => {
       ['dw', 'overload', 'dw'],
       'overload after 5',
     ],
-  ])('%s', (_, more, kinds, expected) => {
-    const ends = kinds.map((kind, partition) => event(kind, partition))
-    expect(run(quorum(more), [...received, ...ends])).toBe(expected)
+  ])('%s', (_, overrides, kinds, expected) => {
+    const results = kinds.map((kind, partition) => event(kind, partition))
+    expect(run(quorum(overrides), [...received, ...results])).toBe(expected)
   })
 
   test('W counts receipts and DW counts durable writes independently', () => {
@@ -98,33 +98,33 @@ describe('write quorum', () => {
   test('reaches the correct outcome for every combination of three vnode results, W, DW and PW', () => {
     const kinds: Kind[] = ['dw', 'fail']
     const roles = ['primary', 'fallback'] as const
-    let judged = 0
+    let checked = 0
     for (const w of [0, 1, 2, 3]) {
       for (const dw of [1, 2, 3]) {
         for (const pw of [0, 1, 2, 3]) {
-          for (let ways = 0; ways < 64; ways++) {
-            const ends = [0, 1, 2].map((p) => {
-              const kind = kinds[(ways >> p) & 1] ?? 'dw'
-              return event(kind, p, roles[(ways >> (p + 3)) & 1])
+          for (let mask = 0; mask < 64; mask++) {
+            const results = [0, 1, 2].map((p) => {
+              const kind = kinds[(mask >> p) & 1] ?? 'dw'
+              return event(kind, p, roles[(mask >> (p + 3)) & 1])
             })
-            const list = [...received, ...ends]
-            const verdicts = list.map((_, at) =>
+            const list = [...received, ...results]
+            const outcomes = list.map((_, at) =>
               evaluateWrite(quorum({ w, dw, pw }), list.slice(0, at + 1)),
             )
-            const first = verdicts.findIndex(({ kind }) => kind !== 'pending')
+            const first = outcomes.findIndex(({ kind }) => kind !== 'pending')
             expect(first).toBeGreaterThanOrEqual(0)
-            const stored = ends.filter(({ event: e }) => e.kind === 'stored')
+            const stored = results.filter(({ event: e }) => e.kind === 'stored')
             const primaries = stored.filter(({ from }) => from.role === 'primary').length
             const isMet = stored.length >= dw && primaries >= pw
-            const verdict = verdicts[first]
+            const outcome = outcomes[first]
             // The first outcome must agree with the final result: a write never fails while it can still succeed.
-            if (!isMet) expect(verdict?.kind).toBe('error')
-            if (isMet) expect(verdict?.kind).toBe('met')
-            judged++
+            if (!isMet) expect(outcome?.kind).toBe('error')
+            if (isMet) expect(outcome?.kind).toBe('met')
+            checked++
           }
         }
       }
     }
-    expect(judged).toBe(4 * 3 * 4 * 64)
+    expect(checked).toBe(4 * 3 * 4 * 64)
   })
 })

@@ -39,8 +39,8 @@ describe('a put', () => {
   })
 
   test('goes to a fallback when a primary is down, but fails with PW=3', async () => {
-    const away = cluster.preflist('k')[2]?.node ?? ''
-    cluster.stop(away)
+    const downNode = cluster.preflist('k')[2]?.node ?? ''
+    cluster.stop(downNode)
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
     expect(textsOf(stored)).toEqual(['v'])
     expect(cluster.preflist('k').some(({ role }) => role === 'fallback')).toBe(true)
@@ -289,14 +289,14 @@ describe('tombstones (25, 57)', () => {
 
   test('a tombstone is not reaped until a read finds all primaries up', async () => {
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
-    const away = cluster.preflist('k')[1]?.node ?? ''
-    cluster.stop(away)
+    const downNode = cluster.preflist('k')[1]?.node ?? ''
+    cluster.stop(downNode)
     await cluster.put('k', undefined, stored, { dw: 2 })
     await cluster.get('k', { r: 1 })
     await cluster.settle()
     cluster.clock.advance(10_000)
     await cluster.settle()
-    cluster.up(away)
+    cluster.up(downNode)
     expect((await replicas('k')).filter((text) => text === '(deleted)').length).toBeGreaterThan(0)
     for (let round = 0; round < 3; round++) {
       await cluster.get('k', { r: 3 })
@@ -308,7 +308,7 @@ describe('tombstones (25, 57)', () => {
   })
 
   test('delete_mode keep never reaps, and immediate reaps without delay', async () => {
-    for (const [deleteMode, left] of [
+    for (const [deleteMode, expected] of [
       ['keep', '(deleted)'],
       ['immediate', ''],
     ] as const) {
@@ -317,7 +317,7 @@ describe('tombstones (25, 57)', () => {
       await cluster.put('k', undefined, stored, { dw: 3 })
       await cluster.get('k', { r: 3 })
       await cluster.settle()
-      expect(await replicas('k')).toEqual([left, left, left])
+      expect(await replicas('k')).toEqual([expected, expected, expected])
     }
   })
 

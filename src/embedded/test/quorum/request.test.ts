@@ -17,7 +17,7 @@ const cluster = (up: string): Cluster => ({
   isUp: (node) => up.includes(node),
   buckets,
 })
-const refusal = (work: () => unknown): string => {
+const errorMessage = (work: () => unknown): string => {
   try {
     work()
   } catch (error) {
@@ -26,9 +26,9 @@ const refusal = (work: () => unknown): string => {
   return 'ok'
 }
 const read = (up: string, options: NodeGetOptions): string =>
-  refusal(() => checkRead(resolvePlacement(cluster(up), at, options), options))
+  errorMessage(() => checkRead(resolvePlacement(cluster(up), at, options), options))
 const write = (up: string, options: NodePutOptions): string =>
-  refusal(() => checkWrite(resolvePlacement(cluster(up), at, options), options))
+  errorMessage(() => checkWrite(resolvePlacement(cluster(up), at, options), options))
 
 describe('checkRead (captures/quorum/*/pb.txt)', () => {
   test.each<[string, NodeGetOptions, string]>([
@@ -80,11 +80,13 @@ describe('checkWrite', () => {
 describe('resolvePlacement', () => {
   test('rejects an unknown bucket type and a key over 65,536 bytes', () => {
     const typed = { ...at, type: Buffer.from('nosuch') }
-    expect(refusal(() => resolvePlacement(cluster('abc'), typed, {}))).toBe('no_type')
+    expect(errorMessage(() => resolvePlacement(cluster('abc'), typed, {}))).toBe('no_type')
     const long = { ...at, key: Buffer.alloc(65_537) }
-    expect(refusal(() => resolvePlacement(cluster('abc'), long, {}))).toBe('key_too_large')
+    expect(errorMessage(() => resolvePlacement(cluster('abc'), long, {}))).toBe('key_too_large')
     expect(
-      refusal(() => resolvePlacement(cluster('abc'), { ...at, key: Buffer.alloc(65_536) }, {})),
+      errorMessage(() =>
+        resolvePlacement(cluster('abc'), { ...at, key: Buffer.alloc(65_536) }, {}),
+      ),
     ).toBe('ok')
   })
 })

@@ -10,7 +10,7 @@ import {
 import type { PropValue } from '../../ring/bucket-props.ts'
 
 const props = (entries: Record<string, PropValue>) => new Map(Object.entries(entries))
-const refused = (
+const validationErrors = (
   entries: Record<string, PropValue>,
   phase: 'create' | 'update' = 'create',
   before = newTypeProps,
@@ -64,13 +64,16 @@ describe('bucket properties', () => {
       'If last_write_wins is true, dvv_enabled must be false',
     ],
   ])('%o is rejected with the same message as in Riak', (entries, printed, described) => {
-    const errors = refused(entries)
+    const errors = validationErrors(entries)
     expect(printPropErrors(errors)).toBe(printed)
     expect(errors.map(describePropError)).toEqual([described])
   })
 
   test('all validation errors are reported in input order', () => {
-    expect(refused({ n_val: 'x', r: 'y' }).map(({ property }) => property)).toEqual(['n_val', 'r'])
+    expect(validationErrors({ n_val: 'x', r: 'y' }).map(({ property }) => property)).toEqual([
+      'n_val',
+      'r',
+    ])
   })
 
   test('boolean strings are coerced, and pr, pw and dw accept zero', () => {
@@ -87,19 +90,19 @@ describe('bucket properties', () => {
 
   test('an active type can change n_val but not datatype (captures: bt-update-dt, bt-update-nval)', () => {
     const maps = new Map([...newTypeProps, ['datatype', 'map']])
-    expect(refused({ datatype: 'set' }, 'update', maps).map(describePropError)).toEqual([
+    expect(validationErrors({ datatype: 'set' }, 'update', maps).map(describePropError)).toEqual([
       'set not supported for bucket datatype property',
     ])
-    expect(refused({ n_val: 2 }, 'update', maps)).toEqual([])
-    expect(refused({ allow_mult: false }, 'update', maps)).toHaveLength(1)
+    expect(validationErrors({ n_val: 2 }, 'update', maps)).toEqual([])
+    expect(validationErrors({ allow_mult: false }, 'update', maps)).toHaveLength(1)
   })
 
   test('hll_precision defaults to 14 and can only decrease (riak-python-client, test_datatypes)', () => {
     const created = validateProps('create', newTypeProps, props({ datatype: 'hll' }))
     const live = new Map([...newTypeProps, ...(created.kind === 'valid' ? created.props : [])])
     expect(live.get('hll_precision')).toBe(14)
-    expect(refused({ hll_precision: 15 }, 'update', live)).toHaveLength(1)
-    expect(refused({ hll_precision: 12 }, 'update', live)).toEqual([])
+    expect(validationErrors({ hll_precision: 15 }, 'update', live)).toHaveLength(1)
+    expect(validationErrors({ hll_precision: 12 }, 'update', live)).toEqual([])
   })
 
   test('a client cannot set name, claimant or active', () => {

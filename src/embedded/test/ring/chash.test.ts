@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { firstPrimary, hashKey, isDefaultType, ringIndex } from '../../ring/preflist.ts'
 
-const at = (type: string, bucket: string) => ({
+const bucketId = (type: string, bucket: string) => ({
   type: Buffer.from(type),
   bucket: Buffer.from(bucket),
 })
@@ -16,14 +16,14 @@ describe('chash', () => {
   ])(
     '%s/%s/%s hashes to the same partition as in Riak (ring size 64)',
     (type, bucket, key, hex, partition) => {
-      const hash = hashKey(at(type, bucket), Buffer.from(key), 'chash_std_keyfun')
+      const hash = hashKey(bucketId(type, bucket), Buffer.from(key), 'chash_std_keyfun')
       expect(hash.toString('hex')).toBe(hex)
       expect(firstPrimary(hash, 64)).toBe(partition)
     },
   )
 
   test('raw/kd hashes to partition 43, as in Riak 3.2.3 (captures/pb-raw-2)', () => {
-    const hash = hashKey(at('default', 'raw'), Buffer.from('kd'), 'chash_std_keyfun')
+    const hash = hashKey(bucketId('default', 'raw'), Buffer.from('kd'), 'chash_std_keyfun')
     expect(firstPrimary(hash, 64)).toBe(43)
   })
 
@@ -40,7 +40,7 @@ describe('chash', () => {
 
   test('chash_bucketonly_keyfun hashes the type and bucket but not the key', () => {
     const hash = (type: string, key: string) =>
-      hashKey(at(type, 'b'), Buffer.from(key), 'chash_bucketonly_keyfun').toString('hex')
+      hashKey(bucketId(type, 'b'), Buffer.from(key), 'chash_bucketonly_keyfun').toString('hex')
     expect(hash('default', 'x')).toBe(hash('default', 'y'))
     expect(hash('default', 'x')).not.toBe(hash('posts', 'x'))
   })

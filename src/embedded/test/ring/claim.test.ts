@@ -8,11 +8,11 @@ type Owners = readonly string[]
 const names = (count: number): string[] => Array.from({ length: count }, (_, id) => `n${id}`)
 const movedFrom = (before: Owners, after: Owners): number =>
   after.filter((owner, id) => owner !== before[id]).length
-const countOf = (owners: Owners, name: string): number =>
+const countOwned = (owners: Owners, name: string): number =>
   owners.filter((owner) => owner === name).length
 
 function spread(owners: Owners, members: readonly string[]): number {
-  const counts = members.map((name) => countOf(owners, name))
+  const counts = members.map((name) => countOwned(owners, name))
   return Math.max(...counts) - Math.min(...counts)
 }
 
@@ -72,7 +72,7 @@ describe('claim under random joins and leaves (8 to 256 partitions, up to 10 mem
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { isJoin, before, owners, members } of history(size, steps)) {
           if (!isJoin || members.length <= 5) continue
-          const share = countOf(owners, members.at(-1) ?? '')
+          const share = countOwned(owners, members.at(-1) ?? '')
           expect([Math.floor(size / members.length), Math.ceil(size / members.length)]).toContain(
             share,
           )
@@ -117,27 +117,27 @@ describe('claim with 64 partitions', () => {
     for (const count of [5, 6, 7, 8]) {
       const owners = claimFresh(64, names(count)).owners
       const after = claim({ owners, members: names(count - 1) })
-      expect(movedFrom(owners, after)).toBe(countOf(owners, `n${count - 1}`))
+      expect(movedFrom(owners, after)).toBe(countOwned(owners, `n${count - 1}`))
     }
   })
 
   test('leaves down members unchanged and redistributes the partitions of removed ones', () => {
     const owners = claimFresh(64, names(5)).owners
-    const after = claim({ owners, members: ['n0', 'n1', 'n9'], away: ['n2', 'n3'] })
-    const kept = (name: string) => [...owners.keys()].filter((id) => owners[id] === name)
+    const after = claim({ owners, members: ['n0', 'n1', 'n9'], down: ['n2', 'n3'] })
+    const ownedBefore = (name: string) => [...owners.keys()].filter((id) => owners[id] === name)
     for (const name of ['n2', 'n3']) {
-      expect(kept(name).map((id) => after[id])).toEqual(kept(name).map(() => name))
-      expect(countOf(after, name)).toBe(kept(name).length)
+      expect(ownedBefore(name).map((id) => after[id])).toEqual(ownedBefore(name).map(() => name))
+      expect(countOwned(after, name)).toBe(ownedBefore(name).length)
     }
-    expect(countOf(after, 'n4')).toBe(0)
+    expect(countOwned(after, 'n4')).toBe(0)
     expect(spread(after, ['n0', 'n1', 'n9'])).toBeLessThanOrEqual(1)
   })
 
   test('spreads nearly all preflists across distinct locations', () => {
     const members = names(6)
-    const places = new Map(members.map((name, id) => [name, `rack${id % 3}`]))
-    const owners = claim({ owners: claimFresh(64, members).owners, members, places })
-    const racks = owners.map((owner) => places.get(owner) ?? '')
+    const locations = new Map(members.map((name, id) => [name, `rack${id % 3}`]))
+    const owners = claim({ owners: claimFresh(64, members).owners, members, locations })
+    const racks = owners.map((owner) => locations.get(owner) ?? '')
     expect(repeats(racks, 3)).toBeLessThanOrEqual(4)
     expect(repeats(owners, 4)).toBe(0)
   })

@@ -31,16 +31,17 @@ function withJoining(ring: RingState, name: string): RingState {
 }
 
 /** Simulates gossip, claimant steps and transfers until the ring is stable. */
-function carriedOut(ring: RingState): RingState {
+function runToCompletion(ring: RingState): RingState {
   for (let state = ring; ;) {
     const transfers = state.transfers.map((transfer) => ({ ...transfer, isComplete: true }))
     const next = ringMembers(state).reduce(
       (seen, name) => {
-        const mine = advanceRing(seenByAll(seen), name)
-        const isLeft = getMemberStatus(mine, name) === 'leaving' && !mine.owners.includes(name)
+        const advanced = advanceRing(seenByAll(seen), name)
+        const isLeft =
+          getMemberStatus(advanced, name) === 'leaving' && !advanced.owners.includes(name)
         return isLeft
-          ? recordRingChange(withMember(mine, name, name, { status: 'exiting' }), name)
-          : mine
+          ? recordRingChange(withMember(advanced, name, name, { status: 'exiting' }), name)
+          : advanced
       },
       transfers.length === 0 ? state : recordRingChange({ ...state, transfers }, dev1),
     )
@@ -105,7 +106,7 @@ describe('cluster plan', () => {
     (_, ring, changes, count) => {
       const { transitions } = makePlan(ring, changes)
       expect(transitions).toHaveLength(count)
-      const end = carriedOut(recordRingChange(commitStaged(ring, changes), dev1))
+      const end = runToCompletion(recordRingChange(commitStaged(ring, changes), dev1))
       const last = transitions.at(-1)
       if (last === undefined) return
       const owners = [...last.after.owners]
@@ -154,9 +155,11 @@ describe('the claimant', () => {
   )
 
   test('does not revert when the previous claimant returns', () => {
-    const led = seenByAll(advanceRing(gone('down'), dev2))
-    const back = seenByAll(recordRingChange(withMember(led, dev1, dev1, { status: 'valid' }), dev1))
-    expect(advanceRing(back, dev1).claimant).toBe(dev2)
+    const takenOver = seenByAll(advanceRing(gone('down'), dev2))
+    const returned = seenByAll(
+      recordRingChange(withMember(takenOver, dev1, dev1, { status: 'valid' }), dev1),
+    )
+    expect(advanceRing(returned, dev1).claimant).toBe(dev2)
   })
 
   test('waits until every member has seen the ring', () => {

@@ -67,11 +67,11 @@ describe('cluster metadata', () => {
       kind: 'refused',
       reason: 'not_ready',
     })
-    const back = await start(world, 'c', c.disk)
-    await world.until(() => back.buckets.types.list().length === 2)
+    const restarted = await start(world, 'c', c.disk)
+    await world.until(() => restarted.buckets.types.list().length === 2)
     expect((await b.buckets.types.status('posts')).kind).toBe('ready')
     expect(await b.buckets.types.activate('posts')).toEqual({ kind: 'done' })
-    expect(back.buckets.settings({ ...blog, type: Buffer.from('posts') })?.nVal).toBe(2)
+    expect(restarted.buckets.settings({ ...blog, type: Buffer.from('posts') })?.nVal).toBe(2)
   })
 
   test('changes propagate between members that are up at different times', async () => {
@@ -82,9 +82,9 @@ describe('cluster metadata', () => {
     await a.buckets.setProps(blog, props({ n_val: 5 }))
     await a.peers.close()
     await world.until(() => !b.peers.isUp('a'))
-    const back = await start(world, 'c', c.disk)
-    await world.until(() => nVal(back) === 5)
-    await back.buckets.setProps(blog, props({ r: 1 }))
+    const restarted = await start(world, 'c', c.disk)
+    await world.until(() => nVal(restarted) === 5)
+    await restarted.buckets.setProps(blog, props({ r: 1 }))
     const last = await start(world, 'a', a.disk)
     await world.until(() => last.buckets.settings(blog)?.quorums.r === 1)
     expect(nVal(last)).toBe(5)
@@ -122,13 +122,13 @@ describe('cluster metadata', () => {
   test('requests from a non-member are rejected', async () => {
     const { world, members } = await startAll()
     const [a] = members as [Member, Member, Member]
-    const stranger = await world.open('x')
-    const asked = stranger.callAt(
+    const nonMember = await world.open('x')
+    const request = nonMember.callAt(
       a.peers.address,
       service('metadata.hashes', z.unknown()),
       { hashes: new Map(), isAll: true },
       1_000,
     )
-    await expect(asked).rejects.toThrow('not_member')
+    await expect(request).rejects.toThrow('not_member')
   })
 })

@@ -21,12 +21,12 @@ const entries: fc.Arbitrary<MetadataEntry> = fc
   .map((steps) => {
     const members: (MetadataEntry | undefined)[] = [undefined, undefined, undefined]
     for (const [at, from] of steps) {
-      const [mine, theirs] = [members[at], members[from]]
-      if (at === from || theirs === undefined) {
+      const [local, remote] = [members[at], members[from]]
+      if (at === from || remote === undefined) {
         // Derive the value from the dot, so that equal dots have equal values across histories.
-        const count = (mine?.clock.get(`m${at}`) ?? 0) + 1
-        members[at] = set({ n_val: at * 100 + count }, `m${at}`, mine)
-      } else members[at] = mine === undefined ? theirs : mergeEntries(mine, theirs)
+        const count = (local?.clock.get(`m${at}`) ?? 0) + 1
+        members[at] = set({ n_val: at * 100 + count }, `m${at}`, local)
+      } else members[at] = local === undefined ? remote : mergeEntries(local, remote)
     }
     return members.find((entry) => entry !== undefined)!
   })
@@ -70,11 +70,11 @@ describe('resolveEntry with concurrent changes', () => {
         { mod: 'c', fun: 'd' },
       ],
     ],
-  ])('chooses the safer value of %s', (name, one, other, kept) => {
+  ])('chooses the safer value of %s', (name, one, other, expected) => {
     const merged = mergeEntries(set({ [name]: one }, 'a'), set({ [name]: other }, 'b'))
-    expect(resolveEntry(merged)?.get(name)).toEqual(kept)
-    const back = mergeEntries(set({ [name]: other }, 'b'), set({ [name]: one }, 'a'))
-    expect(resolveEntry(back)?.get(name)).toEqual(kept)
+    expect(resolveEntry(merged)?.get(name)).toEqual(expected)
+    const reversed = mergeEntries(set({ [name]: other }, 'b'), set({ [name]: one }, 'a'))
+    expect(resolveEntry(reversed)?.get(name)).toEqual(expected)
   })
 
   test('keeps properties that only one side set', () => {

@@ -4,7 +4,7 @@ import { ringMembers, getMemberStatus } from '../../ring/ring-state.ts'
 import { metaKeys } from '../../objects/meta-keys.ts'
 import { RingWorld, type RingNode } from '../../../../test/support/ring-world.ts'
 
-const planned = async (world: RingWorld, { ring }: RingNode) =>
+const planAndCommit = async (world: RingWorld, { ring }: RingNode) =>
   [
     await world.soon(ring.callClaimant({ op: 'plan' })),
     await world.soon(ring.callClaimant({ op: 'commit' })),
@@ -18,7 +18,7 @@ describe('cluster join', () => {
     expect(b.ring.ring().members).toEqual([b.name])
     expect(getMemberStatus(b.ring.state(), b.name)).toBe('joining')
     expect(await world.soon(b.ring.join(a.name))).toBe('not-single-node')
-    const [plan, commit] = await planned(world, b)
+    const [plan, commit] = await planAndCommit(world, b)
     expect(plan.kind).toBe('planned')
     expect(commit).toEqual({ kind: 'done' })
     await world.settled([a, b])
@@ -41,18 +41,18 @@ describe('cluster join', () => {
       const [a, b] = (await world.start(2)) as [RingNode, RingNode]
       await world.soon(b.ring.join(a.name))
       const write = b.disk.write.bind(b.disk)
-      let wanted = 0
-      const dying = vi
+      let writeCount = 0
+      const failingWrite = vi
         .spyOn(b.disk, 'write')
         .mockImplementation((changes) =>
-          ++wanted > count ? Promise.reject(new Error('killed')) : write(changes),
+          ++writeCount > count ? Promise.reject(new Error('killed')) : write(changes),
         )
-      await planned(world, a)
-      await world.peers.until(() => wanted > count)
+      await planAndCommit(world, a)
+      await world.peers.until(() => writeCount > count)
       await world.kill(b)
-      dying.mockRestore()
-      const again = await world.open(b.name, b.disk)
-      await world.settled([a, again])
+      failingWrite.mockRestore()
+      const restarted = await world.open(b.name, b.disk)
+      await world.settled([a, restarted])
     },
   )
 
@@ -80,17 +80,17 @@ describe('cluster commit', () => {
   test('requires the staged changes to match the last plan', async () => {
     const world = new RingWorld()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
-    const ask = (op: 'plan' | 'commit') => world.soon(b.ring.callClaimant({ op }))
+    const request = (op: 'plan' | 'commit') => world.soon(b.ring.callClaimant({ op }))
     const leave = (node: string) =>
       world.soon(c.ring.callClaimant({ op: 'stage', node, change: { kind: 'leave' } }))
-    expect(await ask('commit')).toEqual({ kind: 'refused', reason: 'nothing-planned' })
+    expect(await request('commit')).toEqual({ kind: 'refused', reason: 'nothing-planned' })
     await leave(c.name)
-    expect((await ask('plan')).kind).toBe('planned')
+    expect((await request('plan')).kind).toBe('planned')
     await leave(b.name)
-    expect(await ask('commit')).toEqual({ kind: 'refused', reason: 'plan-changed' })
-    expect(await ask('commit')).toEqual({ kind: 'refused', reason: 'plan-changed' })
-    expect((await ask('plan')).kind).toBe('planned')
-    expect(await ask('commit')).toEqual({ kind: 'done' })
+    expect(await request('commit')).toEqual({ kind: 'refused', reason: 'plan-changed' })
+    expect(await request('commit')).toEqual({ kind: 'refused', reason: 'plan-changed' })
+    expect((await request('plan')).kind).toBe('planned')
+    expect(await request('commit')).toEqual({ kind: 'done' })
     await world.peers.until(() => world.removed.length === 2)
     await world.settled([a])
   })
@@ -116,7 +116,7 @@ describe('cluster leave', () => {
     let isDrained = false
     c.ring.leaveWhen(() => isDrained)
     await a.ring.callClaimant({ op: 'stage', node: c.name, change: { kind: 'leave' } })
-    await planned(world, a)
+    await planAndCommit(world, a)
     await world.peers.until(() => !a.ring.ring().owners.includes(c.name))
     expect(getMemberStatus(a.ring.state(), c.name)).toBe('leaving')
     isDrained = true
@@ -133,7 +133,7 @@ describe('cluster leave', () => {
       .callClaimant({ op: 'stage', node: a.name, change: { kind: 'leave' } })
       .catch(() => undefined)
     await world.soon(c.ring.callClaimant({ op: 'stage', node: a.name, change: { kind: 'leave' } }))
-    await planned(world, b)
+    await planAndCommit(world, b)
     await world.peers.until(() => world.removed.includes(a.name))
     await world.settled([b, c])
     expect(c.ring.ring().claimant).toBe(b.name)
@@ -152,9 +152,9 @@ describe('an unreachable member', () => {
     await expect(b.ring.callClaimant({ op: 'plan' })).rejects.toThrow('is unreachable')
     expect(await world.soon(b.ring.down(a.name))).toBe('done')
     await world.peers.until(() => c.ring.ring().claimant === b.name)
-    const back = await world.open(a.name, a.disk)
-    await world.settled([back, b, c])
-    expect(back.ring.ring()).toMatchObject({ owners, claimant: b.name })
+    const restarted = await world.open(a.name, a.disk)
+    await world.settled([restarted, b, c])
+    expect(restarted.ring.ring()).toMatchObject({ owners, claimant: b.name })
   })
 
   test('rejoins its cluster when restarted with an empty disk', async () => {
@@ -176,13 +176,13 @@ describe('an unreachable member', () => {
     const alone = await world.open(c.name, undefined, true)
     await world.peers.until(() => a.peers.isUp(c.name) && b.peers.isUp(c.name))
     // Wait as long as a rejoin would take.
-    for (let look = 0; look < 20; look++) await world.peers.until(() => true)
+    for (let poll = 0; poll < 20; poll++) await world.peers.until(() => true)
     expect(alone.ring.ring().members).toEqual([c.name])
     expect(a.ring.ring().members).toContain(c.name)
     await alone.peers.serve(true)
     expect(a.peers.isServing(c.name)).toBe(false)
-    const again = await world.open(c.name, alone.disk)
-    expect(again.ring.ring().members).toEqual([c.name])
+    const restarted = await world.open(c.name, alone.disk)
+    expect(restarted.ring.ring().members).toEqual([c.name])
   })
 
   test('becomes standalone when it returns after being force-removed', async () => {
@@ -192,17 +192,21 @@ describe('an unreachable member', () => {
     await world.peers.until(() => !a.peers.isUp(c.name) && !b.peers.isUp(c.name))
     await world.soon(a.ring.down(c.name))
     await a.ring.callClaimant({ op: 'stage', node: c.name, change: { kind: 'force-remove' } })
-    expect((await planned(world, a))[1]).toEqual({ kind: 'done' })
+    expect((await planAndCommit(world, a))[1]).toEqual({ kind: 'done' })
     await world.settled([a, b])
-    const back = await world.open(c.name, c.disk)
+    const restarted = await world.open(c.name, c.disk)
     await world.peers.until(() => world.removed.includes(c.name))
-    expect(back.ring.ring().members).toEqual([c.name])
+    expect(restarted.ring.ring().members).toEqual([c.name])
     await world.settled([a, b])
   })
 })
 
 describe('membership during a network partition', () => {
-  const cut = async (world: RingWorld, left: readonly RingNode[], right: readonly RingNode[]) => {
+  const partition = async (
+    world: RingWorld,
+    left: readonly RingNode[],
+    right: readonly RingNode[],
+  ) => {
     const names = (nodes: readonly RingNode[]) => nodes.map(({ name }) => name)
     for (const { peers } of left) peers.cut(names(right))
     for (const { peers } of right) peers.cut(names(left))
@@ -218,14 +222,14 @@ describe('membership during a network partition', () => {
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
     await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
     await world.soon(a.ring.callClaimant({ op: 'plan' }))
-    await cut(world, [a, b], [c, d, e])
+    await partition(world, [a, b], [c, d, e])
     expect(await world.soon(a.ring.callClaimant({ op: 'commit' }))).toMatchObject({
       reason: 'not-ready',
     })
-    for (const gone of [a, b]) await world.soon(c.ring.down(gone.name))
+    for (const unreachable of [a, b]) await world.soon(c.ring.down(unreachable.name))
     await world.peers.until(() => d.ring.ring().claimant === c.name)
     await world.soon(c.ring.callClaimant({ op: 'stage', node: e.name, change: { kind: 'leave' } }))
-    expect((await planned(world, d))[1]).toEqual({ kind: 'done' })
+    expect((await planAndCommit(world, d))[1]).toEqual({ kind: 'done' })
     await world.peers.until(() => world.removed.includes(e.name))
     heal(nodes)
     await world.settled([a, b, c, d])
@@ -237,9 +241,9 @@ describe('membership during a network partition', () => {
     const world = new RingWorld()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
-    await cut(world, [a, b], [c, d, e])
-    for (const gone of [c, d, e]) await world.soon(a.ring.down(gone.name))
-    for (const gone of [a, b]) await world.soon(c.ring.down(gone.name))
+    await partition(world, [a, b], [c, d, e])
+    for (const unreachable of [c, d, e]) await world.soon(a.ring.down(unreachable.name))
+    for (const unreachable of [a, b]) await world.soon(c.ring.down(unreachable.name))
     await world.peers.until(() => d.ring.ring().claimant === c.name)
     await world.soon(
       a.ring.callClaimant({
@@ -248,7 +252,7 @@ describe('membership during a network partition', () => {
         change: { kind: 'set-location', place: 'left' },
       }),
     )
-    await planned(world, a)
+    await planAndCommit(world, a)
     await world.soon(
       d.ring.callClaimant({
         op: 'stage',
@@ -256,7 +260,7 @@ describe('membership during a network partition', () => {
         change: { kind: 'set-location', place: 'right' },
       }),
     )
-    await planned(world, d)
+    await planAndCommit(world, d)
     heal(nodes)
     await world.settled(nodes)
     for (const { ring } of nodes) {
@@ -273,8 +277,8 @@ test('the cluster re-forms after all members restart in a different order', asyn
   const nodes = await world.cluster(4)
   const { owners } = nodes[0]!.ring.ring()
   for (const node of nodes) await world.kill(node)
-  const back: RingNode[] = []
-  for (const id of [2, 0, 3, 1]) back.push(await world.open(nodes[id]!.name, nodes[id]!.disk))
-  await world.settled(back)
-  expect(back[0]!.ring.ring().owners).toEqual(owners)
+  const restarted: RingNode[] = []
+  for (const id of [2, 0, 3, 1]) restarted.push(await world.open(nodes[id]!.name, nodes[id]!.disk))
+  await world.settled(restarted)
+  expect(restarted[0]!.ring.ring().owners).toEqual(owners)
 })

@@ -14,7 +14,7 @@ import type { RingState } from '../../ring/ring-state.ts'
 import { addressOf, clusterOf, devs } from '../../../../test/support/ring-states.ts'
 
 const [dev1 = '', dev2 = '', dev3 = '', dev4 = ''] = devs(4)
-const told = ({ owners, transfers, claimant, members }: RingState) => ({
+const summarise = ({ owners, transfers, claimant, members }: RingState) => ({
   owners,
   transfers,
   claimant,
@@ -47,19 +47,19 @@ describe('a ring is ready', () => {
 describe('reconciling concurrent rings', () => {
   const ring = clusterOf(3)
   const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
-  const placed = recordRingChange(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
+  const relocated = recordRingChange(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
 
   test('keeps the changes of both', () => {
-    const { state } = reconcile(down, placed, dev1)
+    const { state } = reconcile(down, relocated, dev1)
     expect(getMemberStatus(state, dev3)).toBe('down')
     expect(state.members.get(dev2)?.place).toBe('rack1')
   })
 
   test('gives the same stable result on both sides', () => {
-    const one = reconcile(down, placed, dev1).state
-    const two = reconcile(placed, down, dev2).state
-    expect(told(one)).toEqual(told(two))
-    expect(told(reconcile(one, two, dev1).state)).toEqual(told(one))
+    const one = reconcile(down, relocated, dev1).state
+    const two = reconcile(relocated, down, dev2).state
+    expect(summarise(one)).toEqual(summarise(two))
+    expect(summarise(reconcile(one, two, dev1).state)).toEqual(summarise(one))
   })
 
   test('reports no change for an equal or older ring', () => {
@@ -93,14 +93,14 @@ describe('ring gossip under random changes', () => {
   )
 
   /** Applies gossip as the ring manager does. */
-  const hear = (rings: RingState[], from: number, to: number): void => {
-    const [mine, theirs] = [rings[to]!, rings[from]!]
-    rings[to] = advanceRing(reconcile(mine, theirs, nodes[to]!).state, nodes[to]!)
+  const gossip = (rings: RingState[], from: number, to: number): void => {
+    const [local, remote] = [rings[to]!, rings[from]!]
+    rings[to] = advanceRing(reconcile(local, remote, nodes[to]!).state, nodes[to]!)
   }
 
   const settle = (rings: RingState[]): void => {
     for (let round = 0; round < 12; round++) {
-      for (const from of rings.keys()) for (const to of rings.keys()) hear(rings, from, to)
+      for (const from of rings.keys()) for (const to of rings.keys()) gossip(rings, from, to)
     }
   }
 
@@ -115,7 +115,7 @@ describe('ring gossip under random changes', () => {
             if (getMemberStatus(ring, name) === 'invalid') return
             rings[a] = recordRingChange(withMember(ring, by, name, to), by)
           }
-          if (kind === 'gossip') hear(rings, a, b)
+          if (kind === 'gossip') gossip(rings, a, b)
           else if (kind === 'place' && 'place' in more) change(nodes[b]!, { place: more.place })
           else if (kind === 'leave' && b > 1) change(nodes[b]!, { status: 'leaving' })
           else if (kind === 'down' && b > 1) change(nodes[b]!, { status: 'down' })
@@ -128,7 +128,7 @@ describe('ring gossip under random changes', () => {
         }
         settle(rings)
         const [first] = rings
-        for (const ring of rings) expect(told(ring)).toEqual(told(first!))
+        for (const ring of rings) expect(summarise(ring)).toEqual(summarise(first!))
         expect(isReady(first!)).toBe(true)
         const members = ringMembers(first!)
         expect(members).toContain(first!.claimant)

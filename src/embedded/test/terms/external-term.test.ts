@@ -5,7 +5,7 @@ import type { Term } from '../../terms/external-term.ts'
 import { printTerm } from '../../terms/print-term.ts'
 
 const bin = (text: string): Uint8Array => new TextEncoder().encode(text)
-const show = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
+const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
 describe('external term format', () => {
   // The hex strings are the output of `term_to_binary` in OTP 25.
@@ -27,7 +27,7 @@ describe('external term format', () => {
     ['83640009756e646566696e6564', atom('undefined')],
     ['8364000380' + '9fe9', atom('\x80\x9fé')],
   ])('encodes and decodes %s', (bytes, term) => {
-    expect(show(encodeTerm(term))).toBe(bytes)
+    expect(toHex(encodeTerm(term))).toBe(bytes)
     expect(decodeTerm(Uint8Array.from(Buffer.from(bytes, 'hex')))).toEqual(term)
   })
 
@@ -61,10 +61,10 @@ describe('external term format', () => {
 
   test('throws only TermError on corrupt input', () => {
     fc.assert(
-      fc.property(terms, fc.nat(), fc.nat(255), fc.boolean(), (term, at, value, cut) => {
+      fc.property(terms, fc.nat(), fc.nat(255), fc.boolean(), (term, at, value, truncate) => {
         const bytes = encodeTerm(term)
         bytes[at % bytes.length] = value
-        const damaged = cut ? bytes.subarray(0, at % bytes.length) : bytes
+        const damaged = truncate ? bytes.subarray(0, at % bytes.length) : bytes
         try {
           decodeTerm(damaged)
         } catch (error) {

@@ -26,9 +26,9 @@ describe('prettyTerm', () => {
       expect(prettyTerm(term)).toBe(printed.whole)
       expect(prettyTerm(term, { limitChars: 500 })).toBe(printed.within500)
       expect(prettyTerm(term, { limitChars: 60 })).toBe(printed.within60)
-      const words = 'Error sending inputs: '
-      const column = words.length + 1
-      expect(words + prettyTerm(term, { column })).toBe(printed.afterWords)
+      const prefix = 'Error sending inputs: '
+      const column = prefix.length + 1
+      expect(prefix + prettyTerm(term, { column })).toBe(printed.afterWords)
     })
   }
 
@@ -46,10 +46,10 @@ describe('prettyTerm', () => {
   test('differs from printTerm only in whitespace', () => {
     fc.assert(
       fc.property(terms, (term) => {
-        const bare = (text: string): string => text.replace(/\n */g, '')
-        const one = printTerm(term as never)
+        const unwrap = (text: string): string => text.replace(/\n */g, '')
+        const singleLine = printTerm(term as never)
         // Line feeds inside strings are escaped, so only layout is removed.
-        expect(bare(prettyTerm(term as never))).toBe(one)
+        expect(unwrap(prettyTerm(term as never))).toBe(singleLine)
       }),
     )
   })

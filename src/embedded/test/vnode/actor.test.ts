@@ -5,7 +5,7 @@ import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
-async function opened(disk: Disk, seed = 1) {
+async function loadActors(disk: Disk, seed = 1) {
   const actors = new VnodeActors(disk, seededRandom(seed), 'dev1@127.0.0.1')
   await actors.load(64)
   return actors
@@ -15,22 +15,22 @@ describe('actor ids', () => {
   test('each vnode has a distinct ID that survives restarts (kv679_uid)', async () => {
     const disk = new MemoryDisk()
     const ids = (actors: VnodeActors) => Array.from({ length: 64 }, (_, p) => hex(actors.id(p)))
-    const first = ids(await opened(disk))
+    const first = ids(await loadActors(disk))
     expect(new Set(first).size).toBe(64)
     expect(first.every((id) => id.length === 16)).toBe(true)
-    expect(ids(await opened(disk, 2))).toEqual(first)
+    expect(ids(await loadActors(disk, 2))).toEqual(first)
   })
 
   test('a wiped node gets new IDs, even within the same second', async () => {
-    const before = hex((await opened(new MemoryDisk(), 1)).id(5))
-    expect(hex((await opened(new MemoryDisk(), 2)).id(5))).not.toBe(before)
+    const before = hex((await loadActors(new MemoryDisk(), 1)).id(5))
+    expect(hex((await loadActors(new MemoryDisk(), 2)).id(5))).not.toBe(before)
   })
 
   test('epochs extend the vnode ID and are unique across restarts', async () => {
     const disk = new MemoryDisk()
     const seen = new Set<string>()
     for (let restart = 0; restart < 3; restart++) {
-      const actors = await opened(disk)
+      const actors = await loadActors(disk)
       for (let n = 0; n < 5; n++) {
         const actor = hex(await actors.newEpoch(7))
         expect(actor.startsWith(hex(actors.id(7)))).toBe(true)
@@ -84,10 +84,10 @@ describe('actor ids', () => {
     const actors = new VnodeActors(disk, seededRandom(1), 'dev1@127.0.0.1')
     await actors.load(8)
     fails = true
-    const last = async () => {
+    const exhaustLease = async () => {
       for (let n = 0; n < 10_000; n++) await actors.newEpoch(0)
     }
-    await last()
+    await exhaustLease()
     await expect(actors.newEpoch(0)).rejects.toThrow('disk full')
     fails = false
     expect(Buffer.from(await actors.newEpoch(0)).readUInt32BE(8)).toBe(10_001)
@@ -96,7 +96,7 @@ describe('actor ids', () => {
   test('a corrupt vnode status fails startup with a clear error', async () => {
     const disk = new MemoryDisk()
     await disk.write([{ kind: 'put', key: Buffer.from('m:vnode\0\0'), value: Buffer.from('{') }])
-    await expect(opened(disk)).rejects.toThrow('vnode status is damaged')
+    await expect(loadActors(disk)).rejects.toThrow('vnode status is damaged')
   })
 })
 

@@ -18,10 +18,10 @@ const bkey = (key: string) => ({
   key: Buffer.from(key),
 })
 
-async function diskWith(copies: readonly (readonly [number, string, Uint8Array])[]) {
+async function diskWith(replicas: readonly (readonly [number, string, Uint8Array])[]) {
   const disk = new MemoryDisk()
   await disk.write(
-    copies.map(([partition, key, value]) => ({
+    replicas.map(([partition, key, value]) => ({
       kind: 'put',
       key: objectKey(partition, bkey(key)),
       value,
@@ -46,10 +46,10 @@ async function vnodesOn(disk: Disk) {
   })
 }
 
-const textOf = (answer: GetReply | undefined): string =>
-  answer?.kind === 'object'
-    ? Buffer.from(answer.object.values[0]?.value ?? []).toString()
-    : (answer?.kind ?? '')
+const replyText = (reply: GetReply | undefined): string =>
+  reply?.kind === 'object'
+    ? Buffer.from(reply.object.values[0]?.value ?? []).toString()
+    : (reply?.kind ?? '')
 
 describe('VnodeBackend.readReplicas', () => {
   test('returns the same instance for identical replicas', async () => {
@@ -62,7 +62,9 @@ describe('VnodeBackend.readReplicas', () => {
     ])
     const backend = new VnodeBackend(disk, { write: () => undefined })
     const read = await backend.readReplicas([1, 2, 3, 4, 5], bkey('k'))
-    const texts = read.map((copy) => copy && Buffer.from(copy.values[0]?.value ?? []).toString())
+    const texts = read.map(
+      (replica) => replica && Buffer.from(replica.values[0]?.value ?? []).toString(),
+    )
     expect(texts).toEqual(['old', 'now', 'now', undefined, 'now'])
     expect(read[2]).toBe(read[1])
     expect(read[1]).not.toBe(read[0])
@@ -75,13 +77,13 @@ describe('VnodeBackend.readReplicas', () => {
       [2, 'k', encodeObject(objectOf('v'))],
       [3, 'k', damaged],
     ])
-    const told: unknown[] = []
+    const logged: unknown[] = []
     const log = {
-      write: (_level: string, _event: string, fields?: object) => told.push(fields),
+      write: (_level: string, _event: string, fields?: object) => logged.push(fields),
     }
     const read = await new VnodeBackend(disk, log).readReplicas([1, 2, 3], bkey('k'))
-    expect(read.map((copy) => copy !== undefined)).toEqual([false, true, false])
-    expect(told).toMatchObject([{ partition: 1 }, { partition: 3 }])
+    expect(read.map((replica) => replica !== undefined)).toEqual([false, true, false])
+    expect(logged).toMatchObject([{ partition: 1 }, { partition: 3 }])
   })
 })
 
@@ -98,10 +100,10 @@ describe('LocalVnodes.getMany', () => {
       [1, 'a'],
       [2, 'b'],
     ] as const
-    const answers = await vnodes.getMany(
+    const replies = await vnodes.getMany(
       reads.map(([partition, key]) => ({ vnode: { partition, node }, at: bkey(key) })),
     )
-    expect(answers.map(textOf)).toEqual(['B', 'notfound', 'A', 'B'])
+    expect(replies.map(replyText)).toEqual(['B', 'notfound', 'A', 'B'])
   })
 
   test('fails every read on a disk error', async () => {
@@ -113,8 +115,8 @@ describe('LocalVnodes.getMany', () => {
       { kind: 'failed', reason: 'disk_failure' },
       { kind: 'failed', reason: 'disk_failure' },
     ])
-    const heard: GetReply[] = []
-    vnodes.get([{ partition: 1, node }], bkey('a'), (_from, answer) => heard.push(answer))
-    await expect.poll(() => heard).toEqual([{ kind: 'failed', reason: 'disk_failure' }])
+    const received: GetReply[] = []
+    vnodes.get([{ partition: 1, node }], bkey('a'), (_from, reply) => received.push(reply))
+    await expect.poll(() => received).toEqual([{ kind: 'failed', reason: 'disk_failure' }])
   })
 })

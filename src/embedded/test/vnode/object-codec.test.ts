@@ -94,10 +94,10 @@ describe('object codec', () => {
 
   test('throws only ObjectCodecError on corrupt input', () => {
     fc.assert(
-      fc.property(objects, fc.nat(), fc.nat(255), fc.boolean(), (object, at, byte, cut) => {
-        const whole = encodeObject(object)
-        whole[at % whole.length] = byte
-        const damaged = cut ? whole.subarray(0, at % whole.length) : whole
+      fc.property(objects, fc.nat(), fc.nat(255), fc.boolean(), (object, at, byte, truncate) => {
+        const encoded = encodeObject(object)
+        encoded[at % encoded.length] = byte
+        const damaged = truncate ? encoded.subarray(0, at % encoded.length) : encoded
         try {
           decodeObject(damaged)
         } catch (error) {

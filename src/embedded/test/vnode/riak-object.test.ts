@@ -20,7 +20,7 @@ const lww: MergeRules = { ...single, lastWriteWins: true }
 const actor = (n: number): Uint8Array => Uint8Array.of(1, 1, 1, 1, 0, 0, 0, n)
 let stamp = 0
 /** Creates a value with a unique vtag and timestamp, as the node does for each put. */
-function value(text: string, more: Partial<ObjectValue> = {}): ObjectValue {
+function value(text: string, overrides: Partial<ObjectValue> = {}): ObjectValue {
   stamp++
   return {
     value: Buffer.from(text),
@@ -28,7 +28,7 @@ function value(text: string, more: Partial<ObjectValue> = {}): ObjectValue {
     vtag: `tag${stamp}`,
     lastModified: { seconds: 1_000, micros: stamp },
     dot: undefined,
-    ...more,
+    ...overrides,
   }
 }
 const incoming = (text: string, context?: RiakObject): RiakObject => ({
@@ -127,8 +127,8 @@ describe('replica put', () => {
     const left = put(base, 'b', base, dvv, actor(1))
     const right = put(base, 'c', base, dvv, actor(2))
     expect(texts(replicaPut(left, right, dvv))).toEqual(['b', 'c'])
-    const beside = put(base, 'd', undefined, dvv, actor(2))
-    expect(texts(replicaPut(left, beside, dvv))).toEqual(['b', 'd'])
+    const concurrent = put(base, 'd', undefined, dvv, actor(2))
+    expect(texts(replicaPut(left, concurrent, dvv))).toEqual(['b', 'd'])
   })
 
   test('last_write_wins always stores the incoming object', () => {
@@ -138,10 +138,10 @@ describe('replica put', () => {
   })
 
   test('keeps both values when each clock covers the other dot (scenario 29, riak_kv #1707)', () => {
-    const dotOf = (n: number) => ({ actor: actor(n), counter: 1, timestamp: 1 })
-    const clock = [dotOf(1), dotOf(2)]
-    const a = { vclock: clock, values: [value('a', { dot: dotOf(1) })] }
-    const b = { vclock: clock, values: [value('b', { dot: dotOf(2) })] }
+    const firstDot = (n: number) => ({ actor: actor(n), counter: 1, timestamp: 1 })
+    const clock = [firstDot(1), firstDot(2)]
+    const a = { vclock: clock, values: [value('a', { dot: firstDot(1) })] }
+    const b = { vclock: clock, values: [value('b', { dot: firstDot(2) })] }
     expect(texts(mergeObjects(a, b, true))).toEqual(['a', 'b'])
     const repair = reconcile([a, b], dvv)
     expect(equalObjects(replicaPut(a, repair, dvv), repair), 'after one repair').toBe(true)
@@ -149,8 +149,8 @@ describe('replica put', () => {
 })
 
 describe('enforceAllowMult with allow_mult=false', () => {
-  const at = (micros: number, more: Partial<ObjectValue> = {}) =>
-    value('x', { lastModified: { seconds: 1, micros }, ...more })
+  const at = (micros: number, overrides: Partial<ObjectValue> = {}) =>
+    value('x', { lastModified: { seconds: 1, micros }, ...overrides })
   test('keeps the most recent sibling', () => {
     const values = [at(1), at(3), at(2)]
     expect(enforceAllowMult({ vclock: [], values }, false).values).toEqual([values[1]])
@@ -237,21 +237,21 @@ describe('object merge laws', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const { last, acked, all } = play(steps)
-        const there = last.filter((object) => object !== undefined)
-        if (there.length === 0) return
-        const end = reconcile(there, dvv)
+        const replicas = last.filter((object) => object !== undefined)
+        if (replicas.length === 0) return
+        const end = reconcile(replicas, dvv)
         for (const object of acked) {
           // Its own value is the one whose dot the put's clock ends with.
-          for (const own of object.values) {
-            const isThere = end.values.some((v) => v.vtag === own.vtag)
-            const { dot } = own
+          for (const sibling of object.values) {
+            const survives = end.values.some((v) => v.vtag === sibling.vtag)
+            const { dot } = sibling
             const isSeen = all.some(
               (later) =>
                 dot !== undefined &&
                 descends(later.vclock, [dot]) &&
-                !later.values.some((v) => v.vtag === own.vtag),
+                !later.values.some((v) => v.vtag === sibling.vtag),
             )
-            expect(isThere || isSeen).toBe(true)
+            expect(survives || isSeen).toBe(true)
           }
         }
       }),
@@ -263,13 +263,13 @@ describe('object merge laws', () => {
     fc.assert(
       fc.property(histories, fc.infiniteStream(fc.nat()), (steps, random) => {
         const { last } = play(steps)
-        const there = last.filter((object) => object !== undefined)
-        const shuffled = there
+        const replicas = last.filter((object) => object !== undefined)
+        const shuffled = replicas
           .map((object) => ({ object, at: Number(random.next().value) }))
           .toSorted((a, b) => a.at - b.at)
           .map(({ object }) => object)
-        if (there.length === 0) return
-        expect(equalObjects(reconcile(there, dvv), reconcile(shuffled, dvv))).toBe(true)
+        if (replicas.length === 0) return
+        expect(equalObjects(reconcile(replicas, dvv), reconcile(shuffled, dvv))).toBe(true)
       }),
     )
   })

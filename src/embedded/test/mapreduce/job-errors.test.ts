@@ -34,9 +34,9 @@ describe('MapReduce job errors', () => {
       type: 'error',
     })
     const atEnd = { inputs: keys, query: [{ reduce: builtIn('reduce_string_to_integer') }] }
-    const told = toldOf(await failureOf(node, atEnd))
-    expect(told).toMatchObject({ phase: 0, input: null, type: null, stack: null })
-    expect(told['error']).toBe('{function_clause,[]}')
+    const details = toldOf(await failureOf(node, atEnd))
+    expect(details).toMatchObject({ phase: 0, input: null, type: null, stack: null })
+    expect(details['error']).toBe('{function_clause,[]}')
   })
 
   test('a reduce throw has type throw for a full batch, and is a bad_return_value for the final call', async () => {
@@ -46,10 +46,10 @@ describe('MapReduce job errors', () => {
       { reduce: builtIn('reduce_identity', { arg }) },
     ]
     const full = { inputs: keys, query: query({ reduce_phase_batch_size: 2 }) }
-    const told = toldOf(await failureOf(node, full))
-    expect(told).toMatchObject({ phase: 1, type: 'throw' })
-    expect(told['error']).toMatch(/^\{unhandled_entry,\s+\{r_object,<<"num">>/)
-    expect(told['input']).toMatch(/^\{r_object,<<"num">>,<<"2">>/)
+    const details = toldOf(await failureOf(node, full))
+    expect(details).toMatchObject({ phase: 1, type: 'throw' })
+    expect(details['error']).toMatch(/^\{unhandled_entry,\s+\{r_object,<<"num">>/)
+    expect(details['input']).toMatch(/^\{r_object,<<"num">>,<<"2">>/)
     const atEnd = { inputs: keys, query: query({ reduce_phase_only_1: true }) }
     expect(toldOf(await failureOf(node, atEnd))).toMatchObject({
       phase: 1,
@@ -63,15 +63,15 @@ describe('MapReduce job errors', () => {
     ['kept', { keep: true }, '3'],
   ])(
     'a job fails when a reduce phase (%s) passes a non-key to a map phase',
-    async (_how, more, input) => {
+    async (_how, options, input) => {
       await open()
       const query = [
-        { reduce: builtIn('reduce_count_inputs', more) },
+        { reduce: builtIn('reduce_count_inputs', options) },
         { map: builtIn('map_object_value') },
       ]
-      const told = toldOf(await failureOf(node, { inputs: keys, query }))
-      expect(told).toMatchObject({ phase: 0, input })
-      expect(told['error']).toMatch(
+      const details = toldOf(await failureOf(node, { inputs: keys, query }))
+      expect(details).toMatchObject({ phase: 0, input })
+      expect(details['error']).toMatch(
         input === null ? /^\{function_clause,\[\]\}$/ : /^function_clause$/,
       )
     },
@@ -82,15 +82,15 @@ describe('MapReduce job errors', () => {
     ['kept', { keep: true }, /^<<"1">>$/],
   ])(
     'a job fails when a map phase (%s) passes a non-key to another map phase',
-    async (_how, more, input) => {
+    async (_how, options, input) => {
       await open()
       const query = [
-        { map: builtIn('map_object_value', more) },
+        { map: builtIn('map_object_value', options) },
         { map: builtIn('map_object_value') },
       ]
-      const told = toldOf(await failureOf(node, { inputs: [['num', '1']], query }))
-      expect(told).toMatchObject({ phase: 0, error: 'function_clause', type: 'error' })
-      expect(told['input']).toMatch(input)
+      const details = toldOf(await failureOf(node, { inputs: [['num', '1']], query }))
+      expect(details).toMatchObject({ phase: 0, error: 'function_clause', type: 'error' })
+      expect(details['input']).toMatch(input)
     },
   )
 
@@ -143,10 +143,10 @@ describe('MapReduce job errors', () => {
     ['the last phase', [{ map: builtIn('map_identity') }, { reduce: builtIn('nosuch') }], '1'],
   ])(
     'an invalid phase is identified by its position in the pipeline (%s)',
-    async (_name, query, place) => {
+    async (_name, query, label) => {
       await open()
       const failure = await failureOf(node, { inputs: keys, query })
-      expect(failure.kind === 'refused' && printTerm(failure.phase)).toBe(place)
+      expect(failure.kind === 'refused' && printTerm(failure.phase)).toBe(label)
     },
   )
 
