@@ -1,17 +1,17 @@
 /**
- * Whether the cluster's "not found" can be believed: "settled".
+ * Tracks whether the cluster is "settled", meaning that its "not found" results are reliable.
  *
- * It cannot while a node is away, nor for 5 minutes after a node was lost or has returned: a returned node may be empty
- * and answer "not found", at any quorum, until hinted handoff has ended (up to 130 s on Riak 3.2.3).
+ * It is unsettled while a node is down, and for 5 minutes after one fails or recovers. A recovered node may be empty
+ * and return "not found" at any quorum until hinted handoff finishes (up to 130 s on Riak 3.2.3).
  *
- * Four signs of trouble, the latest of which counts:
+ * The most recent of four failure signals counts:
  *
- *     connections     a node of RIAK_NODES was lost, or has come back
- *     answers         a quorum was not met; for a moment also: a vnode did not answer
- *     the ring        a primary replica is away, also on a node that we do not connect to (`../ring/ring-monitor.ts`)
- *     other servers   the time of trouble that they stored, for servers that start later
+ *     connections     a node in RIAK_NODES disconnected or reconnected
+ *     responses       a quorum was not met or, for a short time, a vnode timed out
+ *     ring probes     a primary is down, even on a node we do not connect to (`../ring/ring-monitor.ts`)
+ *     other servers   the failure time that they stored, for servers that start later
  *
- * Invariant: not settled until the first look at the ring has ended.
+ * Invariant: the cluster is unsettled until the first ring probe completes.
  */
 
 import { OperationError } from '../../kernel/errors.ts'
@@ -19,29 +19,29 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 
-/** `unknown`: the ring is watched, but the first look has not ended. */
+/** `unknown` means that monitoring has started but the first probe has not completed. */
 type RingKnowledge = 'unwatched' | 'unknown' | 'known'
 
 export class ClusterState {
   readonly #riak: RiakKv
   readonly #clock: Clock
   readonly #isSingleNode: boolean
-  /** When the connections last changed at the start: only later changes are trouble. */
+  /** Time of the last connection change at startup. Only later changes count as failures. */
   readonly #firstChangeMs: number
-  /** When trouble was last seen by this server, and by others; monotonic ms. */
+  /** Monotonic times of the last failure seen by this server and by others. */
   #seenMs: number | undefined
   #toldMs: number | undefined
   #doubtMs = -Infinity
   #hasIncompleteNodes = false
   #ring: RingKnowledge = 'unwatched'
   #isRingOfOne = false
-  /** Other nodes owned partitions before: the one that is left may have lost them, or its disk. */
+  /** Whether the ring once had more nodes, in which case the remaining node may lack data. */
   #hasHadOthers = false
   #refresh: () => Promise<boolean> = () => Promise.resolve(true)
 
   /**
-   * @param options.isSingleNode - the embedded store: its only node has every replica, so it is settled
-   *   whenever it answers.
+   * @param options.isSingleNode - true for the embedded store, whose only node holds every replica and is settled
+   *   whenever it responds.
    */
   constructor(options: {
     readonly riak: RiakKv
@@ -58,18 +58,18 @@ export class ClusterState {
     return !this.#isTroubled() && (this.#isSingleNode || !this.isInDoubt())
   }
 
-  /** Whether all nodes are back, and may still hand over what was written while they were apart. */
+  /** Whether all nodes are back but handoff may still be in progress. */
   isHealing(): boolean {
-    // While a node is away, each look at the ring notes trouble anew.
+    // While a node is down, every ring probe records a new failure.
     return !this.isSettled() && (this.troubleAgeMs() ?? 0) > 2 * limits.ringLookMs
   }
 
-  /** Whether the first vnode that answers may have an old value, so that pages should read a quorum. */
+  /** Whether the first vnode to respond may be stale, so that pages should read a quorum. */
   mayReadOldValues(): boolean {
     return this.#hasIncompleteNodes || !this.isSettled()
   }
 
-  /** Whether even a quorum may have old values. */
+  /** Whether even a quorum may be stale. */
   shouldAskAll(): boolean {
     return this.#hasIncompleteNodes || this.#isTroubled()
   }
@@ -83,25 +83,28 @@ export class ClusterState {
     return age !== undefined && age < limits.unsettledMs
   }
 
-  /** The ring shows whether a member is away. An address that does not answer may be of a node that has left it. */
+  /**
+   * Once the ring is known, one connection suffices: probes detect failed members, and a dead host may have left the
+   * ring.
+   */
   #isNodeMissing(): boolean {
     const { up, of } = this.#riak.health()
     return up < (this.#ring === 'known' ? 1 : of)
   }
 
-  /** Whether a vnode did not answer a moment ago. */
+  /** Whether a vnode timed out in the last few seconds. */
   isInDoubt(): boolean {
     return this.#clock.monotonicMs() - this.#doubtMs < limits.doubtMs
   }
 
-  /** How long ago this or another server saw trouble, ms; undefined: never, as far as is known. */
+  /** Time since any server saw a failure, or undefined if none is known. */
   troubleAgeMs(): number | undefined {
     const own = this.ownTroubleAgeMs()
     if (this.#toldMs === undefined) return own
     return Math.min(own ?? Infinity, this.#clock.monotonicMs() - this.#toldMs)
   }
 
-  /** How long ago this server saw trouble, ms. */
+  /** Time since this server saw a failure. */
   ownTroubleAgeMs(): number | undefined {
     const { changedAtMs } = this.#riak.health()
     if (this.#isNodeMissing()) return 0
@@ -111,44 +114,47 @@ export class ClusterState {
     return times.length === 0 ? undefined : this.#clock.monotonicMs() - Math.max(...times)
   }
 
-  /** Call it when a quorum was not met, or a node is away. */
+  /** Records an unmet quorum or an unreachable node. */
   noteTrouble(): void {
     this.#seenMs = this.#clock.monotonicMs()
   }
 
   /**
-   * Call it when a vnode did not answer: it may be slow, or cut off from the cluster. "Not found" is in doubt
-   * for `doubtMs`; if the node stays away, the next look at the ring finds out.
+   * Records that a vnode timed out because it is slow or partitioned. "Not found" is briefly unreliable, and the next
+   * ring probe detects a lasting failure.
    */
   noteDoubt(): void {
     this.#doubtMs = this.#clock.monotonicMs()
   }
 
-  /** Call it with whether a node lacks data that it had stored (`../ring/disk-canaries.ts`). */
+  /** Records whether any node has lost data (`../ring/disk-canaries.ts`). */
   noteIncompleteNodes(areThere: boolean): void {
     this.#hasIncompleteNodes = areThere
   }
 
-  /** Call it when another server has seen trouble. */
+  /** Records a failure reported by another server. */
   noteToldTrouble(ageMs: number): void {
     const atMs = this.#clock.monotonicMs() - ageMs
     this.#toldMs = Math.max(this.#toldMs ?? -Infinity, atMs)
   }
 
-  /** Call it when the ring begins to be watched. @param refresh - looks at it; resolves to false if it could not. */
+  /** @param refresh - probes the ring, and resolves to false if that fails. */
   watchedBy(refresh: () => Promise<boolean>): void {
     this.#ring = 'unknown'
     this.#refresh = refresh
   }
 
-  /** Call it after each look at the ring. @param isRingOfOne - one node owns all partitions. */
+  /** Records a completed ring probe. @param isRingOfOne - one node owns all partitions. */
   noteRing(isRingOfOne: boolean): void {
     this.#ring = 'known'
     this.#hasHadOthers ||= !isRingOfOne
     this.#isRingOfOne = isRingOfOne && !this.#hasHadOthers
   }
 
-  /** @throws OperationError `BLOG_UNSETTLED` unless "not found" can be believed now. @param what - for the message. */
+  /**
+   * @param subject - names the object in the error. @throws OperationError `BLOG_UNSETTLED` if "not found" is
+   *   unreliable.
+   */
   async assertAbsent(what: string): Promise<void> {
     if (!this.isSettled() || !(await this.#refresh()) || !this.isSettled()) throw unsettled(what)
   }
@@ -157,6 +163,6 @@ export class ClusterState {
 export function unsettled(what: string): OperationError {
   return new OperationError(
     'BLOG_UNSETTLED',
-    `${what} was not found, but may exist: nodes are away or have just returned`,
+    `${what} was not found, but may exist: nodes are down or recovering`,
   )
 }

@@ -4,7 +4,7 @@ import type { ClusterState } from './cluster-state.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import type { Objects } from './read-merge-write.ts'
 
-/** What nearly every part of the store needs. Made once, by `openBlog`. */
+/** The dependencies shared by the store's modules. Created once by `openBlog`. */
 export interface StoreCore {
   readonly riak: RiakKv
   /** Name of the blog, which is the Riak bucket of every object. */
@@ -14,13 +14,13 @@ export interface StoreCore {
   readonly log: Log
   readonly cluster: ClusterState
   readonly objects: Objects
-  /** One writer at a time for each object. */
+  /** Serialises this server's writes to each object. */
   readonly queue: KeyedQueue
 }
 
 /**
- * Hears of a new post or comment that this server has put: the feed of changes need not tell it. It does tell later puts,
- * because another server's change may be merged under the same `changed_int`.
+ * Called when this server creates a post or comment, so that the change feed can skip it. The feed still reports
+ * updates, because another server's change may be merged under the same `changed_int`.
  *
  * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
  */

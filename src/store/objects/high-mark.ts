@@ -1,8 +1,8 @@
 /**
- * Numbers that only grow, kept in the store for all servers: how far sweeps have come, when a node was last seen away.
+ * Watermarks: monotonic numbers shared through the store, such as sweep progress or the last node failure.
  *
- * They are entries of a catalog that no page shows, because of two values a catalog keeps the one with the later
- * clock. A number that is not found is 0, and proves nothing.
+ * Each is the clock of an entry in an internal catalog, whose merge keeps the higher clock. A missing watermark reads
+ * as 0, which does not prove that it was never set.
  */
 
 import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
@@ -11,17 +11,17 @@ import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
 import type { ReadUse } from './quorums.ts'
 import type { Objects } from './read-merge-write.ts'
 
-/** Key of the time when an export was last imported. Its posts keep their old times, so no query for changes finds them. */
+/** Key of the last restore time. Restored posts keep their timestamps, so change queries miss them. */
 export const restoredMark = 'import/restored'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 
-/** Several numbers in one object, each with a name. */
+/** Several named watermarks in one object. */
 export class HighMarks {
   readonly #objects: Objects
   readonly #key: string
 
-  /** @param key - `sweep/mark`: of no listing, and of no other marks. */
+  /** @param key - such as `sweep/mark`. Must not collide with a listing or another watermark. */
   constructor(objects: Objects, key: string) {
     this.#objects = objects
     this.#key = key
@@ -33,7 +33,7 @@ export class HighMarks {
     return new Map((found?.value?.entries ?? []).map(({ id, clock }) => [id, clock]))
   }
 
-  /** A number that is as high already stays. @throws StoreError */
+  /** Raises each watermark unless it is already as high. @throws StoreError */
   async raise(marks: ReadonlyMap<string, number>): Promise<void> {
     const entries = [...marks].map(([id, clock]) => {
       return { id, sort: '', clock, version: '', present: true, data: { count: 0 } }
@@ -46,7 +46,7 @@ export class HighMarks {
   }
 }
 
-/** One time, epoch ms. */
+/** A single watermark in epoch ms. */
 export class HighMark {
   readonly #marks: HighMarks
 

@@ -1,4 +1,4 @@
-/** The form of keys. Those of comments, drafts and revisions begin with the id of their post: `<post>/<comment>`. */
+/** Key helpers. Keys of comments, drafts and revisions start with the post id, as in `<post>/<comment>`. */
 
 import { OperationError } from '../../kernel/errors.ts'
 
@@ -13,8 +13,8 @@ export function postOfKey(key: string): string {
   return end < 0 ? key : key.slice(0, end)
 }
 
-/** The message is cut short for the log. */
+/** Truncates the cursor, because the message is logged. */
 export function unknownCursor(cursor: string): OperationError {
   const named = JSON.stringify(cursor.slice(0, 100))
-  return new OperationError('BLOG_BAD_REQUEST', `the cursor ${named} is not of this listing`)
+  return new OperationError('BLOG_BAD_REQUEST', `the cursor ${named} is not valid for this listing`)
 }

@@ -1,8 +1,8 @@
 /**
- * Lets one server at a time do what is to be done once for all, and stores when that was last done.
+ * A lease that lets one server at a time run a shared job, and records its last completion.
  *
- * The lease is stored as an entry of a catalog that is never shown: if two servers write at once, the later
- * one wins for both. If they cannot reach each other, both work. The lease of a server that dies runs out.
+ * It is a last-write-wins entry in an internal catalog. During a partition, both sides may hold it. A crashed server's
+ * lease expires.
  */
 
 import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
@@ -52,7 +52,7 @@ export class Lease implements LeasedJob {
 
   async release(): Promise<void> {
     const held = (await this.#entries()).get('lease')
-    // After `done` it was given back already.
+    // `done` may already have released it.
     const isOurs = held?.version === this.#holder && timeOf(held) > 0
     if (isOurs) await this.#put('lease', 0, held)
   }

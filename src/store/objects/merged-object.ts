@@ -11,17 +11,17 @@ import type { Log } from '../../kernel/ports.ts'
 import type { CausalContext, IndexEntry, Sibling, Fetched } from '../../riak/riak-kv.ts'
 import type { SiblingState } from '../blog/blog.ts'
 
-/** The log remembers so many objects that it has named for their siblings. */
+/** Number of objects remembered so that each sibling warning is logged once. */
 const siblingsNamedMax = 1_000
 
 /** An object as it was returned by a read or a put. */
 export interface MergedObject<T> {
   readonly context: CausalContext
-  /** All readable siblings, merged; undefined where there are only tombstones or unreadable bytes. */
+  /** The merge of all readable siblings. Undefined if there are only tombstones or unparsable values. */
   readonly value: T | undefined
   /** How many siblings there were, including tombstones and unreadable ones. */
   readonly siblings: number
-  /** False where a sibling differs from the merged value, or there are many: it should be written back then. */
+  /** False if a sibling differs from the merged value or there are too many, so that it should be written back. */
   readonly isUniform: boolean
   readonly tombstones: number
   readonly unreadable: readonly { readonly sibling: Sibling; readonly reason: string }[]
@@ -42,7 +42,7 @@ export function isSame<T>(bucket: Bucket<T>, a: T, b: T): boolean {
   return equalBytes(bucket.encode(a), bucket.encode(b))
 }
 
-/** Whether a put of `next` can be left out: value, siblings and index entries are as they should be. */
+/** Whether a put of `next` can be skipped, because the value, siblings and index entries are already correct. */
 export function isAsFound<T>(bucket: Bucket<T>, next: T, found: MergedObject<T>): boolean {
   if (!found.isUniform || found.unreadable.length > 0 || found.value === undefined) return false
   return isSame(bucket, next, found.value) && isIndexed(bucket, found)
@@ -68,7 +68,7 @@ export function foundAlone<T>(context: CausalContext, value: T, sibling: Sibling
   }
 }
 
-/** @throws OperationError `BLOG_UNREADABLE_VALUE` where the object exists, but none of its siblings can be read. */
+/** @throws OperationError `BLOG_UNREADABLE_VALUE` if the object exists but no sibling can be parsed. */
 export function assertReadable<T>(at: Location, found: MergedObject<T>): void {
   const [first] = found.unreadable
   if (found.value !== undefined || first === undefined) return
@@ -78,20 +78,18 @@ export function assertReadable<T>(at: Location, found: MergedObject<T>): void {
   )
 }
 
-// Objects with their parsed values: one that has not changed since it was last read is not parsed again, and for a page
-// not even sent. Parsing is most of what a read costs on this side.
+// A cache of parsed values, since parsing dominates a read's client-side cost. Page reads are also conditional, so an
+// unchanged object is not transferred.
 //
-// Invariant: a value is used only for the object it was parsed from, unless the reader knows that nothing has changed
-// since: Riak gives every write a tag and a clock of its own.
-// Callers share it, and must not change it (every type of `buckets/` is readonly
-// throughout).
+// Invariant: a cached value is used only if the vtag and vector clock match, or the caller knows that nothing has
+// changed. Values are shared and must not be mutated (all types in `buckets/` are deeply readonly).
 
 interface Parsed<T> {
   /** The bucket that parsed it: a bucket type may have several, one for each form of key. */
   readonly bucket: Bucket<T>
   readonly vtag: string
   readonly found: MergedObject<T>
-  /** Monotonic ms: when the last read began that found it so. */
+  /** Monotonic start time of the last read that confirmed this value. */
   readAtMs: number
 }
 
@@ -99,11 +97,11 @@ export class ParsedValues {
   /** Keyed by bucket type and key. */
   readonly #values: LRUCache<string, Parsed<unknown>>
 
-  /** @param bytesMax - the most stored bytes, over all values. */
+  /** @param bytesMax - limit on the total stored size of the cached values. */
   constructor(bytesMax: number) {
     this.#values = new LRUCache({
       maxSize: bytesMax,
-      // One value must not push out all others.
+      // One large value must not evict all others.
       maxEntrySize: Math.floor(bytesMax / 8),
       sizeCalculation: ({ found }) => found.byteLength,
     })
@@ -120,7 +118,7 @@ export class ParsedValues {
   }
 }
 
-/** Whether exactly this object was parsed. */
+/** Whether the cache entry was parsed from exactly this version of the object. */
 export function isParsedFrom<T>(
   { vtag, found }: Parsed<T>,
   { context, siblings }: Fetched,
@@ -134,8 +132,8 @@ function cacheKey(bucket: Bucket<unknown>, key: string): string {
 
 // Counts the siblings that reads and puts find. Many siblings mean that something writes without reading first.
 //
-// Riak refuses a put that would leave more than 100 siblings (`object.siblings.maximum`), but never one that
-// replaces them. An object with many is logged once.
+// Riak rejects a put that would leave more than 100 siblings (`object.siblings.maximum`), but never one that replaces
+// them. An object with many is logged once.
 
 export class SiblingWatch {
   readonly #log: Log
@@ -157,14 +155,10 @@ export class SiblingWatch {
     const place = at()
     if (this.#named.get(place) === true) return
     this.#named.set(place, true)
-    this.#log.write(
-      'warn',
-      'an object lies in many siblings: they are merged, and its next write makes them one',
-      {
-        at: place,
-        siblings: count,
-      },
-    )
+    this.#log.write('warn', 'an object has many siblings; its next write will resolve them', {
+      at: place,
+      siblings: count,
+    })
   }
 
   refused(): void {
@@ -176,7 +170,7 @@ export class SiblingWatch {
   }
 }
 
-/** Whether Riak refused a put because of too many siblings; nothing was stored then. */
+/** Whether Riak rejected a put for too many siblings, in which case nothing was stored. */
 export function isSiblingLimit(error: unknown): boolean {
   return error instanceof StoreError && error.message.includes('{too_many_siblings,')
 }

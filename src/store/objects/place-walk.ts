@@ -1,12 +1,10 @@
 /**
- * Pages of objects in the order of a secondary index (`newestFirst`): the moderation queue, the
- * authors' desk, drafts, uploaded files.
+ * Keyset pagination over a secondary index, for the moderation queue, admin post list, autosaves and media library.
  *
- *     index terms of a shelf ──▶ read each object ──does it still belong here?──▶ page
- *         └─ the last term is the cursor, so changes meanwhile do not shift the pages
+ *     index terms under a prefix ──▶ read each object ──still matches?──▶ page
  *
- * An index entry only says where to look: siblings, and nodes that were away, leave entries of objects that
- * have moved since.
+ * The last term is the cursor, so concurrent changes do not shift pages. Index entries are only hints, because siblings
+ * and recovered nodes leave stale ones.
  */
 
 import { isPlaceOf, lastSince, rangeOf } from '../../../buckets/bucket.ts'
@@ -20,12 +18,11 @@ import type { ClusterState } from './cluster-state.ts'
 import { unknownCursor } from './keys.ts'
 import { eachBounded } from '../../kernel/async.ts'
 
-/** Cached counts. */
 const countsKept = 100
-/** Comments of one status are counted up to this number; then the page says "more than". */
+/** Counting stops here, and the page shows "more than". */
 export const queueCountMax = 500
 export const queueCountMs = 3_000
-/** Comments that a search of the queue reads together. */
+/** Number of objects that a search reads per batch. */
 export const queueSearchBatch = 64
 
 export interface IndexPosition {
@@ -40,15 +37,15 @@ export interface PlaceWalk<T> {
   readonly clock: Clock
   readonly index: Index
   readonly shelf: string
-  /** Start after this term, where only a part of the shelf is wanted. */
+  /** Start after this term. */
   readonly from?: string | undefined
-  /** End with the objects of this time, where the newest come first. */
+  /** Stop at objects older than this. Requires a newest-first index. */
   readonly sinceMs?: number | undefined
   readonly limit: number
   readonly cursor?: string | undefined
-  /** Most objects will not match: read more at once, and return a short page after some time. */
+  /** Most objects will not match, so read larger batches and return a short page after a time limit. */
   readonly isSearch: boolean
-  /** @returns `nothing` where the object does not belong on the page, `unread` where it cannot be read. */
+  /** @returns `nothing` if the object does not belong on the page, or `unread` if it is unavailable. */
   readonly read: (place: IndexPosition) => Promise<T | 'nothing' | 'unread'>
 }
 
@@ -64,7 +61,7 @@ export interface WalkedPage<T> {
 
 /**
  * @returns each object once, although siblings may have several index entries.
- * @throws OperationError `BLOG_BAD_REQUEST` for a cursor that is not from this shelf.
+ * @throws OperationError `BLOG_BAD_REQUEST` for a cursor outside the prefix.
  */
 export async function walkPlaces<T>(walk: PlaceWalk<T>): Promise<WalkedPage<T>> {
   const { clock, shelf, limit, cursor } = walk
@@ -97,8 +94,8 @@ export async function walkPlaces<T>(walk: PlaceWalk<T>): Promise<WalkedPage<T>> 
 }
 
 /**
- * Reads the object of a place; one that cannot be read does not hide others. The index may name erased objects for a
- * while; but while nodes are away, what is not found may exist.
+ * Reads an indexed object without letting one failure hide the others. A missing object counts as deleted only if the
+ * cluster is settled.
  */
 export async function readPlaced<T>(
   cluster: ClusterState,
@@ -127,12 +124,12 @@ async function placesAfter(
   return entries.map(({ key, term = '' }) => ({ key, term }))
 }
 
-/** Counts are shown on every page. */
+/** Counts are cached because every admin page shows them. */
 export function keptCounts(clock: Clock): KeptAnswers<BoundedCount> {
   return new KeptAnswers(clock, { max: countsKept, ms: queueCountMs })
 }
 
-/** Counts the objects of a shelf, up to `queueCountMax`. */
+/** Counts the objects under an index prefix, up to `queueCountMax`. */
 export async function countPlaces(
   riak: RiakKv,
   index: Index,

@@ -1,8 +1,8 @@
 /**
- * How many vnodes must answer each kind of read and write, and why.
+ * The quorums and timeouts for each type of read and write.
  *
- * `pr` and `pw` are never used: they make requests fail while primary replicas are away, when this store must
- * go on working, and they do not prove that an object is absent either (measured on Riak 3.2.3).
+ * `pr` and `pw` are never used. They fail requests while primaries are down, when the store must stay available, and
+ * they do not prove absence either (measured on Riak 3.2.3).
  */
 
 import { OperationError, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
@@ -10,53 +10,54 @@ import { limits } from '../../kernel/limits.ts'
 import type { GetOptions, PutOptions } from '../../riak/riak-kv.ts'
 import type { ReadTuning, WriteTuning } from '../blog/blog.ts'
 
-/** After this a quorum write is sent again with w=dw=1. */
+/** After this timeout, a quorum write is retried with w=dw=1. */
 const quorumWriteTimeoutMs = 1_000
-/** The last try, at one vnode, waits longer than a read: a busy disk must not refuse an edit. */
+/** The final attempt waits longer than a read, so that a busy disk does not fail an edit. */
 const lastWriteTimeoutMs = 15_000
-/** After this a quorum read before a write is sent again with r=1. */
+/** After this timeout, a quorum read before a write is retried with r=1. */
 const quorumReadTimeoutMs = 1_000
-/** Time for such a read with r=1 for a page, or where usually there is nothing. */
+/** Timeout of r=1 reads for pages and for objects that usually do not exist. */
 const anyVnodeTimeoutMs = 1_000
-/** If a quorum does not find an object, all vnodes are asked; one that has it answers within this time. */
+/** Timeout for querying all vnodes after a quorum finds nothing. */
 const absenceTimeoutMs = 500
-/** Until then this is the longest timeout of a request that is followed by one that needs fewer vnodes. */
+/** After a recent timeout, this caps every request that has a lower-quorum fallback. */
 const doubtTimeoutMs = 400
-/** While copies may be old, a page waits this long for all vnodes, and not again for `doubtMs` if one is later. */
+/**
+ * How long a page waits for all vnodes while replicas may be stale. After a timeout, pages briefly skip that attempt.
+ */
 const allForPageTimeoutMs = 100
 
 export type ReadUse =
-  /** A page for readers: the first vnode that has the object is enough. */
+  /** A public page. The first vnode that has the object is enough. */
   | 'page'
   /**
-   * Usually there is nothing, and a wrong "not found" does no harm: a new object is merged with what is
-   * there, and settings have defaults. One attempt; no answer in time counts as "not found".
+   * The object usually does not exist and a false "not found" is harmless, because writes merge and settings have
+   * defaults. A timeout counts as "not found".
    */
   | 'expectAbsent'
-  /** A page for readers while nodes are away or have just returned, when some vnodes have old copies. */
+  /** A public page while nodes are down or recovering, when some vnodes are stale. */
   | 'unsettledPage'
   /** A read for an editor, or before a write: must find everything that a quorum has acknowledged. */
   | 'edit'
-  /** The same before a write that is merged with what is there, if it was not found. */
+  /** Like `edit`, before a write that merges safely even after a false "not found". */
   | 'merge'
 
 export interface ReadPlan {
-  /** Before all others, where some vnodes may have old copies: all are waited for. Not again while one is silent. */
+  /** Tried first while vnodes may be stale, waiting for all of them. Skipped after a recent timeout. */
   readonly ifOld?: GetOptions
   readonly first: GetOptions
-  /** While a quorum is silent, `first` is left out: a page reads ten objects, and would wait ten times. */
+  /** Skips `first` if it timed out recently. A page reads ten objects and would otherwise wait ten times. */
   readonly isImpatient?: boolean
-  /** Last read, where one of the others failed, and none found it. */
+  /** The last resort, if an earlier attempt failed and none found the object. */
   readonly ifFailed?: GetOptions
-  /** "Not found" is enough. Otherwise `everyVnode` is asked: only all of them can say that an object is absent. */
+  /** Accepts the first "not found". Otherwise absence is confirmed with `everyVnode`. */
   readonly mayMiss?: boolean
-  /** No answer counts as "not found". */
+  /** A timeout counts as "not found". */
   readonly isBestEffort?: boolean
 }
 
 const oneVnode: GetOptions = { r: 1, notFoundOk: false }
-// A vnode that has the object answers within milliseconds. Do not wait long for one that does not answer at
-// all.
+// A vnode that has the object responds within milliseconds, so do not wait long for an unresponsive one.
 export const everyVnode: GetOptions = {
   ...oneVnode,
   timeoutMs: absenceTimeoutMs,
@@ -64,9 +65,9 @@ export const everyVnode: GetOptions = {
 }
 const anyVnode: GetOptions = { ...oneVnode, timeoutMs: anyVnodeTimeoutMs }
 /**
- * Two of the three copies can lie on one node: no ring divides evenly among three ("Not all replicas will be on
- * distinct nodes"). If its disk is an old backup, a quorum of old copies answers, and Riak drops the write that
- * follows such a read: it has a number that the third copy has seen.
+ * Two of three replicas can share a node, because no ring divides evenly by three ("Not all replicas will be on
+ * distinct nodes"). If that node was restored from a backup, a quorum can be stale. Riak then drops the following
+ * write, whose counter the third replica has already seen.
  */
 const allVnodes: GetOptions = {
   r: 'all',
@@ -75,9 +76,9 @@ const allVnodes: GetOptions = {
   everywhere: true,
 }
 
-// A quorum finds every acknowledged write while its vnodes are there. With two of three away there is none,
-// and shortly after their return it may say "not found" for objects that exist. The last try takes any answer, and has
-// all the time that a request may take: without the post, a save on a busy cluster would be refused.
+// A quorum sees every acknowledged write while its vnodes are up. It fails with two of three nodes down, and may return
+// a false "not found" just after they recover. The last attempt accepts any response and uses the full request timeout,
+// so that saves on a busy cluster can still read their post.
 const edit: ReadPlan = {
   ifOld: allVnodes,
   first: { r: 'quorum', notFoundOk: true, timeoutMs: quorumReadTimeoutMs },
@@ -85,17 +86,17 @@ const edit: ReadPlan = {
 }
 
 const readPlans: Readonly<Record<ReadUse, ReadPlan>> = {
-  // A vnode that has just returned may be empty and say "not found". With notfound_ok=false that answer does
-  // not count towards r: the read goes on until a vnode has the object, or two do not have it (basic_quorum;
-  // without it, a third that does not answer would be waited for until the timeout).
+  // A recovered vnode may be empty. With notfound_ok=false its "not found" does not count towards r, so the read
+  // continues until one vnode has the object or two lack it. Without basic_quorum, it would wait for an unresponsive
+  // third.
   page: { first: { ...oneVnode, basicQuorum: true } },
   expectAbsent: {
     ifOld: { ...oneVnode, timeoutMs: allForPageTimeoutMs },
     first: { ...anyVnode, basicQuorum: true },
     isBestEffort: true,
   },
-  // A node that was away answers as fast as the others, with old values. A quorum has what was written
-  // meanwhile. If there is none in time, one vnode that has the object is enough for a page.
+  // A recovered node responds as fast as the others but with stale values, so read a quorum. If that times out, any
+  // vnode with the object is enough.
   unsettledPage: {
     ifOld: { ...allVnodes, timeoutMs: allForPageTimeoutMs },
     first: { r: 'quorum', notFoundOk: true, timeoutMs: limits.unsettledReadTimeoutMs },
@@ -107,16 +108,16 @@ const readPlans: Readonly<Record<ReadUse, ReadPlan>> = {
 }
 
 const writePlan: readonly PutOptions[] = [
-  // Acknowledged by two of three disks: one may be lost.
+  // Two of three replicas acknowledge, so the write survives the loss of one disk.
   { w: 'quorum', timeoutMs: quorumWriteTimeoutMs },
-  // One vnode is enough to accept an edit. If an earlier try was stored after all, storing the same bytes again changes
-  // nothing.
+  // One vnode is enough to accept an edit. Resending the same bytes is harmless if an earlier attempt was stored.
   { w: 1, dw: 1, timeoutMs: quorumWriteTimeoutMs },
-  // The node that was asked may have left the write to a silent one, which it waits for longer than that.
+  // The node may have forwarded the write to an unresponsive coordinator, and waits longer for it than the timeouts
+  // above.
   { w: 1, dw: 1, timeoutMs: lastWriteTimeoutMs },
 ]
 
-/** With `?r=` in the URL there is one read with that quorum, and an error if it is not met. */
+/** An explicit `?r=` gives a single attempt with that quorum, which fails if it is not met. */
 export function planRead(use: ReadUse, tuning: ReadTuning | undefined): ReadPlan {
   const plan = readPlans[use]
   if (tuning?.r === undefined) return plan
@@ -126,15 +127,15 @@ export function planRead(use: ReadUse, tuning: ReadTuning | undefined): ReadPlan
 }
 
 /**
- * The tries of a write, one after the other. With `?w=` or `?dw=` there is one with these quorums, and an (indefinite)
- * error if they are not met.
+ * The attempts for a write, in order. An explicit `?w=` or `?dw=` gives a single attempt, which fails with an
+ * indefinite outcome if the quorum is not met.
  */
 export function planWrite(tuning: WriteTuning | undefined): readonly PutOptions[] {
   if (tuning?.w === undefined && tuning?.dw === undefined) return writePlan
   return [{ w: tuning.w ?? 'quorum', ...(tuning.dw === undefined ? {} : { dw: tuning.dw }) }]
 }
 
-/** While a vnode is silent, it is not waited for as long: the others answer within milliseconds. */
+/** Caps the timeout while a vnode is unresponsive. Healthy ones respond within milliseconds. */
 export function inHaste<T extends GetOptions | PutOptions>(options: T): T {
   const { timeoutMs = 0 } = options
   return timeoutMs > doubtTimeoutMs ? { ...options, timeoutMs: doubtTimeoutMs } : options
@@ -153,19 +154,19 @@ const tryAgain: ReadonlySet<StoreErrorCode> = new Set([
   'BLOG_OVERLOADED',
 ])
 
-/** Whether a read failed because a vnode did not answer, and no other had the object. */
+/** Whether a request failed because too few vnodes responded in time. */
 export function isSilence(error: unknown): boolean {
   if (!(error instanceof StoreError)) return false
   return error.code === 'BLOG_TIMEOUT' || error.code === 'BLOG_QUORUM_UNMET'
 }
 
-/** Prefers another node than the one that failed. */
+/** Options that steer a retry away from the node that failed. */
 export function pastNodeOf(error: unknown): { readonly avoid?: string } {
   const node = error instanceof StoreError ? error.node : undefined
   return node === undefined ? {} : { avoid: node }
 }
 
-/** If the second try was certainly not stored, the first one may be all the same. */
+/** Returns the second error, marked indefinite if the first attempt may have been stored. */
 export function asUncertainAs(first: unknown, second: unknown): unknown {
   const mayBeStored = first instanceof StoreError && first.outcome === 'indefinite'
   if (!mayBeStored || !(second instanceof StoreError) || second.outcome === 'indefinite') {

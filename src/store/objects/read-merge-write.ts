@@ -2,16 +2,15 @@
  * Reads, merges and writes objects. Siblings are merged into one value when they are read; a put replaces
  * exactly the siblings that were read before it.
  *
- *     get ──siblings──▶ bucket: parse, merge ──▶ Found{context, value}
+ *     get ──siblings──▶ bucket: parse, merge ──▶ MergedObject{context, value}
  *                                                      │ change
  *     put(context, w=quorum, returnBody) ◀─────────────┘
- *       └─▶ siblings came back? merge them, and put the result once
+ *       └─▶ siblings returned? merge them and put the result once
  *
- * Invariants: bytes that cannot be parsed are copied to `quarantine`, acknowledged, before a put replaces
- * them. A put is only repeated byte for byte, with the same context. One that Riak refused because of too
- * many siblings is merged with them first.
- * Not here: which quorum and why (`quorums.ts`); what must be stored before a post drops a revision
- * (`../posts/post-source.ts`).
+ * Invariants: unparsable values are stored in `quarantine` before a put replaces them. Retries send identical bytes and
+ * context, except that a put rejected for too many siblings is merged with them first.
+ *
+ * See `quorums.ts` for quorums and `../posts/post-source.ts` for the write order of posts.
  */
 
 import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'
@@ -47,10 +46,10 @@ import {
 } from './quorums.ts'
 import { readAttempts, type ReadState } from './read-attempts.ts'
 
-/** If Riak refuses a put because of too many siblings, it is tried so often, each time after a new read. */
+/** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */
 const siblingRoundsMax = 3
 const repeatLogMs = 60_000
-/** Cache of parsed values, by their stored size; they need twice as much memory. */
+/** Default size of the parsed value cache, in stored bytes. Memory use is about double. */
 const parsedBytesMax = 33_554_432
 
 /** What a put sent, after any merge, and what came back. */
@@ -66,7 +65,7 @@ export interface ObjectsOptions {
   readonly clock: Clock
   readonly log: Log
   readonly cluster: ClusterState
-  /** Stored size of the values that are kept parsed. Default `parsedBytesMax`. */
+  /** Size of the parsed value cache, in stored bytes. Defaults to `parsedBytesMax`. */
   readonly parsedBytes?: number | undefined
 }
 
@@ -102,8 +101,8 @@ export class Objects {
   }
 
   /**
-   * @returns undefined where nothing was found; the object may exist all the same while nodes are away
-   *   (`cluster-state.ts`). A tombstone counts as found: the next put needs its context.
+   * @returns undefined if nothing was found, although the object may exist while nodes are down (`cluster-state.ts`). A
+   *   tombstone counts as found, because the next put needs its context.
    */
   async read<T>(
     bucket: Bucket<T>,
@@ -132,7 +131,7 @@ export class Objects {
     return found
   }
 
-  /** As `read`, but unreadable bytes are an error. @throws OperationError `BLOG_UNREADABLE_VALUE` */
+  /** Like `read`, but throws if the value is unparsable. @throws OperationError `BLOG_UNREADABLE_VALUE` */
   async readSource<T>(
     bucket: Bucket<T>,
     key: string,
@@ -147,8 +146,8 @@ export class Objects {
   /**
    * Reads the unparsed siblings by running `readAttempts` in order.
    *
-   * @param known - returned where the object has not changed since. Not before a write: after a repair two siblings can
-   *   have the clock of one, and the write would replace both.
+   * @param known - returned if the object is unchanged. Never pass it before a write: a repair can add a sibling
+   *   without changing the vector clock, and the write would replace both.
    */
   async fetch(
     at: Location,
@@ -193,9 +192,9 @@ export class Objects {
   }
 
   /**
-   * Puts `value` in the place of what `before` read. Without `before` it becomes a sibling of what is there.
+   * Replaces the siblings in `before` with `value`. Without `before`, the value becomes a sibling of any stored ones.
    *
-   * @returns what is stored now. If somebody else wrote at the same time, its `value` is the merge of both.
+   * @returns the stored object, merged with any concurrent write.
    */
   async put<T>(
     bucket: Bucket<T>,
@@ -211,7 +210,7 @@ export class Objects {
       const [only] = fetched.siblings
       const isOurs =
         fetched.siblings.length === 1 && only !== undefined && equalBytes(only.value, bytes)
-      // What came back is what was sent, so it need not be parsed.
+      // Riak returned the bytes that were sent, so skip parsing.
       if (isOurs) return foundAlone(fetched.context, sent.value, only)
       return this.#resolve(bucket, key, fetched)
     }
@@ -222,7 +221,10 @@ export class Objects {
     )
   }
 
-  /** As `put`, for values that never conflict, such as snapshots named by their hash: no stored value is returned. */
+  /**
+   * Like `put`, but does not return the stored value. For values such as content-addressed revisions, which never
+   * conflict.
+   */
   async putUnseen<T>(
     bucket: Bucket<T>,
     key: string,
@@ -236,7 +238,7 @@ export class Objects {
   /**
    * Reads the object, merges `delta` into it, and writes the result if it differs. For derived objects.
    *
-   * @param isRefused - returns true where the stored value must stay as it is.
+   * @param shouldSkip - returns true to leave the stored value unchanged.
    */
   async mergeInto<T>(
     bucket: Bucket<T>,
@@ -272,17 +274,16 @@ export class Objects {
     const stored = await this.put(bucket, key, value, before, tuning)
     const union = stored.value ?? value
     if (stored.isUniform) return { ...stored, value: union }
-    // One more put is enough: whoever writes at the same moment merges what is left, and so does the next read.
+    // One more put is enough. Concurrent writers and later reads merge whatever remains.
     const again = await this.put(bucket, key, union, stored)
     return { ...again, value: again.value ?? union }
   }
 
   /**
-   * Sends one put with the quorums of `quorums.ts`. If it fails, the same bytes are sent again, through another node
-   * where there is one. The Riak client repeats a put by itself when a connection breaks.
-   * Storing the same bytes twice is harmless, because merging equal values changes nothing.
+   * Sends a put with the quorums in `quorums.ts`, retrying through another node if possible. The Riak client also
+   * retries after a broken connection. Duplicates are harmless, because merging is idempotent.
    *
-   * @throws StoreError of the last try; its outcome is `indefinite` if an earlier one may have been stored.
+   * @throws StoreError from the last attempt, with outcome `indefinite` if an earlier one may have been stored.
    */
   async send(
     at: Location,
@@ -310,12 +311,15 @@ export class Objects {
     throw failure
   }
 
-  /** A busy store fails hundreds of writes at once: a line counts those since the last one. */
+  /**
+   * Rate-limited, because a busy store can fail hundreds of writes together. Each line counts the retries since the
+   * last.
+   */
   #logRepeat(at: Location, failure: unknown): void {
     this.#repeats += 1
     const nowMs = this.#clock.monotonicMs()
     if (nowMs - this.#repeatLoggedMs < repeatLogMs) return
-    this.#log.write('warn', 'a write failed and is sent again to one vnode', {
+    this.#log.write('warn', 'a write failed; retrying with w=1', {
       at: showLocation(at),
       error: String(failure),
       writes: this.#repeats,
@@ -325,10 +329,9 @@ export class Objects {
   }
 
   /**
-   * If Riak refuses the put because the object has too many siblings, they are read, merged with `value`, and
-   * replaced by the result.
+   * If Riak rejects the put for too many siblings, reads them, merges them with `value` and retries.
    *
-   * @returns what was sent last, and what came back.
+   * @returns the last value sent and Riak's response.
    */
   async #put<T>(
     bucket: Bucket<T>,
@@ -346,7 +349,7 @@ export class Objects {
         if (!isSiblingLimit(error) || round === siblingRoundsMax) throw error
         this.#siblings.refused()
         const found = await this.read(bucket, at.key, 'edit')
-        // Riak says that it is full of siblings, and no node finds it: nodes are away.
+        // The object exists but cannot be read, so its nodes are unreachable.
         if (found === undefined) throw error
         const isMerged = found.value !== undefined
         next = { value: isMerged ? bucket.merge(found.value, value) : value, before: found }
@@ -413,7 +416,7 @@ export class Objects {
     }
   }
 
-  /** Before the put that replaces them, so that a crash between the two loses no bytes. */
+  /** Runs before the put that replaces the unparsable siblings, so that a crash in between loses nothing. */
   async #quarantineAll(at: Location, before: MergedObject<unknown>): Promise<void> {
     for (const { sibling, reason } of before.unreadable) {
       const copy = {
@@ -429,7 +432,7 @@ export class Objects {
         { value: quarantine.encode(copy), contentType: 'application/json' },
         {},
       ).catch((error: unknown) => {
-        // There are a hundred copies of these bytes already.
+        // The sibling limit means that these bytes are already quarantined.
         if (!isSiblingLimit(error)) throw error
       })
     }
@@ -440,6 +443,6 @@ function assertFits(at: Location, bytes: Uint8Array): void {
   if (bytes.length <= limits.objectBytesMax) return
   throw new OperationError(
     'BLOG_TOO_LARGE',
-    `${showLocation(at)} would take ${bytes.length} bytes; at most ${limits.objectBytesMax} are stored`,
+    `${showLocation(at)} would take ${bytes.length} bytes; the limit is ${limits.objectBytesMax}`,
   )
 }

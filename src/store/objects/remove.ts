@@ -1,9 +1,8 @@
 /**
- * Deletes objects in Riak: their bytes, keys and index entries. Only for what was erased; everything else that
- * is deleted keeps its value, with another state.
+ * Hard-deletes objects from Riak. Used for erasure; ordinary deletion only changes an object's status.
  *
- * Riak keeps a tombstone until all replicas have it, then removes it as well (`delete_mode`, 3 s by default). A
- * replica that comes from an old disk or backup brings the object back: so nothing may rely on its absence.
+ * Riak keeps a tombstone until all replicas have it, then reaps it (`delete_mode`, 3 s by default). An old disk or
+ * backup can resurrect the object, so nothing may rely on its absence.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -23,7 +22,7 @@ export async function removeObjects(
   )
 }
 
-/** All keys `<prefix>/…`, without that of `prefix` itself. */
+/** Lists all keys that start with `<prefix>/`. */
 export async function keysUnder(
   { riak, site }: Store,
   type: string,

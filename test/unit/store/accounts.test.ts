@@ -48,10 +48,10 @@ async function refusal(work: Promise<unknown>): Promise<unknown> {
   )
   if (error instanceof InvalidInputError) return error.issues.map(({ field }) => field)
   if (error instanceof OperationError) return error.code
-  throw new Error('nothing was refused in words', { cause: error })
+  throw new Error('expected an InvalidInputError or OperationError', { cause: error })
 }
 
-/** Reads of accounts miss what is there, as after a node's return, while `work` runs. */
+/** Runs `work` while account reads return a false "not found". */
 async function unfound<T>(work: () => Promise<T>): Promise<T> {
   const withdraw = riak.faults.inject(
     { call: 'get', type: 'authors', times: Infinity },
@@ -60,8 +60,8 @@ async function unfound<T>(work: () => Promise<T>): Promise<T> {
   return work().finally(withdraw)
 }
 
-describe('an account', () => {
-  test('signs in with its password on every server, in whatever case the name is typed', async () => {
+describe('accounts', () => {
+  test('sign-in works on every server and ignores the case of the username', async () => {
     const made = await add(blog, ' Ana ', { displayName: 'Ana Lind' })
     expect(made).toMatchObject({
       name: 'ana',
@@ -76,7 +76,7 @@ describe('an account', () => {
     expect(JSON.stringify(made)).not.toContain('cheap')
   })
 
-  test('of somebody who types a whole name has one without blanks and accents; both sign in', async () => {
+  test('a full name is normalised to a username, and either signs in', async () => {
     const made = await add(blog, 'José Lind')
     expect(made).toMatchObject({ name: 'jose-lind', displayName: 'José Lind' })
     for (const typed of ['José Lind', 'jose lind', 'jose-lind']) {
@@ -85,7 +85,7 @@ describe('an account', () => {
     expect(await add(blog, 'Søren Groß')).toMatchObject({ name: 'soren-gross' })
   })
 
-  test('made without a password lets nobody in until it has one', async () => {
+  test('an account without a password rejects sign-in until one is set', async () => {
     await blog.authors.add({ name: 'cleo', role: 'author' }, 'ana')
     expect(await blog.authors.read('cleo')).toMatchObject({ hasPassword: false })
     for (const guess of ['', ' ', password]) {
@@ -98,27 +98,24 @@ describe('an account', () => {
   })
 
   test.each([
-    ['a name that is none', { name: 'ana+lind' }, ['name']],
-    ['a path', { name: '../ana' }, ['name']],
-    ['a name of the program in capitals', { name: ' Author ' }, ['name']],
-    ['a name beyond the bound', { name: 'a'.repeat(limits.accountNameCharsMax + 1) }, ['name']],
+    ['an invalid username', { name: 'ana+lind' }, ['name']],
+    ['a path as the username', { name: '../ana' }, ['name']],
+    ['a capitalised reserved username', { name: ' Author ' }, ['name']],
+    ['an overlong username', { name: 'a'.repeat(limits.accountNameCharsMax + 1) }, ['name']],
     ['a short password', { password: 'nine char' }, ['password']],
-    ['a mail address that is none', { email: 'ana' }, ['email']],
-    ['a script for an address', { url: 'javascript:alert(1)' }, ['url']],
-    ['two faults at once', { name: '', password: '' }, ['name', 'password']],
-  ])('is refused with %s', async (_what, input, fields) => {
+    ['an invalid email address', { email: 'ana' }, ['email']],
+    ['a javascript: URL', { url: 'javascript:alert(1)' }, ['url']],
+    ['two invalid fields', { name: '', password: '' }, ['name', 'password']],
+  ])('add rejects %s', async (_what, input, fields) => {
     expect(await refusal(add(blog, 'ana', input))).toEqual(fields)
     expect(await blog.authors.list()).toEqual([])
   })
 
-  test.each(reservedNames)(
-    'is refused the name under which the program writes: %s',
-    async (name) => {
-      expect(await refusal(add(blog, name))).toEqual(['name'])
-    },
-  )
+  test.each(reservedNames)('add rejects the reserved username %s', async (name) => {
+    expect(await refusal(add(blog, name))).toEqual(['name'])
+  })
 
-  test('keeps its name: a second one is told that it is taken, and changes nothing', async () => {
+  test('add rejects a duplicate username and leaves the existing account unchanged', async () => {
     await add(blog)
     expect(await refusal(add(await server(), 'ANA', { password: other, role: 'admin' }))).toEqual([
       'name',
@@ -127,7 +124,7 @@ describe('an account', () => {
     expect(await blog.authors.verify('ana', other)).toBeUndefined()
   })
 
-  test('added on both sides of a partition is one person’s: the first, whole; the other is set aside', async () => {
+  test('a username added on both sides of a partition keeps the first account and disables the second', async () => {
     const first = await add(blog)
     clock.advance(60_000)
     // The other side does not find it, and writes a sibling.
@@ -146,8 +143,8 @@ describe('an account', () => {
     expect((await blog.authors.read('ana'))?.setAside).toHaveLength(1)
   })
 
-  test('set aside at the merge loses its sessions: nobody goes on with another’s rights', async () => {
-    // A server that is behind by a minute makes the account that counts as the first.
+  test('an account disabled by a merge loses its sessions', async () => {
+    // The server whose clock is a minute behind creates the account that counts as first.
     const behind = createVirtualClock(clock.nowMs() - 60_000)
     const here = await add(blog, 'ana', { role: 'admin' })
     const session = await blog.sessions.start(here, { agent: '' })
@@ -159,7 +156,7 @@ describe('an account', () => {
     expect((await blog.authors.read('ana'))?.account).toBe(first.account)
   })
 
-  test('that would be guessed by who knows its owner and the blog: refused, in the judge’s words', async () => {
+  test('the strength check receives the profile and blog title, and its message is returned', async () => {
     const asked: (readonly [string, readonly string[]])[] = []
     const judgePassword = (word: string, known: readonly string[]): Promise<string | undefined> => {
       asked.push([word, known])
@@ -176,12 +173,12 @@ describe('an account', () => {
     expect(await refusal(strict.authors.setPassword('ana', weak, 'ana'))).toEqual(['password'])
     const known = ['ana', 'Ana Lind', 'ana@mail.example', 'Harbour Notes']
     expect(asked).toEqual([weak, password, weak].map((word) => [word, known]))
-    // Who has a weak one from before still comes in.
+    // An existing weak password still signs in.
     await blog.authors.setPassword('ana', weak, 'ana')
     expect(await strict.authors.verify('ana', weak)).toMatchObject({ name: 'ana' })
   })
 
-  test('closed signs nobody in; added again it is open, with the new password and role only', async () => {
+  test('a closed account rejects sign-in, and adding it again sets a new password and role', async () => {
     const { account } = await add(blog, 'ana', { role: 'admin', displayName: 'Ana Lind' })
     expect(await blog.authors.close('ana', 'operator')).toMatchObject({ role: 'none' })
     expect(await blog.authors.verify('ana', password)).toBeUndefined()
@@ -191,7 +188,7 @@ describe('an account', () => {
     expect(await blog.authors.verify('ana', other)).toMatchObject({ role: 'author' })
   })
 
-  test('that is unknown, closed or mistyped costs a password’s time all the same', async () => {
+  test('sign-in hashes a password even for an unknown, closed or invalid username', async () => {
     await add(blog)
     await add(blog, 'ben')
     await blog.authors.close('ben', 'operator')
@@ -202,7 +199,7 @@ describe('an account', () => {
     expect(passwords.made() - before).toBe(6)
   })
 
-  test('that cannot be found while a node is away is not called wrong', async () => {
+  test('sign-in throws BLOG_UNSETTLED if the account is not found while a node is down', async () => {
     await add(blog)
     const cluster = await blogOn(riak, { clock, passwords, isSingleNode: false })
     riak.setHealth(2, 3)
@@ -211,7 +208,7 @@ describe('an account', () => {
     )
   })
 
-  test('gets today’s parameters when it signs in; a password set meanwhile stays', async () => {
+  test('sign-in rehashes with the current parameters without undoing a password change', async () => {
     await add(blog)
     passwords.strength = 2
     expect(await blog.authors.verify('ana', password)).toBeDefined()
@@ -221,7 +218,7 @@ describe('an account', () => {
     await blog.authors.verify('ana', password)
     expect(passwords.made() - hashes).toBe(1)
 
-    // Made stronger on one side of a partition, changed on the other: the change stands.
+    // A password change wins over a rehash on another server.
     passwords.strength = 3
     const elsewhere = await server()
     await blog.authors.setPassword('ana', other, 'ana')
@@ -231,7 +228,7 @@ describe('an account', () => {
     expect(await blog.authors.verify('ana', other)).toBeDefined()
   })
 
-  test('keeps both of two changes that did not see each other', async () => {
+  test('concurrent changes to different fields are both preserved', async () => {
     await add(blog)
     const elsewhere = await server()
     await Promise.all([
@@ -244,13 +241,13 @@ describe('an account', () => {
     })
   })
 
-  test('that does not exist cannot be changed', async () => {
+  test('operations on an unknown account return undefined', async () => {
     expect(await blog.authors.setPassword('nobody', password, 'operator')).toBeUndefined()
     expect(await blog.authors.close('no name at all', 'operator')).toBeUndefined()
     expect(await blog.authors.read('nobody')).toBeUndefined()
   })
 
-  test('is listed by name with all others, closed ones too', async () => {
+  test('list sorts by username and includes closed accounts', async () => {
     for (const name of ['cleo', 'ana', 'ben']) await add(blog, name)
     await blog.authors.close('ben', 'operator')
     expect((await blog.authors.list()).map(({ name, role }) => `${name} ${role}`)).toEqual([
@@ -274,14 +271,14 @@ describe('a session', () => {
     elsewhere = await server()
   })
 
-  test('is valid on every server, with the rights the account has now', async () => {
+  test('is valid on every server and carries the current account', async () => {
     const token = await start()
     expect(token).toMatch(/^[\w-]{43}$/)
     expect(await isOpen(blog, token)).toBe(true)
     expect((await elsewhere.sessions.authenticate(token))?.account).toEqual(ana)
   })
 
-  test('is stored as a hash alone, and stands for no API token', async () => {
+  test('is stored only as a hash and is not interchangeable with an API token', async () => {
     const token = await start()
     const keys = await riak.listKeys({ type: 'tokens', bucket: 'blog' })
     expect(keys).toHaveLength(1)
@@ -295,7 +292,7 @@ describe('a session', () => {
     expect(await isOpen(blog, api.replace('ringpost_', ''))).toBe(false)
   })
 
-  test('is ended here at once, elsewhere within 5 s, and stays ended', async () => {
+  test('is revoked immediately on this server and within 5 s on others', async () => {
     const token = await start()
     await isOpen(elsewhere, token)
     const { id } = (await blog.sessions.authenticate(token))!
@@ -306,7 +303,7 @@ describe('a session', () => {
     expect(await blog.sessions.end('ana', id)).toBe(true)
   })
 
-  test('is ended by nobody but its owner', async () => {
+  test('can be revoked only by its owner', async () => {
     const token = await start()
     const { id } = (await blog.sessions.authenticate(token))!
     await add(blog, 'ben')
@@ -318,10 +315,10 @@ describe('a session', () => {
 
   test.each([
     ['a new password', (on: Blog) => on.authors.setPassword('ana', other, 'ana')],
-    ['another role', (on: Blog) => on.authors.setRole('ana', 'author', 'operator')],
+    ['a role change', (on: Blog) => on.authors.setRole('ana', 'author', 'operator')],
     ['closing the account', (on: Blog) => on.authors.close('ana', 'operator')],
-    ['ending all', (on: Blog) => on.sessions.endAll('ana', 'ana')],
-  ])('ends with %s, although the clock of that server is an hour behind', async (_what, act) => {
+    ['signing out everywhere', (on: Blog) => on.sessions.endAll('ana', 'ana')],
+  ])('is revoked by %s on a server whose clock is an hour behind', async (_what, act) => {
     const token = await start()
     await isOpen(blog, token)
     const behind = await server(createVirtualClock(clock.nowMs() - 3_600_000))
@@ -331,12 +328,12 @@ describe('a session', () => {
     expect(await isOpen(elsewhere, token)).toBe(false)
   })
 
-  test('begun after a new password goes on', async () => {
+  test('is valid if it started after a password change', async () => {
     ana = (await blog.authors.setPassword('ana', other, 'ana'))!
     expect(await isOpen(elsewhere, await start())).toBe(true)
   })
 
-  test('ends two weeks after it was last used, and goes on while it is', async () => {
+  test('expires after two weeks of inactivity', async () => {
     const token = await start()
     for (let week = 0; week < 4; week++) {
       clock.advance(sessionIdleMs / 2)
@@ -347,7 +344,7 @@ describe('a session', () => {
     expect(await isOpen(blog, token)).toBe(false)
   })
 
-  test('ends 90 days after it began, however much it is used', async () => {
+  test('expires after 90 days even if it is in use', async () => {
     const token = await start()
     for (let passed = 0; passed < limits.sessionMs; passed += sessionIdleMs / 2) {
       expect(await isOpen(blog, token)).toBe(true)
@@ -357,7 +354,7 @@ describe('a session', () => {
     expect(await isOpen(blog, token)).toBe(false)
   })
 
-  test('stays for a minute while the store is away; one not seen before is never taken for good', async () => {
+  test('stays valid for a grace period during an outage, only on servers that have validated it', async () => {
     const token = await start()
     expect(await isOpen(blog, token)).toBe(true)
     const error = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -369,7 +366,7 @@ describe('a session', () => {
     expect(await refusal(elsewhere.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
   })
 
-  test('that was ended here does not stay while the store is away', async () => {
+  test('gets no outage grace period after it was revoked', async () => {
     const token = await start()
     const { id } = (await blog.sessions.authenticate(token))!
     await blog.sessions.end('ana', id)
@@ -389,7 +386,7 @@ describe('a session', () => {
     expect(await blog.sessions.authenticate(token)).toMatchObject({ account: { name: 'ana' } })
   })
 
-  test('that cannot be found while a node is away is not signed out', async () => {
+  test('throws BLOG_UNSETTLED if it is not found while a node is down', async () => {
     const token = await start()
     const cluster = await blogOn(riak, { clock, passwords, isSingleNode: false })
     riak.setHealth(2, 3)
@@ -397,7 +394,7 @@ describe('a session', () => {
     expect(await refusal(cluster.sessions.authenticate(token))).toBe('BLOG_UNSETTLED')
   })
 
-  test('is listed for its owner, newest first, until it ends', async () => {
+  test('is listed for its owner, newest first, until it is revoked or expires', async () => {
     await add(blog, 'ana-2')
     const first = await start()
     clock.advance(1_000)
@@ -417,7 +414,7 @@ describe('a session', () => {
     expect(await blog.sessions.list(ana)).toEqual([])
   })
 
-  test('with a token that is none asks the store for nothing', async () => {
+  test('with a malformed token is rejected without a Riak request', async () => {
     const asked = { ...riak.counts() }
     for (const token of ['', 'x', `${'A'.repeat(42)}!`, 'A'.repeat(44)]) {
       expect(await isOpen(blog, token)).toBe(false)

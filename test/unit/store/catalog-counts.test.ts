@@ -1,4 +1,4 @@
-/** What the catalogs say of tags and months while posts wait for their moment. */
+/** Tag and month counts with scheduled posts. */
 
 import { describe, expect, test } from 'vitest'
 import type { Clock } from '../../../src/kernel/ports.ts'
@@ -11,7 +11,7 @@ import { realClock } from '../../support/real-clock.ts'
 const dayMs = 86_400_000
 const startMs = Date.parse('2030-03-03T08:00:00Z')
 
-/** The wall stands where a test sets it. */
+/** A clock whose wall time is set by the test. */
 function standing(): Clock & { wallMs: number } {
   const clock = { ...realClock(), wallMs: startMs, nowMs: () => clock.wallMs }
   return clock
@@ -31,7 +31,7 @@ async function schedule(blog: Blog, count: number, everyMs: number, tag: string)
   await blog.settle()
 }
 
-/** As a program wrote the catalogs that did not tell what is to come. */
+/** Rewrites the catalogs in the legacy format, without the dates of scheduled posts. */
 async function forgetMoments(riak: MemoryRiakKv): Promise<void> {
   for (const key of ['catalog/tags', 'catalog/months']) {
     const at = { type: 'indexes', bucket: 'blog', key }
@@ -46,7 +46,7 @@ async function forgetMoments(riak: MemoryRiakKv): Promise<void> {
 }
 
 describe('catalogs', () => {
-  test('a tag of three hundred scheduled posts comes with the first of them, and counts each that follows', async () => {
+  test('count each of 300 scheduled posts from its publication time', async () => {
     const clock = standing()
     const blog = await blogOn(memoryRiak(clock), { clock })
     await schedule(blog, 300, dayMs, 'daily')
@@ -66,7 +66,7 @@ describe('catalogs', () => {
     await blog.stop()
   })
 
-  test('the pages of a listing count what is out, also where hundreds are to come', async () => {
+  test('listing totals include only published posts when hundreds are scheduled', async () => {
     const clock = standing()
     const blog = await blogOn(memoryRiak(clock), { clock })
     await schedule(blog, 500, dayMs, 'daily')
@@ -85,7 +85,7 @@ describe('catalogs', () => {
 
   test.each([
     [
-      'a server that starts',
+      'server startup',
       (blog: Blog) => {
         blog.sweeper.start()
         return Promise.resolve()
@@ -97,7 +97,7 @@ describe('catalogs', () => {
         await blog.jobs.rebuild()
       },
     ],
-  ])('what an older program counted is no fault, and counted again by %s', async (_by, act) => {
+  ])('legacy counts pass verification and are recomputed by %s', async (_by, act) => {
     const clock = standing()
     const riak = memoryRiak(clock)
     const before = await blogOn(riak, { clock })

@@ -14,7 +14,7 @@ import { createVirtualClock } from '../../support/virtual-clock.ts'
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 
-/** The marks as one data centre has them. */
+/** One data centre's replica of the heartbeats. */
 function storedMarks() {
   const stored = new Map<string, number>()
   return {
@@ -39,12 +39,12 @@ function openWorld(aheadMs = 0) {
     clock,
     south,
     log,
-    isCut: false,
+    isPartitioned: false,
     async pass(ms: number) {
       for (let at = 0; at < ms; at += minuteMs) {
         clock.advance(minuteMs)
         await Promise.all([north.exchange(), south.exchange()])
-        if (world.isCut) continue
+        if (world.isPartitioned) continue
         await ofSouth.raise(ofNorth.stored)
         await ofNorth.raise(ofSouth.stored)
       }
@@ -54,18 +54,18 @@ function openWorld(aheadMs = 0) {
 }
 
 test.each([0, -3 * hourMs, 3 * hourMs])(
-  'a data centre that falls silent is named, and its late writes are expected once it is back (clock %i ms ahead)',
+  'a replication outage is reported, and late writes are expected after recovery (clock %i ms ahead)',
   async (aheadMs) => {
     const world = openWorld(aheadMs)
     const { clock, south, log } = world
     await world.pass(10 * minuteMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: false }])
     const cutMs = clock.nowMs() + aheadMs
-    world.isCut = true
+    world.isPartitioned = true
     await world.pass(6 * hourMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: true }])
     expect(south.lateSinceMs()).toBeUndefined()
-    world.isCut = false
+    world.isPartitioned = false
     await world.pass(2 * minuteMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: false }])
     expect(south.lateSinceMs()).toBeLessThan(cutMs)
@@ -81,21 +81,21 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
   },
 )
 
-test('a program without a name knows a silent data centre, and forgets one that was given up', async () => {
+test('a process without a data centre name reports a stalled data centre and ignores a decommissioned one', async () => {
   const clock = fakeClock()
   const marks = storedMarks()
   const now = clock.nowMs()
   marks.stored.set('north', now - hourMs).set('old', now - decommissionedAfterMs)
   const south = new DataCentres({ own: undefined, clock, log: recordingLog(), marks })
-  // Even before its first look.
+  // This works even before the first poll.
   expect(await south.isReplicated()).toBe(true)
   await south.exchange()
   expect(south.others()).toEqual([{ name: 'north', ageMs: hourMs, isSilent: true }])
-  // It says nothing of itself: it has no name.
+  // Without a name, it writes no heartbeat.
   expect([...marks.stored.keys()]).toEqual(['north', 'old'])
 })
 
-test('what another data centre wrote during a cut of 30 hours is listed minutes after it arrives', async () => {
+test('a remote post written during a 30-hour partition is listed within minutes of replicating', async () => {
   const clock = createVirtualClock()
   const pass = async (ms: number, stepMs = minuteMs / 2): Promise<void> => {
     for (let at = 0; at < ms; at += stepMs) {
@@ -115,7 +115,7 @@ test('what another data centre wrote during a cut of 30 hours is listed minutes 
   }
   const south = await start('south')
   south.sweeper.start()
-  // Its marks arrive, as long as it is there.
+  // North's heartbeats arrive while it is running.
   const north = await start('north')
   await pass(5 * minuteMs)
   north.ring.stop()

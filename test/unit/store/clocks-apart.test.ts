@@ -11,13 +11,13 @@ import { realClock } from '../../support/real-clock.ts'
 const minuteMs = 60_000
 const by = { by: 'ann' }
 
-/** Timers as they are; the wall shows another time. */
+/** A clock with real timers and a skewed wall time. */
 function offBy(ms: number): Clock {
   const clock = realClock()
   return { ...clock, nowMs: () => clock.nowMs() + ms }
 }
 
-/** A server that dies before it writes anything derived. */
+/** A server that crashes before writing any derived object. */
 function dying(riak: MemoryRiakKv, clock: Clock): Promise<Blog> {
   const crashing = interceptRiak(riak, {
     beforePut: ({ type }) => {
@@ -30,8 +30,8 @@ function dying(riak: MemoryRiakKv, clock: Clock): Promise<Blog> {
 const listed = async (blog: Blog): Promise<readonly string[]> =>
   (await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries.map(({ title }) => title)
 
-describe('servers whose clocks are ten minutes apart', () => {
-  test('an edit based on a text of the server ahead is later than that text, and stands', async () => {
+describe('with ten minutes of clock skew', () => {
+  test('an edit supersedes a base revision written by the fast server', async () => {
     const riak = memoryRiak()
     const ahead = await blogOn(riak, { clock: offBy(10 * minuteMs) })
     const right = await blogOn(riak)
@@ -43,7 +43,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     expect((await right.posts.read(post.id))?.body).toBe('after')
   })
 
-  test('what the server ahead publishes now, the others show when their clocks say so', async () => {
+  test('a post published by the fast server is listed elsewhere once its date is reached', async () => {
     const riak = memoryRiak()
     const ahead = await blogOn(riak, { clock: offBy(10 * minuteMs) })
     await ahead.posts.create({ title: 'Now', status: 'published' }, by)
@@ -55,7 +55,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     ])
   })
 
-  test('what the server ahead publishes now has its page on the others at once, and takes comments there', async () => {
+  test('a post published by the fast server is immediately readable and open for comments elsewhere', async () => {
     const riak = memoryRiak()
     const ahead = await blogOn(riak, { clock: offBy(10 * minuteMs) })
     const right = await blogOn(riak)
@@ -74,7 +74,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     expect((await right.posts.bySlug('now')).kind).toBe('hidden')
   })
 
-  test('a comment on it is not taken for one that concerns nobody: its writer can be told by mail', async () => {
+  test('a comment on a post published by the fast server still triggers notifications', async () => {
     const riak = memoryRiak()
     const ahead = await blogOn(riak, { clock: offBy(10 * minuteMs) })
     const right = await blogOn(riak)
@@ -86,7 +86,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     expect(await right.answers.read(key)).toMatchObject({ postTitle: 'Now', comment })
   })
 
-  test('a post with a date to come waits for it, also after the server ahead saved it', async () => {
+  test('a scheduled post stays hidden after the fast server saves it', async () => {
     const riak = memoryRiak()
     const ahead = await blogOn(riak, { clock: offBy(10 * minuteMs) })
     const right = await blogOn(riak)
@@ -104,7 +104,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     ['ahead', 10 * minuteMs],
     ['behind', -10 * minuteMs],
   ])(
-    'what a server %s left undone is derived by the next hourly window of another',
+    'the sweeper completes an interrupted write from a server whose clock is %s',
     async (_, ms) => {
       const riak = memoryRiak()
       const left = await dying(riak, offBy(ms))
@@ -121,7 +121,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     },
   )
 
-  test('comments of one post through both are all in its thread, and verify finds no difference', async () => {
+  test('comments from all servers appear in the thread and pass verification', async () => {
     const riak = memoryRiak()
     const servers = await Promise.all(
       [10, 0, -10].map((n) => blogOn(riak, { clock: offBy(n * minuteMs) })),
@@ -140,7 +140,7 @@ describe('servers whose clocks are ten minutes apart', () => {
     expect(await servers[2]!.jobs.verify()).toEqual([])
   })
 
-  test('one revision that both wrote at once is listed as it is, and so is the next edit of either', async () => {
+  test('a revision written concurrently by two servers is listed correctly, as is the next edit', async () => {
     const riak = memoryRiak()
     const bothHaveRead = barrier(2)
     const beforePut = ({ type }: { readonly type: string }): Promise<void> | undefined =>

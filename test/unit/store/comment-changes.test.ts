@@ -1,11 +1,11 @@
-/** Which comments make pages anew: those that readers see, or saw. */
+/** Only changes to publicly visible comments invalidate pages. */
 
 import { expect, test } from 'vitest'
 import type { StoreChange } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
-test('a held comment makes no page anew; approved, and taken back, it does each time', async () => {
+test('a comment emits a change event when it is approved or removed, but not when it is held', async () => {
   const clock = createVirtualClock()
   const blog = await blogOn(memoryRiak(clock), { clock })
   const { post } = await blog.posts.create({ title: 'A', status: 'published' }, { by: 'ann' })

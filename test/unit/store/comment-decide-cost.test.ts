@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-test('what a server has shown in its queue it decides without asking the index where it is', async () => {
+test('moderating comments just read from the queue needs no index query', async () => {
   const riak = memoryRiak()
   const writer = await blogOn(riak)
   const { post } = await writer.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
@@ -20,13 +20,13 @@ test('what a server has shown in its queue it decides without asking the index w
   expect((riak.counts()['queryIndex'] ?? 0) - before).toBe(0)
 })
 
-test('many decisions about one post write its thread a few times, and it is whole when they are answered', async () => {
+test('bulk moderation batches thread writes and completes them before returning', async () => {
   const threads = { puts: 0 }
   const riak = interceptRiak(memoryRiak(), {
     beforePut: async ({ type }) => {
       if (type !== 'threads') return
       threads.puts++
-      // As over a network: others are decided meanwhile.
+      // Simulate network latency, during which other comments are moderated.
       for (let turn = 0; turn < 50; turn++) await afterTurn()
     },
   })
@@ -40,6 +40,6 @@ test('many decisions about one post write its thread a few times, and it is whol
   threads.puts = 0
   await blog.comments.moderateMany(picks, 'approved', 'mo')
   expect((await blog.comments.ofPost(post.id, { limit: 100 })).total).toBe(48)
-  // The list of held ones and the thread: what was waiting is written with the next.
+  // Pending entries are batched for both the held and the public thread.
   expect(threads.puts).toBeLessThanOrEqual(6)
 })

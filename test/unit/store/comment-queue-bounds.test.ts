@@ -16,7 +16,7 @@ import { createVirtualClock, type VirtualClock } from '../../support/virtual-clo
 const postId = '01HZ0000000000000000000000'
 const idOf = (n: number): string => `01HZ${String(n).padStart(22, '0')}`
 
-/** Spam as it is stored, newest last, without what follows from it: much of it, soon. */
+/** Writes spam comments directly, oldest first, skipping derived objects for speed. */
 async function fill(riak: MemoryRiakKv, count: number): Promise<void> {
   for (let n = 0; n < count; n++) {
     const body = n === 0 ? 'the needle' : `hay ${n}`
@@ -51,14 +51,14 @@ async function filled(count: number): Promise<Filled> {
   return { clock, riak, blog: await blogOn(slow, { clock }), cost }
 }
 
-test('a search for the oldest of many stops after its bound, says so, and finds it when it goes on', async () => {
+test('a queue search stops at its read limit and resumes from the cursor', async () => {
   const { blog, riak } = await filled(limits.queueSearchedMax + 100)
   const before = riak.counts()['get']!
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
   expect(first.comments).toEqual([])
   expect(first.searched).toBeGreaterThanOrEqual(limits.queueSearchedMax)
   expect(first.searched).toBeLessThan(limits.queueSearchedMax + queueSearchBatch)
-  // And a read of the post that all are about, which is not there.
+  // The margin covers reads of the comments' nonexistent post.
   expect(riak.counts()['get']! - before).toBeLessThan(first.searched + 10)
   const rest = { status: 'spam' as const, limit: 50, find: 'needle', cursor: first.next! }
   const second = await blog.comments.queue(rest)
@@ -66,7 +66,7 @@ test('a search for the oldest of many stops after its bound, says so, and finds 
   expect(second.next).toBeNull()
 }, 60_000)
 
-test('a search in a store that takes its time ends after a few seconds, and goes on where it stopped', async () => {
+test('a queue search on a slow store stops at its time limit and resumes from the cursor', async () => {
   const { blog, cost } = await filled(300)
   cost.ms = 20
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
@@ -77,7 +77,7 @@ test('a search in a store that takes its time ends after a few seconds, and goes
   expect((await blog.comments.queue(rest)).comments).toHaveLength(1)
 })
 
-test('counting stops at its bound and says that there are more', async () => {
+test('queueCount stops at its limit and sets isMore', async () => {
   const { blog } = await filled(queueCountMax + 1)
   expect(await blog.comments.queueCount('spam')).toEqual({
     count: queueCountMax,
@@ -85,7 +85,7 @@ test('counting stops at its bound and says that there are more', async () => {
   })
 })
 
-test('a count is asked for once in three seconds, and anew after a decision on this server', async () => {
+test('queueCount is cached for three seconds and invalidated by a local decision', async () => {
   const { blog, riak, clock } = await filled(3)
   await blog.comments.queueCount('spam')
   const queries = (): number => riak.counts()['queryIndex']!
@@ -100,7 +100,7 @@ test('a count is asked for once in three seconds, and anew after a decision on t
   expect(await blog.comments.queueCount('spam')).toEqual({ count: 2, isMore: false })
 })
 
-test('while nodes are away a comment that is named and not found is told, not passed over', async () => {
+test('the queue reports an indexed comment as unread if it is not found while nodes are down', async () => {
   const { blog, riak } = await filled(2)
   const other = await blogOn(riak, { isSingleNode: false })
   const key = `${postId}/${idOf(1)}`

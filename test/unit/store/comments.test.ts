@@ -26,10 +26,10 @@ const held = { verdict: 'pending' } as const
 const says = (body: string): { author: string; body: string } => ({ author: 'guest', body })
 
 describe('adding comments', () => {
-  test('the same author and text within ten minutes is one comment, later it is another', async () => {
+  test('deduplicates the same author and body within ten minutes, but not later', async () => {
     const { clock, blog, post } = await stage()
     const first = await blog.comments.add(post.id, says('hello'), approved)
-    // Just before ten minutes have passed, whatever window that is.
+    // Just under ten minutes later, possibly in the next deduplication window.
     clock.advance(599_000)
     const again = await blog.comments.add(post.id, says('hello'), approved)
     expect(again).toEqual({ comment: first!.comment, changed: false })
@@ -41,7 +41,7 @@ describe('adding comments', () => {
     expect(other?.changed).toBe(true)
   })
 
-  test('the same Idempotency-Key is one comment for ever; by another author it is refused', async () => {
+  test('deduplicates by Idempotency-Key indefinitely and rejects its reuse by another author', async () => {
     const { clock, blog, post } = await stage()
     const keyed = { ...approved, idempotencyKey: 'k' }
     const first = await blog.comments.add(post.id, says('hello'), keyed)
@@ -53,7 +53,7 @@ describe('adding comments', () => {
     ).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
   })
 
-  test('two servers that take one comment at the same moment store it once', async () => {
+  test('stores a comment once when two servers receive it concurrently', async () => {
     const { riak, blog, post } = await stage()
     const clock = createVirtualClock()
     const other = await blogOn(riak, { clock })
@@ -65,7 +65,7 @@ describe('adding comments', () => {
     expect((await blog.comments.ofPost(post.id, { limit: 5 })).total).toBe(1)
   })
 
-  test('the sender of a held comment need not wait for its thread; whoever asks for the thread then does', async () => {
+  test('returns before the thread entry of a held comment is written, and ofPost waits for it', async () => {
     const { clock, riak, post } = await stage()
     let letThrough = (): void => undefined
     const stopped = new Promise<void>((resolve) => (letThrough = resolve))
@@ -83,7 +83,7 @@ describe('adding comments', () => {
     expect((await thread).comments).toMatchObject([{ body: 'hello', status: 'pending' }])
   })
 
-  test('only what readers can see takes comments; a signed form is taken without reading the post', async () => {
+  test('requires a public post, unless a signed form skips the check', async () => {
     const { riak, blog, post } = await stage()
     const draft = await blog.posts.create({ title: 'Draft' }, { by: 'ann' })
     expect(await blog.comments.add(draft.post.id, says('x'), approved)).toBeUndefined()
@@ -101,7 +101,7 @@ describe('adding comments', () => {
     gets()
   })
 
-  test('a post that was taken back takes no comment, though it took one a moment ago', async () => {
+  test('rejects a comment immediately after the post is unpublished', async () => {
     const { blog, post } = await stage()
     await blog.comments.add(post.id, says('in time'), approved)
     await blog.posts.save(post.id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
@@ -118,7 +118,7 @@ describe('adding comments', () => {
     ['email', { author: 'a', body: 'x', email: 'nobody' }],
     ['url', { author: 'a', body: 'x', url: 'javascript:alert(1)' }],
     ['parent', { author: 'a', body: 'x', parent: '../x' }],
-  ])('%s is named where it is wrong (%o)', async (field, input) => {
+  ])('rejects an invalid %s (%o)', async (field, input) => {
     const { blog, post } = await stage()
     await expect(blog.comments.add(post.id, input, approved)).rejects.toMatchObject({
       code: 'BLOG_INVALID_INPUT',
@@ -127,8 +127,8 @@ describe('adding comments', () => {
   })
 })
 
-describe('while nodes are away, or have just returned', () => {
-  test('the approved comments are read without the held ones, which may exist: only who asks for it gets less', async () => {
+describe('ofPost while nodes are down or recovering', () => {
+  test('omits missing held comments with all: "found", and throws with all: true', async () => {
     const { riak, post } = await stage()
     const blog = await blogOn(riak, { isSingleNode: false })
     await blog.comments.add(post.id, says('hello'), { ...approved, postIsKnown: true })
@@ -141,11 +141,11 @@ describe('while nodes are away, or have just returned', () => {
   })
 })
 
-describe('while an index lacks comments that a returned node has missed', () => {
+describe('with a stale index replica', () => {
   test.each([
     ['is edited', (blog: Blog, id: string) => blog.comments.edit(id, { body: 'more' })],
     ['is approved', (blog: Blog, id: string) => blog.comments.moderate(id, 'approved', 'ann')],
-  ])('a comment %s at another server: the next copy of the index has it', async (_, change) => {
+  ])('a comment %s on another server after retrying the lookup', async (_, change) => {
     const { riak, blog, post } = await stage()
     const { comment } = (await blog.comments.add(post.id, says('hello'), held))!
     let misses = 2
@@ -185,7 +185,7 @@ test.each([
   },
 )
 
-test('a comment is edited at another server while no index answers, by the post that its address names', async () => {
+test('a comment can be read and edited by post id while index queries fail', async () => {
   const { riak, blog, post } = await stage()
   const { comment } = (await blog.comments.add(post.id, says('hello'), approved))!
   const beforeQuery = (): never => {
@@ -197,7 +197,7 @@ test('a comment is edited at another server while no index answers, by the post 
 })
 
 describe('moderating comments', () => {
-  test('a held comment is shown to nobody until it is approved, a deleted one to nobody again', async () => {
+  test('a comment is public only while it is approved', async () => {
     const { blog, post } = await stage()
     const { comment } = (await blog.comments.add(post.id, says('hello'), held))!
     const shown = async (): Promise<readonly string[]> =>
@@ -213,7 +213,7 @@ describe('moderating comments', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('the queue names a post as it is now, not as it was at the last look', async () => {
+  test('the queue shows the current title and status of a post', async () => {
     const { blog, post } = await stage()
     await blog.comments.add(post.id, says('hello'), held)
     const named = async () =>
@@ -224,7 +224,7 @@ describe('moderating comments', () => {
     expect(await named()).toMatchObject(change)
   })
 
-  test("an edit by the comment's author is held again; the same text is no edit", async () => {
+  test('an edit returns a comment to moderation unless the body is unchanged', async () => {
     const { riak, blog, post } = await stage()
     const { comment } = (await blog.comments.add(post.id, says('hello'), approved))!
     const puts = riak.counts()['put']
@@ -237,7 +237,7 @@ describe('moderating comments', () => {
     expect((await blog.comments.ofPost(post.id, { limit: 5 })).total).toBe(0)
   })
 
-  test('moderators walk approved and held ones in one order, by cursors', async () => {
+  test('pagination interleaves approved and held comments in order', async () => {
     const { clock, blog, post } = await stage()
     const ids: string[] = []
     for (let n = 0; n < 25; n++) {
@@ -259,7 +259,7 @@ describe('moderating comments', () => {
     expect(met).toEqual(ids)
   })
 
-  test('a comment is found by its bare id, on a server that never saw it', async () => {
+  test('a server that has never seen a comment finds it by id alone', async () => {
     const { riak, blog, post, clock } = await stage()
     const { comment } = (await blog.comments.add(
       post.id,
@@ -273,8 +273,8 @@ describe('moderating comments', () => {
   })
 })
 
-describe('pages of a thread', () => {
-  test('begin with any comment by its cursor, and show the newest first where asked', async () => {
+describe('thread pagination', () => {
+  test('starts at the cursor of any comment and supports newest-first order', async () => {
     const { clock, blog, post } = await stage()
     const ids: string[] = []
     for (let n = 0; n < 7; n++) {
@@ -294,8 +294,8 @@ describe('pages of a thread', () => {
   })
 })
 
-describe('when a comment was updated', () => {
-  test('is when it was written, then when its author changed it or somebody decided about it, on the thread as in itself', async () => {
+describe('updatedAt of a comment', () => {
+  test('follows creation, edits and decisions in both the comment and its thread entry', async () => {
     const { clock, blog, post } = await stage()
     const { comment } = (await blog.comments.add(post.id, says('first'), approved))!
     const inThread = async (): Promise<string | undefined> =>
@@ -315,7 +315,7 @@ describe('when a comment was updated', () => {
     expect(await later(() => comments.edit(comment.id, { body: 'second' }, approved))).toEqual(soon)
     await comments.moderate(comment.id, 'pending', 'ann')
     expect(await later(() => comments.moderate(comment.id, 'approved', 'ann'))).toEqual(soon)
-    // Said again, nothing is changed.
+    // Repeating a decision changes nothing.
     expect(await later(() => comments.moderate(comment.id, 'approved', 'ben'))).toBeLessThan(
       -59_000,
     )

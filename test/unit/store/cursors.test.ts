@@ -55,24 +55,27 @@ beforeAll(async () => {
   get = async (path) => app.request(path, { headers })
 })
 
-describe('a cursor that no page gave out', () => {
-  test.each(unknown)('is a bad request that names it, whatever is listed: %j', async (cursor) => {
-    const at = { limit: 2, cursor }
-    const asked = [
-      () => blog.listings.page({ kind: 'all' }, at),
-      () => blog.listings.page({ kind: 'tag', tag: 'none' }, at),
-      () => blog.comments.ofPost(post.id, at),
-      () => blog.comments.ofPost(post.id, { ...at, all: true }),
-      () => blog.posts.revisions(post.id, at),
-    ]
-    for (const ask of asked) {
-      const refused = expect(ask()).rejects
-      await refused.toMatchObject({ code: 'BLOG_BAD_REQUEST', outcome: 'definite' })
-      await expect(ask()).rejects.toThrow(named(cursor))
-    }
-  })
+describe('an invalid cursor', () => {
+  test.each(unknown)(
+    'is rejected by every listing with an error that quotes it: %j',
+    async (cursor) => {
+      const at = { limit: 2, cursor }
+      const asked = [
+        () => blog.listings.page({ kind: 'all' }, at),
+        () => blog.listings.page({ kind: 'tag', tag: 'none' }, at),
+        () => blog.comments.ofPost(post.id, at),
+        () => blog.comments.ofPost(post.id, { ...at, all: true }),
+        () => blog.posts.revisions(post.id, at),
+      ]
+      for (const ask of asked) {
+        const refused = expect(ask()).rejects
+        await refused.toMatchObject({ code: 'BLOG_BAD_REQUEST', outcome: 'definite' })
+        await expect(ask()).rejects.toThrow(named(cursor))
+      }
+    },
+  )
 
-  test('is problem+json of status 400 in the API', async () => {
+  test('returns 400 problem+json from the API', async () => {
     for (const path of [
       '/api/posts',
       '/api/tags/t',
@@ -88,7 +91,7 @@ describe('a cursor that no page gave out', () => {
     }
   })
 
-  test('is a page of status 400 where comments are leafed through', async () => {
+  test('returns a 400 HTML page when paginating comments', async () => {
     const answer = await get('/posts/post-4?comments=zzz')
     expect(answer.status).toBe(400)
     expect(answer.headers.get('content-type')).toContain('text/html')
@@ -100,7 +103,7 @@ test.each([
   ['posts', (): string => '/api/posts', 'posts', 5],
   ['comments', (): string => `/api/posts/${post.id}/comments`, 'comments', 5],
   ['revisions', (): string => `/api/posts/${post.id}/revisions`, 'revisions', 6],
-] as const)('every cursor that a page of %s gave out is taken', async (_, path, name, count) => {
+] as const)('every cursor returned by a page of %s is accepted', async (_, path, name, count) => {
   const met = new Set<string>()
   let next: string | null = null
   do {

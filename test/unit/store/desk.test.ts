@@ -9,7 +9,7 @@ deskStories('memory', () => {
   return Promise.resolve({ first: riak, second: riak, close: () => Promise.resolve() })
 })
 
-test('a conflict that was just settled is not counted, although the index still names it', async () => {
+test('a resolved conflict is not counted even if the index still lists it', async () => {
   const riak: Hooks = {}
   const { posts, desk } = await blogOn(interceptRiak(memoryRiak(), riak))
   const { post } = await posts.create({ title: 'Tide' }, { by: 'ann' })

@@ -1,4 +1,4 @@
-/** The same words come out the same, whichever door they came in by. */
+/** Every entry point normalises the same input identically. */
 
 import { expect, test } from 'vitest'
 
@@ -8,7 +8,7 @@ import { Issues } from '../../../src/kernel/input-issues.ts'
 import { checkSettings } from '../../../src/store/site/site-input.ts'
 import { commentAuthor } from '../../../src/import/html/post-html.ts'
 
-/** A website as each door keeps it; undefined: it is refused, or left out. */
+/** The URL as each entry point stores it, or undefined if it is rejected or dropped. */
 function kept(url: string): readonly (string | undefined)[] {
   const unlessRefused = (take: () => string | undefined): string | undefined => {
     try {

@@ -11,28 +11,28 @@ import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { objectsWith } from '../../support/stored-bytes.ts'
 
-/** A store that removes tombstones at once, as Riak does after 3 s. */
+/** A store that reaps tombstones immediately, as Riak does after 3 s. */
 function riakOf(reaps = true, clock = realClock()): MemoryRiakKv {
   return new MemoryRiakKv({ clock, random: seededRandom(3), reaps })
 }
 
-/** A store, and what a node hands over that was away: objects without a context, with their old times. */
+/** A store with a helper that simulates handoff from a stale node: objects with old timestamps and no context. */
 function riakWithOldDisk() {
   const real = realClock()
   let backMs = 0
   const riak = riakOf(true, { ...real, nowMs: () => real.nowMs() - backMs })
-  const bringBack = async (old: Awaited<ReturnType<typeof objectsOf>>): Promise<void> => {
+  const resurrect = async (old: Awaited<ReturnType<typeof objectsOf>>): Promise<void> => {
     backMs = 3_600_000
     for (const { at, content } of old) await riak.put(at, content)
     backMs = 0
   }
-  return { riak, bringBack }
+  return { riak, resurrect }
 }
 
 const filled = (): Promise<FilledBlog> => fillErasable(riakOf())
 
-describe('an erasure that takes long', () => {
-  test('is answered before its end, tells how far it is, and is written down when it has ended', async () => {
+describe('a long-running erasure', () => {
+  test('returns early, reports progress and is listed when it finishes', async () => {
     const { riak, blog, id } = await filled()
     const put = riak.put.bind(riak)
     const writes: (() => void)[] = []
@@ -53,7 +53,7 @@ describe('an erasure that takes long', () => {
     expect(await blog.erasures.list()).toMatchObject([{ id: begun?.record.id }])
   })
 
-  test('goes on after a moment in which the store was busy', async () => {
+  test('retries after a transient overload', async () => {
     const { riak, blog, id } = await filled()
     const put = riak.put.bind(riak)
     const failedKeys: string[] = []
@@ -68,7 +68,7 @@ describe('an erasure that takes long', () => {
     expect(await objectsWith(riak, word)).toEqual([])
   })
 
-  test('that has failed says so, also when further comments go after that', async () => {
+  test('stays marked as failed while in-flight comment writes finish', async () => {
     const { riak, blog, id } = await filled()
     const put = riak.put.bind(riak)
     const writes: { go: () => void; fail: (error: Error) => void }[] = []
@@ -88,7 +88,7 @@ describe('an erasure that takes long', () => {
 })
 
 describe('an erased post', () => {
-  test('has left no word in any key, value or index entry of the store', async () => {
+  test('leaves no content in any key, value or index entry', async () => {
     const { riak, blog, id, file } = await filled()
     expect((await objectsWith(riak, word)).length).toBeGreaterThan(15)
     expect(await blog.erasures.look({ kind: 'post', id })).toMatchObject({
@@ -105,7 +105,7 @@ describe('an erased post', () => {
     expect(JSON.stringify(await blog.erasures.list())).not.toContain(id)
   })
 
-  test('is gone for every reader, and leaves the others as they were', async () => {
+  test('disappears from every read without affecting other posts', async () => {
     const { blog, id, other } = await filled()
     await blog.erasures.erase({ kind: 'post', id }, by)
     expect(await blog.posts.read(id)).toBeUndefined()
@@ -124,7 +124,7 @@ describe('an erased post', () => {
     expect((await blog.jobs.rebuild()).written).toBe(0)
   })
 
-  test('takes no save, no unsaved text and no import; the error says what to do', async () => {
+  test('rejects saves, autosaves and imports with an actionable error', async () => {
     const { riak, blog, id } = await filled()
     const before = await blog.posts.read(id)
     await blog.erasures.erase({ kind: 'post', id }, by)
@@ -144,7 +144,7 @@ describe('an erased post', () => {
     expect(await objectsWith(riak, word)).toEqual([])
   })
 
-  test('stays erased where an older export is imported, and is erased by a newer one', async () => {
+  test('is not restored by an older export, and is erased elsewhere by a newer one', async () => {
     const { riak, blog, id } = await filled()
     const older = await copiesOf(blog)
     const restored = await blogOn(riakOf())
@@ -161,7 +161,7 @@ describe('an erased post', () => {
     expect(await restored.posts.bySlug(`${word}-2`)).toEqual({ kind: 'none' })
   })
 
-  test('stays erased where another server saves it at the same moment', async () => {
+  test('stays erased despite concurrent saves on another server', async () => {
     const { riak, blog, id } = await filled()
     const rival = await blogOn(riak)
     const saving = Array.from({ length: 5 }, (_, at) =>
@@ -177,12 +177,12 @@ describe('an erased post', () => {
     expect(await objectsWith(riak, word)).toEqual([])
   })
 
-  test('is erased again with its files after a node has brought everything back, and then there is nothing to do', async () => {
-    const { riak, bringBack } = riakWithOldDisk()
+  test('is erased again, with its files, after a stale node restores it', async () => {
+    const { riak, resurrect } = riakWithOldDisk()
     const { blog, id, other } = await fillErasable(riak)
     const old = await objectsOf(riak)
     await blog.erasures.erase({ kind: 'post', id }, by)
-    await bringBack(old)
+    await resurrect(old)
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await blog.posts.bySlug(`${word}-2`)).toEqual({ kind: 'gone' })
     expect(await blog.erasures.again()).toBeGreaterThan(9)
@@ -192,7 +192,7 @@ describe('an erased post', () => {
   })
 })
 
-test('a file that was uploaded again after its erasure stays', async () => {
+test('a file uploaded again after its erasure is preserved', async () => {
   const { riak, blog, id, file } = await filled()
   await blog.erasures.erase({ kind: 'post', id }, by)
   const bytes = Buffer.from(`a picture of a ${word}`)
@@ -201,7 +201,7 @@ test('a file that was uploaded again after its erasure stays', async () => {
   expect((await objectsWith(riak, file)).length).toBeGreaterThan(1)
 })
 
-test('a key that Riak still lists after its deletion is not taken for data that has come back', async () => {
+test('an unreaped Riak tombstone is not mistaken for resurrected data', async () => {
   const { blog, id } = await fillErasable(riakOf(false))
   await blog.erasures.erase({ kind: 'post', id }, by)
   let told = 0
@@ -231,7 +231,7 @@ async function objectsOf(riak: RiakKv) {
 }
 
 describe('an erased comment', () => {
-  test('has left no word, and its post and the other comments stay', async () => {
+  test('leaves no content behind and does not affect its post or other comments', async () => {
     const { riak, blog, other } = await filled()
     const secret = 'axolotl'
     const write = (author: string, body: string) =>
@@ -288,7 +288,7 @@ describe('an erased person', () => {
     return all
   }
 
-  test('is found by mail address or account; counts say what would go and what stays', async () => {
+  test('is previewed by email address or username, with counts of removed and remaining data', async () => {
     const { blog } = await withPerson()
     const found = { accounts: ['quokka'], postsLeft: 1, counts: { comments: 2, accounts: 1 } }
     expect(await blog.erasures.look({ kind: 'person', id: ` ${mail} ` })).toMatchObject(found)
@@ -299,7 +299,7 @@ describe('an erased person', () => {
     expect(await blog.erasures.look({ kind: 'person', id: 'nobody@example.org' })).toBeUndefined()
   })
 
-  test('with their posts has left neither name nor address', async () => {
+  test('leaves no name or email address behind when erased with their posts', async () => {
     const { riak, blog } = await withPerson()
     await blog.erasures.erase({ kind: 'person', id: mail, withPosts: true }, by)
     await blog.settle()
@@ -308,7 +308,7 @@ describe('an erased person', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('is removed again where an old disk brings the account back', async () => {
+  test('is erased again after an old disk restores the account', async () => {
     const { riak, blog } = await withPerson()
     const old = await objectsOf(riak)
     await blog.erasures.erase({ kind: 'person', id: 'quokka', withPosts: true }, by)
@@ -317,7 +317,7 @@ describe('an erased person', () => {
     expect(await objectsWith(riak, 'quokka')).toEqual([])
   })
 
-  test('has no working token where an old disk brings back the token and not the account', async () => {
+  test('has no valid token after an old disk restores only the token', async () => {
     const { riak, blog } = await withPerson()
     const { token } = await blog.tokens.create({ name: 'quokka', scope: 'write' })
     const old = await objectsOf(riak)

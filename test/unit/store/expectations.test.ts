@@ -7,11 +7,11 @@ import {
 import { sortKey } from '../../../buckets/listing.ts'
 import type { PostRow } from '../../../mapreduce/rows.ts'
 
-test('what index jobs hold of a post they hold once, however many listings it is in', async () => {
+test('collectExpectations shares one entry object across all listings of a post', async () => {
   const sort = sortKey(1_000, 'p1')
   const rowOf = (listing: string, version: string): PostRow => [listing, sort, 'p1', 5, version, 1]
   const names = ['all', 'tag/a', 'tag/b', 'month/1970-01']
-  // As they come from a job: equal texts, and none of them the same.
+  // Like real job output, the rows are equal but share no references.
   const rows = JSON.parse(JSON.stringify(names.map((name) => rowOf(name, 'v1')))) as PostRow[]
   const reader = {
     site: 'blog',

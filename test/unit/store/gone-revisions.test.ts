@@ -1,4 +1,4 @@
-/** Revisions that a lost disk took with it: what was saved on them, or must be merged with their help, goes on. */
+/** Saves and merges continue after a revision is lost with a disk. */
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView, SaveResult } from '../../../src/store/blog/blog.ts'
@@ -13,17 +13,17 @@ async function publish(blog: Blog, body: string): Promise<PostView> {
 
 async function edit(blog: Blog, id: string, revision: string, body: string): Promise<SaveResult> {
   const saved = await blog.posts.save(id, { body }, { by, ifMatch: [revision], mode: 'change' })
-  if (saved === undefined) throw new Error('the post is there')
+  if (saved === undefined) throw new Error('expected the post to exist')
   return saved
 }
 
-/** The disk that had it is gone. */
+/** Simulates losing the disk that held the revision. */
 async function lose(riak: MemoryRiakKv, post: string, revision: string): Promise<void> {
   await riak.delete({ type: 'revisions', bucket: 'blog', key: `${post}/${revision}` })
 }
 
-describe('a revision that is gone for good', () => {
-  test('and whose acknowledgement its author has: the next save on it is kept, and merged once "not found" is believed again', async () => {
+describe('a permanently lost revision', () => {
+  test('can be the base of a save, which is merged once the cluster settles', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak, { isSingleNode: false })
     const { id } = await publish(blog, lines('one', 'two', 'three'))
@@ -49,7 +49,7 @@ describe('a revision that is gone for good', () => {
     expect(last?.post.body).toContain('five')
   })
 
-  test('and that two texts have in common: they are merged on the text before it, and no word of either is dropped', async () => {
+  test('is replaced by its ancestor as the merge base, preserving both edits', async () => {
     const riak = memoryRiak()
     const author = await blogOn(riak)
     const start = await publish(author, lines('one', 'two', 'three'))

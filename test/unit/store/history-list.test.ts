@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { RevisionSummary } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-/** Who, what, and conflicts met and settled. */
+/** The author, changed fields, and conflicts opened and resolved. */
 const told = ({ by, changed, opened, settled }: RevisionSummary): unknown[] => [
   by,
   changed.join(),
@@ -11,7 +11,7 @@ const told = ({ by, changed, opened, settled }: RevisionSummary): unknown[] => [
   settled,
 ]
 
-test('the history says of each save what it changed, and which conflicts it met and settled', async () => {
+test('the history lists the changed fields and the opened and resolved conflicts of each save', async () => {
   const blog = await blogOn(memoryRiak())
   const { post } = await blog.posts.create(
     { title: 'One', body: 'The sky is blue.' },

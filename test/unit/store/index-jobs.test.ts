@@ -36,7 +36,7 @@ async function filled(modules: Modules): Promise<{
   return { riak, blog, ids }
 }
 
-/** Replaces an object by bytes, or takes it away without a tombstone's trace. */
+/** Overwrites a listing object with `text`, or deletes it if `text` is undefined. */
 async function damage(riak: MemoryRiakKv, key: string, text: string | undefined): Promise<void> {
   const at = { type: 'indexes', bucket: site, key }
   const found = await riak.get(at)
@@ -49,10 +49,10 @@ async function damage(riak: MemoryRiakKv, key: string, text: string | undefined)
 }
 
 describe.each([
-  ['by jobs', 'registered'],
-  ['by reading', 'none'],
+  ['with MapReduce', 'registered'],
+  ['with direct reads', 'none'],
 ] as const)('index verify and rebuild, %s', (_how, modules) => {
-  test('a post and a comment that a query of all keys misses are no differences', async () => {
+  test('verify ignores a post and a comment that the key listing misses', async () => {
     const { riak } = await filled(modules)
     const known = new Map<string, IndexPage>()
     for (const type of ['posts', 'comments']) {
@@ -66,7 +66,7 @@ describe.each([
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('what was derived on write agrees with the sources', async () => {
+  test('objects derived on write need no repair', async () => {
     const { riak, blog } = await filled(modules)
     const puts = riak.counts()['put']
     expect(await blog.jobs.verify()).toEqual([])
@@ -88,7 +88,7 @@ describe.each([
   test.each([
     ['listing', listings],
     ['catalog', catalogs],
-  ])('verify names each damaged %s, and rebuild heals them', async (_what, broken) => {
+  ])('verify reports each damaged %s, and rebuild repairs it', async (_what, broken) => {
     const { riak, blog } = await filled(modules)
     for (const [key, text] of broken) await damage(riak, key, text)
     const differences = await blog.jobs.verify()
@@ -109,7 +109,7 @@ describe.each([
     expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toHaveLength(12)
   })
 
-  test('a damaged address, thread or entry is named too, and healed', async () => {
+  test('verify reports a missing slug and thread, and rebuild repairs them', async () => {
     const { riak, blog, ids } = await filled(modules)
     for (const at of [
       { type: 'slugs', bucket: site, key: 'post-3' },
@@ -127,9 +127,9 @@ describe.each([
     expect(await blog.posts.bySlug('post-3')).toMatchObject({ kind: 'post' })
   })
 
-  test('an entry that no source explains is extra, and marked absent after a second read', async () => {
+  test('verify reports an orphaned entry, and rebuild removes it', async () => {
     const { riak, blog } = await filled(modules)
-    // A post that another cluster listed here and that never was.
+    // An entry for a post that never existed in this store.
     const ghost = await blogOn(memoryRiak())
     const { post } = await ghost.posts.create(
       { title: 'Ghost', status: 'published', tags: ['even'] },
@@ -156,7 +156,7 @@ describe.each([
     expect(page.entries).toHaveLength(6)
   })
 
-  test('while nodes are away, a post and a comment that are not found are not called extra', async () => {
+  test('verify does not report entries as orphaned while nodes are down', async () => {
     const { riak } = await filled(modules)
     const known = new Map<string, IndexPage>()
     for (const type of ['posts', 'comments']) {
@@ -178,7 +178,7 @@ describe.each([
     expect((await half.jobs.verify()).filter(({ kind }) => kind === 'extra')).toEqual([])
   })
 
-  test('while nodes are away a rebuild marks nothing absent', async () => {
+  test('rebuild removes no entries while nodes are down', async () => {
     const { riak, ids } = await filled(modules)
     const blog = await blogOn(riak, { isSingleNode: false })
     riak.setHealth(2, 3)
@@ -196,7 +196,7 @@ describe.each([
     await blog.stop()
   })
 
-  test('a rebuild while posts are written loses none of them', async () => {
+  test('rebuild preserves posts that are written concurrently', async () => {
     const { riak, blog } = await filled(modules)
     await damage(riak, 'all', undefined)
     const other = await blogOn(riak)
@@ -214,7 +214,7 @@ describe.each([
     expect((await blog.listings.page({ kind: 'all' }, { limit: 100 })).entries).toHaveLength(42)
   })
 
-  test('an unreadable post is named, and takes no listing down', async () => {
+  test('an unreadable post is reported and keeps its listing entries', async () => {
     const { riak, blog, ids } = await filled(modules)
     const at = { type: 'posts', bucket: site, key: ids[0]! }
     const stored = (await riak.get(at))!
@@ -229,7 +229,7 @@ describe.each([
     expect((await riak.get(at))?.siblings[0]?.value).toEqual(value)
   })
 
-  test('progress is told as sources are done: a page at once by a job, else one by one', async () => {
+  test('progress is reported per page with MapReduce and per object otherwise', async () => {
     const { blog } = await filled(modules)
     const seen: number[] = []
     await blog.jobs.verify((done) => seen.push(done))
@@ -237,7 +237,7 @@ describe.each([
     expect(seen).toEqual(modules === 'registered' ? [12, 24] : oneByOne)
   })
 
-  test('a listing in siblings is made one again by a rebuild', async () => {
+  test('rebuild resolves the siblings of a listing', async () => {
     const { riak, blog } = await filled(modules)
     const at = { type: 'indexes', bucket: site, key: 'tag/even' }
     const { siblings } = (await riak.get(at))!
@@ -253,7 +253,7 @@ describe.each([
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('a source in siblings is merged and put by a rebuild', async () => {
+  test('rebuild resolves the siblings of a post', async () => {
     const { riak, blog, ids } = await filled(modules)
     const at = { type: 'posts', bucket: site, key: ids[3]! }
     const before = (await riak.get(at))!
@@ -263,7 +263,7 @@ describe.each([
       { tags: ['odd', 'added'] },
       { ifMatch: [post!.revision], by: 'bob', mode: 'change' },
     )
-    // What a node kept that was apart: the text before.
+    // The previous version, as a partitioned node would hand it off.
     const { value, indexes } = before.siblings[0]!
     await riak.put(at, { value, contentType: 'application/json', indexes })
     expect((await riak.get(at))!.siblings).toHaveLength(2)
@@ -273,7 +273,7 @@ describe.each([
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('two posts that both claim one address are told apart by a rebuild', async () => {
+  test('rebuild resolves a slug collision between two posts', async () => {
     const { riak, blog } = await filled(modules)
     const rival = await blogOn(
       interceptRiak(riak, {
@@ -287,7 +287,7 @@ describe.each([
       { by: 'bob' },
     )
     await rival.settle()
-    // Whose that address is could not be found out: it is told another one.
+    // The slug could not be claimed, so the response uses the id-based slug.
     expect(post.slug).toBe(post.id.toLowerCase())
     await blog.jobs.rebuild()
     await blog.settle()
@@ -297,9 +297,9 @@ describe.each([
   })
 })
 
-describe('a job sees one replica', () => {
+describe('MapReduce on a stale replica', () => {
   test.each(['posts', 'comments', 'slugs'])(
-    'of %s that it does not find, verify reports none and rebuild writes nothing',
+    'missing %s cause no differences and no writes',
     async (type) => {
       const { riak, blog } = await filled('registered')
       riak.faults.inject(
@@ -313,7 +313,7 @@ describe('a job sees one replica', () => {
     },
   )
 
-  test('rows older than what a quorum knows are no difference, and write nothing', async () => {
+  test('outdated rows cause no differences and no writes', async () => {
     const { riak, ids } = await filled('registered')
     let isStale = 0
     const stale = new Proxy(riak, {
@@ -327,7 +327,7 @@ describe('a job sees one replica', () => {
           return rows.flatMap((row) => {
             if (row[2] !== ids[5]) return [row]
             isStale++
-            // Saved since with another tag and another text: this replica missed it.
+            // This replica missed a save that changed the tag and body.
             if (row[0] === 'tag/odd') return []
             return [row.length === 6 ? [...row.slice(0, 3), 1, 'f'.repeat(64), row[5]!] : row]
           })

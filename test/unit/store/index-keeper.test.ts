@@ -26,7 +26,7 @@ async function turns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise((next) => setImmediate(next))
 }
 
-/** Time in steps of half a minute, each with what it sets off. */
+/** Advances the clock in 30-second steps, running the work that each triggers. */
 async function pass(clock: VirtualClock, ms: number): Promise<void> {
   for (let at = 0; at < ms; at += 30_000) {
     clock.advance(Math.min(30_000, ms - at))
@@ -35,7 +35,7 @@ async function pass(clock: VirtualClock, ms: number): Promise<void> {
   await turns(20)
 }
 
-/** Lets what runs come to its end: its rests are short. */
+/** Advances in short steps until the running job finishes. */
 async function finish(clock: VirtualClock, isDone: () => boolean): Promise<void> {
   for (let step = 0; step < 2_000 && !isDone(); step++) {
     clock.advance(1_000)
@@ -46,7 +46,7 @@ async function finish(clock: VirtualClock, isDone: () => boolean): Promise<void>
 
 interface Server {
   readonly blog: Blog
-  /** How often it verified. */
+  /** The number of completed verifications. */
   readonly count: () => number
   readonly events: () => readonly string[]
 }
@@ -60,7 +60,7 @@ interface Stage {
   }) => Promise<Server>
 }
 
-/** A blog of three posts, at noon; its listings were verified an hour ago unless told otherwise. */
+/** A blog with three posts at noon. By default, its listings were verified an hour earlier. */
 async function stage(isVerified = true): Promise<Stage> {
   const clock = createVirtualClock(Date.parse('2026-11-23T11:00:00Z'))
   const riak = memoryRiak(clock)
@@ -117,8 +117,8 @@ function blind(riak: MemoryRiakKv): RiakKv {
 /** Until 04:30 of the next night. */
 const throughNightMs = 16.5 * hourMs
 
-describe('the keeper of the listings', () => {
-  test('verifies once a night, between two and four, and says when, how long and what', async () => {
+describe('the index scheduler', () => {
+  test('verifies once a night between 02:00 and 04:00 and reports the result', async () => {
     const { clock, open } = await stage()
     const { blog, count } = await open()
     blog.keeper.start()
@@ -136,7 +136,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(2)
   })
 
-  test('every night, by one of two servers, whatever moments they draw', async () => {
+  test('runs every night on one of two servers, regardless of jitter', async () => {
     for (let draw = 0; draw < rounds(2, 8); draw++) {
       const { clock, open } = await stage()
       const servers = [await open(), await open()]
@@ -151,7 +151,7 @@ describe('the keeper of the listings', () => {
     }
   })
 
-  test('a listing that differs is healed at night, without a command or a restart', async () => {
+  test('repairs a damaged listing overnight', async () => {
     const { clock, riak, open } = await stage()
     const { blog, events } = await open()
     blog.keeper.start()
@@ -164,7 +164,7 @@ describe('the keeper of the listings', () => {
     expect(events()).toContain('listings differ from their sources; repairing')
   })
 
-  test('once after nodes were away and the unsettled time is over, not before', async () => {
+  test('runs once after a node failure, when the cluster has settled', async () => {
     const { clock, riak, open } = await stage()
     const { blog, count } = await open({ isSingleNode: false })
     blog.keeper.start()
@@ -180,7 +180,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(1)
   })
 
-  test('where nobody did it for two nights: by day, ten minutes after the start', async () => {
+  test('runs ten minutes after startup if two nights were missed', async () => {
     const { clock, open } = await stage(false)
     const { blog, count } = await open()
     blog.keeper.start()
@@ -190,7 +190,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(1)
   })
 
-  test('of several servers one does it each night; the others know when', async () => {
+  test('runs on only one of several servers, and all report the same time', async () => {
     const { clock, open } = await stage()
     const servers = await Promise.all([open(), open(), open()])
     for (const { blog } of servers) blog.keeper.start()
@@ -200,9 +200,9 @@ describe('the keeper of the listings', () => {
     expect(times.size).toBe(1)
   })
 
-  test('a server that died while it verified is followed by another when its lease has run out', async () => {
+  test('takes over from a crashed server when its lease expires', async () => {
     const { clock, riak, open } = await stage(false)
-    // It takes the lease, begins, and is never heard of again.
+    // This server acquires the lease and then hangs.
     const dying = interceptRiak(riak, {
       beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
     })
@@ -218,7 +218,7 @@ describe('the keeper of the listings', () => {
     expect([first.count(), second.count()]).toEqual([0, 1])
   })
 
-  test('two at once, neither of which sees the lease of the other, do no harm', async () => {
+  test('repairs correctly when two servers run without seeing the lease', async () => {
     const { clock, riak, open } = await stage(false)
     const servers = await Promise.all([open({ riak: blind(riak) }), open({ riak: blind(riak) })])
     await breakTag(riak)
@@ -230,7 +230,7 @@ describe('the keeper of the listings', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('a store that does not answer: tried again later, then done', async () => {
+  test('retries after the store times out', async () => {
     const { clock, riak, open } = await stage()
     const { blog, count, events } = await open()
     blog.keeper.start()
@@ -246,7 +246,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(1)
   })
 
-  test('stop ends it at once, though a read hangs; nothing is reported as verified', async () => {
+  test('stops immediately during a hung read and records no verification', async () => {
     const { clock, riak, open } = await stage(false)
     const hung = interceptRiak(riak, {
       beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
@@ -261,7 +261,7 @@ describe('the keeper of the listings', () => {
     expect(count()).toBe(0)
   })
 
-  test('an idle day costs no request', async () => {
+  test('sends at most two requests during an idle day', async () => {
     const { clock, riak, open } = await stage()
     const { blog } = await open()
     blog.keeper.start()

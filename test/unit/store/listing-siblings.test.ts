@@ -1,4 +1,4 @@
-/** Siblings of a listing while its replicas are away: where they come from, and that they go. */
+/** How a listing gains siblings while its replicas are unreachable, and how they are resolved. */
 
 import { expect, test } from 'vitest'
 
@@ -6,7 +6,7 @@ import { OperationError } from '../../../src/kernel/errors.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-test('writes that can neither read a listing nor hear that it is stored leave siblings; the next sweep makes one value of them', async () => {
+test('timed-out listing writes leave siblings, which the next sweep resolves', async () => {
   const stored = memoryRiak()
   let isAway = false
   const silence = (type: string): void => {

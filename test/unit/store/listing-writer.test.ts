@@ -67,8 +67,8 @@ async function idsIn(one: Program): Promise<readonly string[]> {
   return (await one.reader.all('all', 'edit')).map(({ id }) => id).sort()
 }
 
-describe('writing listings', () => {
-  test('entries of one turn are one read and one put', async () => {
+describe('ListingWriter', () => {
+  test('batches the entries of one event loop turn into one put', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     await Promise.all(
@@ -78,7 +78,7 @@ describe('writing listings', () => {
     expect(await idsIn(one)).toHaveLength(50)
   })
 
-  test('what is stored already is not written again', async () => {
+  test('skips entries that are already stored', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     await one.writer.put('all', entryOf(1), 'fresh')
@@ -94,7 +94,7 @@ describe('writing listings', () => {
     [2, 40],
     [30, 90],
     [4_000, 250],
-  ])('after a write of %i ms, what came meanwhile waits %i ms', async (tookMs, restMs) => {
+  ])('follows a %i ms write with a %i ms pause', async (tookMs, restMs) => {
     const real = realClock()
     let nowMs = 0
     const rests: number[] = []
@@ -120,7 +120,7 @@ describe('writing listings', () => {
     expect(await idsIn(one)).toHaveLength(2)
   })
 
-  test('what is gathered waits for the flush: one put for all that came until then', async () => {
+  test('defers batched entries until flush and writes them in one put', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     for (let n = 0; n < 50; n++) {
@@ -133,14 +133,14 @@ describe('writing listings', () => {
     expect(await idsIn(one)).toHaveLength(50)
   })
 
-  test('what is gathered goes along with an entry that somebody waits for', async () => {
+  test('writes batched entries along with an immediate one', async () => {
     const one = program(memoryRiak())
     void one.writer.put('all', entryOf(1), 'batched')
     await one.writer.put('all', entryOf(2), 'cached')
     expect(await idsIn(one)).toHaveLength(2)
   })
 
-  test('a flush that fails says so, and the next one writes what it could not, or what is newer', async () => {
+  test('throws on a failed flush and writes the newest entries on the next', async () => {
     const riak = memoryRiak()
     let isAway = true
     const one = program(
@@ -162,7 +162,7 @@ describe('writing listings', () => {
     expect(stored.map(({ clock }) => clock)).toEqual([2_000, 1_000])
   })
 
-  test('two thousand entries in any order are cut into segments, and all are there and counted', async () => {
+  test('splits 2,000 unordered entries into segments without losing or miscounting any', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     const order = Array.from({ length: 2_000 }, (_, n) => (n * 769) % 2_000)
@@ -186,7 +186,7 @@ describe('writing listings', () => {
     }
   })
 
-  test('ten megabytes of entries added in one turn never make an object too large', async () => {
+  test('stays within the object size limit when 10 MB of entries arrive together', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     const large = Array.from({ length: 320 }, (_, n) => {
@@ -199,7 +199,7 @@ describe('writing listings', () => {
     expect(page.total).toBe(320)
   })
 
-  test('two programs that write and cut one listing at once lose no entry', async () => {
+  test('loses no entries when two servers write and split a listing concurrently', async () => {
     const riak = memoryRiak()
     const programs = [program(riak), program(riak)]
     const writing = programs.map(async ({ writer }, side) => {
@@ -212,7 +212,7 @@ describe('writing listings', () => {
       }
     })
     await Promise.all(writing)
-    // Whatever strays are left are brought home by the next writes.
+    // The next write relocates any misplaced entries.
     await programs[0]!.writer.put('all', entryOf(5_000), 'fresh')
     expect(new Set(await idsIn(programs[1]!)).size).toBe(1_201)
     for (const key of await riak.listKeys({ type: 'indexes', bucket: 'blog' })) {
@@ -221,7 +221,7 @@ describe('writing listings', () => {
     }
   })
 
-  test('a write from memory meets what a rival wrote meanwhile, and keeps it', async () => {
+  test('preserves the entry of another server when writing from a stale cache', async () => {
     const riak = memoryRiak()
     const [one, two] = [program(riak), program(riak)]
     await one.writer.put('all', entryOf(1), 'cached')
@@ -230,7 +230,7 @@ describe('writing listings', () => {
     expect(await idsIn(one)).toEqual([1, 2, 3].map((n) => entryOf(n).id))
   })
 
-  test('a directory met as garbage is kept in quarantine, written over, and named as lost', async () => {
+  test('quarantines and replaces a corrupt directory, and marks it for rebuild', async () => {
     const riak = memoryRiak()
     const one = program(riak)
     const garbage = new TextEncoder().encode('{"schema":99,"kind":"directory"}')
@@ -248,7 +248,7 @@ describe('writing listings', () => {
   })
 })
 
-test('a post that an older server has listed is removed, although it was not saved since', async () => {
+test('a tombstone removes an entry of the same version that an older server listed', async () => {
   const { writer, reader } = program(memoryRiak())
   await writer.put('all', entryOf(1), 'fresh')
   await writer.put('all', entryOf(1, 1_000, false), 'fresh')

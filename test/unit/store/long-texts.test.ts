@@ -1,4 +1,4 @@
-/** How long a text may be, in its own measure: whatever its characters take in the store. */
+/** The body limit counts UTF-8 bytes, regardless of JSON escaping in storage. */
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
@@ -7,13 +7,13 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 const most = limits.postBodyBytesMax
 const by = 'ann'
 
-describe('a post holds 900 KiB of text', () => {
+describe('the 900 KiB body limit', () => {
   test.each([
     ['quotation marks', '"'],
     ['short lines', 'a\n'],
-    ['letters of two bytes', 'é'],
+    ['two-byte characters', 'é'],
   ])(
-    'of %s: so many are kept, with the text before them, and not one more',
+    'allows a full body of %s, with its history, and rejects one more byte',
     async (_of, letter) => {
       const riak = memoryRiak()
       const blog = await blogOn(riak)
@@ -32,7 +32,7 @@ describe('a post holds 900 KiB of text', () => {
   )
 })
 
-test('two edits of which each fits are both kept where their union does not, until somebody shortens it', async () => {
+test('two valid edits are merged even if the result exceeds the body limit', async () => {
   const riak = memoryRiak()
   const blog = await blogOn(riak)
   const other = await blogOn(riak)

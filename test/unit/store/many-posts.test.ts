@@ -1,4 +1,4 @@
-/** Posts that come by the thousand: what follows from them is written together, and never forgotten. */
+/** Bulk imports batch their derived writes without losing any. */
 
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -32,8 +32,8 @@ const listed = async (blog: Blog): Promise<number> =>
 const calls = (riak: MemoryRiakKv): number =>
   Object.values(riak.counts()).reduce((sum, count) => sum + count, 0)
 
-describe('many posts in a row', () => {
-  test('are reachable at once, and in no listing before all of them are listed', async () => {
+describe('bulk-created posts', () => {
+  test('are readable immediately but listed only after listMany', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     for (let n = 0; n < 200; n++) await make(blog, n)
@@ -46,7 +46,7 @@ describe('many posts in a row', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('have their text stored once, and the first one kept when another replaces it', async () => {
+  test('copy their first revision to the history only when it is replaced', async () => {
     const riak = memoryRiak()
     const { post } = await make(await blogOn(riak), 1)
     const at = { type: 'revisions', bucket: 'blog', key: `${post.id}/${post.revision}` }
@@ -60,7 +60,7 @@ describe('many posts in a row', () => {
     expect(history?.revisions.map(({ title }) => title)).toEqual(['Another title', 'Post 1'])
   })
 
-  test('cost five requests each at most, however many are listed already', async () => {
+  test('cost at most five requests each, regardless of listing size', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const costs: number[] = []
@@ -73,7 +73,7 @@ describe('many posts in a row', () => {
     expect(Math.max(...costs)).toBeLessThanOrEqual(5)
   })
 
-  test('have a thread each: that of their comments, or an empty one', async () => {
+  test('each get exactly one thread, even without comments', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     for (let n = 0; n < 4; n++) await make(blog, n)
@@ -92,7 +92,7 @@ describe('many posts in a row', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('whose addresses could not be claimed are looked at again before all is listed', async () => {
+  test('have failed slug claims retried by listMany', async () => {
     const riak = memoryRiak()
     let isAway = true
     const blog = await blogOn(
@@ -110,7 +110,7 @@ describe('many posts in a row', () => {
     expect(await listed(blog)).toBe(1)
   })
 
-  test('one whose answer was lost is listed with the others, though it was there when asked again', async () => {
+  test('are listed after a lost response and a retry', async () => {
     const riak = memoryRiak()
     let isLost = true
     const blog = await blogOn(
@@ -127,7 +127,7 @@ describe('many posts in a row', () => {
     expect(await listed(blog)).toBe(1)
   })
 
-  test('left by a process that died are listed by the next sweep', async () => {
+  test('are listed by the next sweep after a crash', async () => {
     const riak = memoryRiak()
     const dying = await blogOn(riak)
     for (let n = 0; n < 20; n++) await make(dying, n)

@@ -11,7 +11,7 @@ const picture = (size: number, seed = 31): Uint8Array =>
   Uint8Array.from({ length: size }, (_, n) => (n * seed) % 251)
 const about = { name: 'a.png', contentType: 'image/png', by: 'ann' }
 
-/** As older versions stored a file, without its index entries. */
+/** Rewrites a file in a legacy format, without `field` or index entries. */
 async function storeWithout(field: string, riak: RiakKv, hash: string): Promise<void> {
   const at = { type: 'media', bucket: 'blog', key: hash }
   const { siblings, context } = (await riak.get(at))!
@@ -20,9 +20,9 @@ async function storeWithout(field: string, riak: RiakKv, hash: string): Promise<
   await riak.put(at, { value, contentType: 'application/json' }, { context })
 }
 
-describe('a file', () => {
+describe('media files', () => {
   test.each([0, 1, 983_040, 983_041, 3_000_000])(
-    'of %i bytes comes back as it was, whole and in parts',
+    'a %i-byte file round-trips in full and by range',
     async (size) => {
       const blog = await blogOn(memoryRiak())
       const bytes = picture(size)
@@ -49,7 +49,7 @@ describe('a file', () => {
     },
   )
 
-  test('a part of it costs only the chunks that hold it', async () => {
+  test('a range read fetches only the chunks that it needs', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { file } = await blog.media.put({ ...about, bytes: picture(5_000_000) })
@@ -59,7 +59,7 @@ describe('a file', () => {
     expect((riak.counts()['get'] ?? 0) - before).toBe(1)
   })
 
-  test('uploaded again is stored once, under all its names, and stays where it was', async () => {
+  test('a repeated upload is deduplicated and only adds its name', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
@@ -73,7 +73,7 @@ describe('a file', () => {
     expect(riak.counts()['put']).toBe(puts! + 1)
   })
 
-  test('a missing chunk is unsettled, a damaged one is said, an unknown hash is absent', async () => {
+  test('reads distinguish a missing chunk, a corrupt chunk and an unknown hash', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { hash } = (await blog.media.put({ ...about, bytes: picture(10) })).file
@@ -90,7 +90,7 @@ describe('a file', () => {
     expect(await blog.media.open('../x')).toBeUndefined()
   })
 
-  test('of which a chunk is damaged never ends as if it were whole', async () => {
+  test('a corrupt chunk fails the stream before its end', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { hash } = (await blog.media.put({ ...about, bytes: picture(2_000_000) })).file
@@ -107,10 +107,10 @@ describe('a file', () => {
   })
 })
 
-describe('a short address', () => {
+describe('a short media URL', () => {
   const digits = (file: { shortName?: string }): string => /(\w{12})\./.exec(file.shortName!)![1]!
 
-  test('leads to the file, after the first time without a further read', async () => {
+  test('resolves to its file and is cached after the first read', async () => {
     const riak = memoryRiak()
     const { file } = await (await blogOn(riak)).media.put({ ...about, bytes: picture(10) })
     expect(file.shortName).toMatch(/^a-[0-9a-v]{12}\.png$/)
@@ -124,7 +124,7 @@ describe('a short address', () => {
     expect(await blog.media.open('vvvvvvvvvvvv')).toBeUndefined()
   })
 
-  test('is given to a file of an older version when it is uploaded again', async () => {
+  test('is assigned to a legacy file when it is uploaded again', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })
@@ -136,7 +136,7 @@ describe('a short address', () => {
     expect((await (await blogOn(riak)).media.open(digits(file)))?.hash).toBe(file.hash)
   })
 
-  test('is not given where its digits belong to another file', async () => {
+  test('is not assigned if another file owns the hash prefix', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })
@@ -153,7 +153,7 @@ describe('a short address', () => {
     expect([again.hash, again.shortName]).toEqual([hash, undefined])
   })
 
-  test('and the long one of a file are the same where an erasure asks who else shows it', async () => {
+  test('is equivalent to the long URL when an erasure checks for references', async () => {
     const blog = await blogOn(memoryRiak())
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })
     const one = await showing(blog, `/media/${file.shortName!}`)
@@ -174,8 +174,8 @@ describe('a short address', () => {
   }
 })
 
-describe('a smaller copy of a picture', () => {
-  test('goes with its picture when the post that shows it is erased', async () => {
+describe('a resized image', () => {
+  test('is erased with its original', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })
@@ -186,12 +186,12 @@ describe('a smaller copy of a picture', () => {
     expect(await blog.media.smaller(file.hash, 480)).toEqual(picture(5))
     await blog.erasures.erase({ kind: 'post', id: post.id }, 'ann')
     expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
-    // Made by another server while its picture was erased.
+    // Simulates another server resizing the image during the erasure.
     await blog.media.keepSmaller(file.hash, 480, picture(5))
     expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
   })
 
-  test('is no file of its own: the library and the keeper do not see it', async () => {
+  test('is ignored by the media library and index verification', async () => {
     const blog = await blogOn(memoryRiak())
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })
     await blog.media.keepSmaller(file.hash, 480, picture(5))
@@ -200,11 +200,11 @@ describe('a smaller copy of a picture', () => {
   })
 })
 
-describe('the library', () => {
+describe('the media library', () => {
   const names = async (blog: Blog, request: object = {}): Promise<readonly string[]> =>
     (await blog.media.page({ limit: 10, ...request })).files.map(({ name }) => name)
 
-  test('shows what was added last first, page by page, each once', async () => {
+  test('paginates files newest first without duplicates', async () => {
     const clock = createVirtualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     for (let n = 0; n < 5; n++) {
@@ -222,7 +222,7 @@ describe('the library', () => {
     })
   })
 
-  test('is searched by names, without case and accents', async () => {
+  test('searches file names, ignoring case and accents', async () => {
     const blog = await blogOn(memoryRiak())
     await blog.media.put({ ...about, bytes: picture(1), name: 'Zoë am See.png' })
     await blog.media.put({ ...about, bytes: picture(2), name: 'river.png' })
@@ -230,7 +230,7 @@ describe('the library', () => {
     expect(await names(blog, { find: 'zoe river' })).toEqual([])
   })
 
-  test('a file first uploaded on two sides of a cut is shown once', async () => {
+  test('lists a file once after uploads on both sides of a partition', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
@@ -248,7 +248,7 @@ describe('the library', () => {
     expect(await names(blog)).toEqual(['a.png'])
   })
 
-  test('files of before there was a library: verify misses them, rebuild brings them in', async () => {
+  test('has unindexed legacy files reported by verify and added by rebuild', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { file } = await blog.media.put({ ...about, bytes: picture(10) })

@@ -1,4 +1,4 @@
-/** Months as readers in the site's time zone know them, though listings are stored by UTC. */
+/** Month listings follow the site's time zone, although they are stored by UTC. */
 
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -21,10 +21,10 @@ const zones = [
   'Asia/Kathmandu',
 ]
 const beganMs = Date.parse('2029-10-30T00:07:00Z')
-/** So that months are cut into segments, and every border has posts on both of its sides. */
+/** Dense enough to split months into segments and put posts on both sides of every boundary. */
 const everyMs = 97 * 60_000
 const count = 700
-/** When they are written: so many are out by then, and the others are scheduled. */
+/** The number of posts already published when they are written. The rest are scheduled. */
 const outAtFirst = 580
 const writtenMs = beganMs + outAtFirst * everyMs
 const times = Array.from({ length: count }, (_, n) => beganMs + n * everyMs)
@@ -47,7 +47,7 @@ beforeAll(async () => {
 afterAll(() => blog.stop())
 
 describe('months in a time zone', () => {
-  test('hold the posts of their days and no other, counted and in pages, at any moment', async () => {
+  test('count and paginate exactly the published posts of each local month', async () => {
     const cases = fc.record({
       timeZone: fc.constantFrom(...zones),
       nowMs: fc.integer({ min: writtenMs, max: beganMs + (count + 5) * everyMs }),
@@ -80,7 +80,7 @@ describe('months in a time zone', () => {
     )
   }, 120_000)
 
-  test('cost a constant number of reads, of which two count what lies at the ends', async () => {
+  test('cost a constant number of reads, including two for the boundary segments', async () => {
     wall.nowMs = beganMs + count * everyMs
     for (const page of [1, 2, 9]) {
       const name = { kind: 'month', month: '2029-11', timeZone: 'Asia/Tokyo' } as const

@@ -5,8 +5,8 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }
 
-describe('the list of other sites', () => {
-  test('a site that is added on one server is in the list of the others; removed, it is in none', async () => {
+describe('the site registry', () => {
+  test('shares additions and removals between servers', async () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
     expect(await one.others.list()).toEqual([])
@@ -21,7 +21,7 @@ describe('the list of other sites', () => {
     expect(await two.others.list()).toEqual([garden])
   })
 
-  test('an added site gets another address by being added again', async () => {
+  test('updates the URL when a site is added again', async () => {
     const blog = await blogOn(memoryRiak())
     await blog.others.add(garden, 'ann')
     await blog.others.add({ ...garden, url: 'https://flowers.example:8443' }, 'ann')
@@ -30,7 +30,7 @@ describe('the list of other sites', () => {
     ])
   })
 
-  test('what was read is not forgotten when the store finds nothing', async () => {
+  test('keeps the cached list after a "not found', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     await blog.others.add(garden, 'ann')
@@ -38,7 +38,7 @@ describe('the list of other sites', () => {
     expect(await blog.others.list()).toEqual([garden])
   })
 
-  test('while nodes are away, a list that is not found is not an empty one', async () => {
+  test('throws BLOG_UNSETTLED if it is not found while nodes are down', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     expect(await blog.others.list()).toEqual([])
@@ -47,14 +47,14 @@ describe('the list of other sites', () => {
   })
 
   test.each([
-    ['a name that is none', { name: 'a/b', url: 'https://a.example' }, 'name'],
-    ['the first site', { name: 'blog', url: 'https://a.example' }, 'name'],
-    ['an address with a path', { name: 'a', url: 'https://a.example/blog' }, 'url'],
-    ['no web address', { name: 'a', url: 'ftp://a.example' }, 'url'],
+    ['an invalid name', { name: 'a/b', url: 'https://a.example' }, 'name'],
+    ['the name of the primary site', { name: 'blog', url: 'https://a.example' }, 'name'],
+    ['a URL with a path', { name: 'a', url: 'https://a.example/blog' }, 'url'],
+    ['a non-HTTP URL', { name: 'a', url: 'ftp://a.example' }, 'url'],
     ['a loopback address', { name: 'a', url: 'http://127.0.0.1:3000' }, 'url'],
-    ['the address of the first site', { name: 'a', url: 'https://first.example' }, 'url'],
+    ['the URL of the primary site', { name: 'a', url: 'https://first.example' }, 'url'],
     ['the host of another site, at another port', { name: 'a', url: `${garden.url}:81` }, 'url'],
-  ])('refuses %s, and names the field', async (_what, site, field) => {
+  ])('rejects %s and names the field', async (_what, site, field) => {
     const blog = await blogOn(memoryRiak())
     await blog.others.add(garden, 'ann')
     const refused = await blog.others.add(site, 'ann', 'http://first.example:3000').then(

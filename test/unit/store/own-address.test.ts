@@ -1,4 +1,4 @@
-/** The address that an answer names leads to its post, for good, whoever else wanted it. */
+/** The slug returned by a save always resolves to that post, even under contention. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -10,7 +10,7 @@ import { realClock } from '../../support/real-clock.ts'
 const publish = async (blog: Blog, title = 'Low tide'): Promise<PostView> =>
   (await blog.posts.create({ title, status: 'published' }, { by: 'ann' })).post
 
-/** The post that readers find there, whether at once or by a redirect. */
+/** Resolves a slug to a post id, following redirects. */
 async function whoLivesAt(blog: Blog, slug: string): Promise<string | undefined> {
   const answer = await blog.posts.bySlug(slug)
   if (answer.kind === 'moved') return whoLivesAt(blog, answer.slug)
@@ -24,8 +24,8 @@ async function expectTrue(blog: Blog, answers: readonly PostView[]): Promise<voi
   for (const { id, slug } of answers) expect(await whoLivesAt(blog, slug), slug).toBe(id)
 }
 
-describe('the address that an answer names', () => {
-  test('is the post’s own, also where many of one title come in the same millisecond', async () => {
+describe('the slug returned by a save', () => {
+  test('is unique when many posts with one title are created in the same millisecond', async () => {
     const clock = { ...realClock(), nowMs: () => Date.parse('2026-02-03T04:05:06Z') }
     const riak = memoryRiak(clock)
     const [one, two] = await Promise.all([blogOn(riak, { clock }), blogOn(riak, { clock })])
@@ -36,7 +36,7 @@ describe('the address that an answer names', () => {
     await expectTrue(one, answers)
   })
 
-  test('is not taken back by a post that was begun before, and came to it later', async () => {
+  test('is not lost to an older post whose claim arrives later', async () => {
     const riak = memoryRiak()
     let isHeld = true
     let letGo = (): void => undefined
@@ -63,7 +63,7 @@ describe('the address that an answer names', () => {
     await expectTrue(quick, answers)
   })
 
-  test('waits for a store that is slow with addresses alone', async () => {
+  test('is the final one even if slug writes are slow', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const first = await publish(blog)
@@ -73,7 +73,7 @@ describe('the address that an answer names', () => {
     await expectTrue(blog, [first, second])
   })
 
-  test('is one that nobody else can have, where addresses cannot be written now', async () => {
+  test('falls back to the post id while slug writes fail', async () => {
     const riak = memoryRiak()
     const isAway = { slugs: false }
     const refuse = ({ type }: { readonly type: string }): void => {
@@ -85,7 +85,7 @@ describe('the address that an answer names', () => {
     const second = await publish(blog)
     isAway.slugs = false
     await expectTrue(blog, [first, second])
-    // Sent back as it was answered, it renames nothing.
+    // Echoing the fallback slug does not rename the post.
     const { title, body, slug } = second
     const how = { by: 'ann', ifMatch: '*', mode: 'change' } as const
     const saved = await blog.posts.save(second.id, { title, body, slug }, how)

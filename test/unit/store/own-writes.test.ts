@@ -7,7 +7,7 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 interface Late {
   readonly writer: Blog
-  /** Its reads of posts are answered by replicas that have missed whatever was saved since `miss`. */
+  /** Reads posts from replicas that lack every save since `miss` was called. */
   readonly reader: Blog
   readonly miss: (post: PostView) => Promise<void>
   readonly catchUp: () => void
@@ -31,7 +31,7 @@ async function openLate(): Promise<Late> {
   }
 }
 
-test('an author never finds an older text than the one just saved, and is told that it is spreading', async () => {
+test('an author reads their own save from a stale replica, marked isSpreading', async () => {
   const { writer, reader, miss, catchUp } = await openLate()
   const { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
   await miss(post)
@@ -53,7 +53,7 @@ test('an author never finds an older text than the one just saved, and is told t
   expect(now?.isSpreading).toBeUndefined()
 })
 
-test('a revision that there is not changes nothing', async () => {
+test('a read ignores unknown revisions in seen', async () => {
   const { writer } = await openLate()
   const { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
   const seen = { seen: ['f'.repeat(64), 'nonsense'] }

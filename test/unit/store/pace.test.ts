@@ -11,7 +11,7 @@ describe('paced work', () => {
   test.each([
     [200, 200],
     [5 * limits.sweepRestMsMax, limits.sweepRestMsMax],
-  ])('a piece that took %d ms is followed by a rest of %d ms', async (workMs, restMs) => {
+  ])('follows a %d ms task with a %d ms pause', async (workMs, restMs) => {
     const clock = fakeClock()
     const { pace } = restingPace(clock)
     let isOver = false
@@ -30,7 +30,7 @@ describe('paced work', () => {
     expect(await running).toBe('done')
   })
 
-  test('a piece during which no reader came is followed by none', async () => {
+  test('skips the pause if no request arrived during the task', async () => {
     const clock = fakeClock()
     let asked = 7
     const { pace } = restingPace(clock, () => asked)
@@ -48,7 +48,7 @@ describe('paced work', () => {
     expect(await disturbed).toBe('done')
   })
 
-  test('a stop ends the piece in hand, its rest, and every later one; no timer stays', async () => {
+  test('rejects current and later tasks after stop, and leaves no timer', async () => {
     const clock = fakeClock()
     const { pace, stop } = restingPace(clock)
     const hanging = pace(() => new Promise(() => undefined))
@@ -59,7 +59,7 @@ describe('paced work', () => {
     expect(clock.pending).toBe(0)
   })
 
-  test('what fails fails as it did', async () => {
+  test('propagates task errors', async () => {
     const { pace } = restingPace(fakeClock())
     await expect(pace(() => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
   })

@@ -12,7 +12,7 @@ import {
 const bucket: Bucket<unknown> = slugs
 const other: Bucket<unknown> = { ...slugs }
 
-/** An object of so many bytes, as it was read. */
+/** Builds a read result of the given size. */
 function read(clock: string, vtag: string, byteLength = 10) {
   const context = causalContext(new TextEncoder().encode(clock))
   const only: Sibling = {
@@ -44,8 +44,8 @@ function keep(values: ParsedValues, key: string, byteLength = 10): MergedObject<
   return found
 }
 
-describe('values kept parsed', () => {
-  test('a value is given for the object it was parsed from, and by the codec that parsed it, alone', () => {
+describe('ParsedValueCache', () => {
+  test('hits only for the same key, vector clock, vtag and codec', () => {
     const values = new ParsedValues(1_000)
     const first = read('clock', 'tag')
     values.set('a', { bucket, vtag: 'tag', found: first.found, readAtMs: 0 })
@@ -61,7 +61,7 @@ describe('values kept parsed', () => {
     expect(values.get(other, 'a')).toBeUndefined()
   })
 
-  test('are bounded by bytes: what was asked for longest ago goes first', () => {
+  test('evicts the least recently used value at its byte limit', () => {
     const values = new ParsedValues(100)
     const first = keep(values, 'k0')
     for (let n = 1; n < 10; n++) keep(values, `k${n}`)
@@ -72,7 +72,7 @@ describe('values kept parsed', () => {
     expect(values.get(bucket, 'k10')?.found).toBe(last)
   })
 
-  test('one large value does not push out all others', () => {
+  test('does not let one large value evict the others', () => {
     const values = new ParsedValues(100)
     const small = keep(values, 'small')
     keep(values, 'large', 50)

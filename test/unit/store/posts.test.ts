@@ -15,8 +15,8 @@ async function made(blog: Blog, input: PostInput, options: CreateOptions = by): 
   return (await blog.posts.create(input, options)).post
 }
 
-describe('creating', () => {
-  test('a post has defaults: a draft post by who made it, its slug from the title', async () => {
+describe('creating a post', () => {
+  test('defaults to a draft by its creator, with a slug from the title', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, { title: '  Ünïcode & Friends  ', tags: ['B C', 'a', 'b c'] })
     expect(post).toMatchObject({
@@ -34,13 +34,13 @@ describe('creating', () => {
     expect((await blog.listings.page({ kind: 'all' }, { limit: 5 })).entries).toEqual([])
   })
 
-  test('a title without a letter gets the id as its slug', async () => {
+  test('uses the id as the slug if the title has no letters', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, { title: '?!' })
     expect(post.slug).toBe(post.id.toLowerCase())
   })
 
-  test('the same Idempotency-Key is one post, also where the server dated it; another request is refused', async () => {
+  test('deduplicates a server-dated post by Idempotency-Key and rejects a different request', async () => {
     const clock = createVirtualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     const keyed = { by: 'ann', idempotencyKey: 'k1' }
@@ -57,7 +57,7 @@ describe('creating', () => {
     expect(other.post.id).not.toBe(first.post.id)
   })
 
-  test('a create whose answer was lost may be sent again: one post, one slug', async () => {
+  test('can be retried after a lost response without creating a duplicate', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     riak.faults.inject({ call: 'put', type: 'posts', times: 3 }, { kind: 'lose-answer' })
@@ -70,7 +70,7 @@ describe('creating', () => {
     expect(await riak.listKeys({ type: 'posts', bucket: 'blog' })).toHaveLength(1)
   })
 
-  test('a create that meets a post it could not see is merged with it (false not-found)', async () => {
+  test('merges with an existing post after a false "not found', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const id = '01HZ0000000000000000000000'
@@ -83,8 +83,8 @@ describe('creating', () => {
   })
 })
 
-describe('saving', () => {
-  test('PUT resets what it does not name, but for addresses, byline and date; PATCH keeps it', async () => {
+describe('saving and reading posts', () => {
+  test('PUT resets omitted fields except slug, aliases, byline and date, whereas PATCH keeps them', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, {
       title: 'A',
@@ -132,11 +132,11 @@ describe('saving', () => {
     expect(riak.counts()['put']).toBe(puts)
   })
 
-  test('every head that a save replaces was acknowledged in revisions before', async () => {
+  test('a head is stored in the revisions bucket before it is replaced', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const post = await made(blog, { title: 'Kept', body: 'one' })
-    // Nothing of the first revision is in `revisions`, and this program has never put it.
+    // The first revision is missing from `revisions`, and the next server has never written it.
     await riak.delete({ type: 'revisions', bucket: 'blog', key: `${post.id}/${post.revision}` })
     const other = await blogOn(riak)
     const order: string[] = []
@@ -153,7 +153,7 @@ describe('saving', () => {
     expect(await other.posts.revision(post.id, post.revision)).toMatchObject({ body: 'one' })
   })
 
-  test('where the replaced head cannot be put to revisions, the post keeps it and the save fails', async () => {
+  test('a save fails and leaves the post unchanged if the old head cannot be stored', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const post = await made(blog, { title: 'Kept', body: 'one' })
@@ -166,13 +166,13 @@ describe('saving', () => {
     expect(await blog.posts.read(post.id)).toMatchObject({ body: 'one', revision: post.revision })
   })
 
-  test('two bodies of 600 KB in conflict still fit an object: heads go by reference', async () => {
+  test('two conflicting 600 KB bodies fit in one object by storing heads as references', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const words = (seed: string): string =>
       Array.from({ length: 12_000 }, (_, n) => `${seed} ${n} ${'x'.repeat(40)}`).join('\n')
     const post = await made(blog, { title: 'Large', body: words('base') })
-    // A program that cannot read the base keeps both as heads.
+    // A server that cannot read the base keeps both heads.
     const hidden = riak.faults.inject(
       { call: 'get', type: 'revisions', key: `${post.id}/${post.revision}`, times: Infinity },
       { kind: 'lose-answer' },
@@ -192,7 +192,7 @@ describe('saving', () => {
     expect(shown?.conflicts.length).toBeGreaterThan(0)
   })
 
-  test('an unknown post is undefined; one that a revision witnesses is unsettled, never absent', async () => {
+  test('an unknown post is undefined, but a missing post with revisions throws BLOG_UNSETTLED', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     expect(await blog.posts.read('01HZ0000000000000000000000')).toBeUndefined()
@@ -204,7 +204,7 @@ describe('saving', () => {
     await expect(blog.posts.bySlug('there')).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
   })
 
-  test('while nodes are away nothing is called absent: no post, no address, no empty listing', async () => {
+  test('a missing post, slug or listing throws BLOG_UNSETTLED while nodes are down', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak, { isSingleNode: false })
     riak.setHealth(2, 3)
@@ -216,7 +216,7 @@ describe('saving', () => {
     await expect(blog.health()).resolves.toEqual({ answers: true, isSettled: false })
   })
 
-  test('a post that holds a newer schema is named unreadable, and not written over', async () => {
+  test('a post with a newer schema is reported as unreadable and not overwritten', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const post = await made(blog, { title: 'Newer' })
@@ -232,8 +232,8 @@ describe('saving', () => {
   })
 })
 
-describe('what readers see', () => {
-  test('a deleted post is gone, a draft and a scheduled one are hidden; a page sits in no listing', async () => {
+describe('post visibility', () => {
+  test('a deleted post is gone, a scheduled post is hidden until its date, and a page is never listed', async () => {
     const clock = createVirtualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     const gone = await made(blog, { title: 'Gone', status: 'published' })
@@ -258,7 +258,7 @@ describe('what readers see', () => {
     expect(after.nextPublicationMs).toBeUndefined()
   })
 
-  test('the address of a deleted post is free for another', async () => {
+  test('the slug of a deleted post can be reused', async () => {
     const blog = await blogOn(memoryRiak())
     const first = await made(blog, { title: 'Again', status: 'published' })
     await blog.posts.save(
@@ -271,7 +271,7 @@ describe('what readers see', () => {
     expect(await blog.posts.bySlug('again')).toMatchObject({ post: { id: second.id } })
   })
 
-  test('a post moved to another date stands in the new month only', async () => {
+  test('changing the date moves a post to the new month', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, {
       title: 'Moved',
@@ -290,7 +290,7 @@ describe('what readers see', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('local writes are announced with every slug and listing they touch', async () => {
+  test('a local write emits an event with every affected slug and listing', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, { title: 'First', status: 'published', tags: ['a'] })
     const changes: StoreChange[] = []
@@ -311,7 +311,7 @@ describe('what readers see', () => {
   })
 })
 
-describe('bad input', () => {
+describe('post validation', () => {
   test.each([
     ['slug', { title: 'x', slug: '../etc' }],
     ['slug', { title: 'x', slug: 'a/b' }],
@@ -329,7 +329,7 @@ describe('bad input', () => {
     ['publishedAt', { title: 'x', publishedAt: '2015-02-30T00:00:00Z' }],
     ['status', { title: 'x', status: 'secret' as never }],
     ['aliases', { title: 'x', aliases: ['a/../b'] }],
-  ])('%s is named (%o)', async (field, input) => {
+  ])('rejects an invalid %s (%o)', async (field, input) => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const error: unknown = await blog.posts.create(input, by).catch((thrown: unknown) => thrown)
@@ -340,7 +340,7 @@ describe('bad input', () => {
     expect(riak.counts()['put']).toBe(0)
   })
 
-  test('times in any zone are kept as UTC; a slug is put in lower case and NFC', async () => {
+  test('normalises times to UTC and slugs to lower-case NFC', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await made(blog, {
       title: 'x',
@@ -351,7 +351,7 @@ describe('bad input', () => {
     expect(post.publishedAt).toBe('2015-03-05T04:30:00.000Z')
   })
 
-  test('a site that could not be a bucket is refused', async () => {
+  test('openBlog rejects a site name that is not a valid bucket name', async () => {
     await expect(blogOn(memoryRiak(), { site: '../x' })).rejects.toMatchObject({
       code: 'BLOG_INVALID_INPUT',
     })

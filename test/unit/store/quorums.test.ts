@@ -13,7 +13,7 @@ interface Call {
   readonly bytes?: Uint8Array
 }
 
-/** Records what is asked of the facade; `fail` says which calls fail (1-based). */
+/** Records every Riak get and put. `fail` selects the calls that fail (1-based). */
 function recorded(fail: (call: Call, n: number) => Error | undefined = () => undefined): {
   readonly objects: Objects
   readonly cluster: ClusterState
@@ -64,14 +64,14 @@ describe('quorums', () => {
   const quorum = { r: 'quorum', notFoundOk: true, timeoutMs: 1_000 }
   const everyVnode = { r: 1, notFoundOk: false, timeoutMs: 500, everywhere: true }
   const all = { r: 'all', notFoundOk: true, timeoutMs: 500, everywhere: true }
-  /** What is asked while a vnode is silent. */
+  /** The options after a recent vnode timeout. */
   const soon = (options: { readonly timeoutMs: number }) => ({
     ...options,
     timeoutMs: Math.min(options.timeoutMs, 400),
   })
   const silent = new OperationError('BLOG_TIMEOUT', 'no answer in time')
 
-  test('a page is read from one vnode that has it; what two lack is asked of all, for half a second', async () => {
+  test('a page read uses r=1 and confirms "not found" with all vnodes', async () => {
     const { objects, calls, riak } = recorded()
     await objects.read(tokens, 'k', 'page')
     const first = { r: 1, notFoundOk: false, basicQuorum: true }
@@ -82,19 +82,19 @@ describe('quorums', () => {
     expect(calls.map(({ options }) => options)).toEqual([first])
   })
 
-  test('a read before a write asks a quorum; not found is asked again of every vnode', async () => {
+  test('an edit read uses a quorum and confirms "not found" with all vnodes', async () => {
     const { objects, calls } = recorded()
     await objects.read(tokens, 'k', 'edit')
     expect(calls.map(({ options }) => options)).toEqual([quorum, everyVnode])
   })
 
-  test('where the write is merged with what is there, the not-found of a quorum is enough', async () => {
+  test('mergeInto accepts "not found" from a quorum', async () => {
     const { objects, calls } = recorded()
     await objects.mergeInto(tokens, 'k', value)
     expect(calls.map(({ name }) => name)).toEqual(['get', 'put'])
   })
 
-  test('while copies may be old all vnodes are asked, since two of three can lie on one disk; a page is not kept waiting', async () => {
+  test('reads use r=all while replicas may be stale, with a shorter timeout for pages', async () => {
     for (const [use, timeoutMs] of [
       ['page', 100],
       ['edit', 500],
@@ -110,7 +110,7 @@ describe('quorums', () => {
     }
   })
 
-  test('one that is late for pages is not waited for by them again for ten seconds; writes do wait for it', async () => {
+  test('page reads skip r=all for ten seconds after it times out, but edit reads do not', async () => {
     const { objects, calls, cluster, clock } = recorded((_call, n) =>
       n === 1 ? silent : undefined,
     )
@@ -125,7 +125,7 @@ describe('quorums', () => {
     expect(asked).toEqual([asked[0], ...page, ...page, all, asked[0]])
   })
 
-  test('a quorum that is silent is waited for by one page, and for ten seconds by no other', async () => {
+  test('page reads skip the quorum attempt for ten seconds after it times out', async () => {
     const { objects, calls, cluster, clock } = recorded(({ options }) =>
       options['r'] === 1 ? undefined : silent,
     )
@@ -140,7 +140,7 @@ describe('quorums', () => {
     expect(calls.map(({ options }) => options['r'])).toContain('quorum')
   })
 
-  test('a vnode that is silent leaves a not-found in doubt for ten seconds, and is no error', async () => {
+  test('a vnode timeout returns "not found" and unsettles the cluster for ten seconds', async () => {
     for (const use of ['page', 'edit'] as const) {
       const { objects, cluster, clock } = recorded((_call, n) => (n === 2 ? silent : undefined))
       await expect(objects.read(tokens, 'k', use)).resolves.toBeUndefined()
@@ -150,7 +150,7 @@ describe('quorums', () => {
     }
   })
 
-  test('where usually there is nothing, two vnodes that have nothing are enough, unless both may have lost it', async () => {
+  test('expectAbsent uses basic_quorum unless replicas may be stale', async () => {
     const { objects, calls, cluster } = recorded((_call, n) => (n === 2 ? silent : undefined))
     await objects.read(tokens, 'k', 'expectAbsent')
     cluster.noteTrouble()
@@ -164,7 +164,7 @@ describe('quorums', () => {
     ])
   })
 
-  test('a quorum that cannot be met is read from any vnode', async () => {
+  test('a read falls back to any vnode if the quorum is not met', async () => {
     const { objects, calls } = recorded((_call, n) =>
       n === 1 ? new QuorumUnmetError({ operation: 'read', required: 2, answered: 1 }) : undefined,
     )
@@ -173,23 +173,23 @@ describe('quorums', () => {
     expect(calls.map(({ options }) => options)).toEqual([quorum, soon(everyVnode), last])
   })
 
-  test('what a quorum has not found, and a silent vnode may have, is sought once more before a write', async () => {
+  test('an edit read makes a final attempt if confirming "not found" times out', async () => {
     const { objects, calls, riak } = recorded((_call, n) => (n === 2 ? silent : undefined))
     const read = objects.read(tokens, 'k', 'edit')
-    // It was only on the other side of a cut.
+    // The object was only on the other side of a partition.
     await riak.put({ type: tokens.type, bucket: 'blog', key: 'k' }, content(value))
     expect((await read)?.value).toEqual(value)
     expect(calls).toHaveLength(3)
   })
 
-  test('a quorum and then any vnode, both silent: in doubt, and no error, so that a write goes on', async () => {
+  test('a write proceeds even if every read attempt times out', async () => {
     const { objects, cluster } = recorded(({ name }) => (name === 'get' ? silent : undefined))
     await expect(objects.read(tokens, 'k', 'edit')).resolves.toBeUndefined()
     expect(cluster.isSettled()).toBe(false)
     expect((await objects.mergeInto(tokens, 'k', value)).value).toEqual(value)
   })
 
-  test('no node at all is an error at once, whatever a read is for', async () => {
+  test('every type of read throws if no node is available', async () => {
     for (const use of ['page', 'expectAbsent', 'edit'] as const) {
       const gone = new OperationError('BLOG_UNAVAILABLE', 'no node')
       const { objects } = recorded(() => gone)
@@ -197,7 +197,7 @@ describe('quorums', () => {
     }
   })
 
-  test("a reader's own ?r= is asked as given, and its failure is told", async () => {
+  test('an explicit ?r= is used as given, without a fallback', async () => {
     const { objects, calls } = recorded(() => unmet)
     await expect(objects.read(tokens, 'k', 'edit', { r: 3 })).rejects.toBe(unmet)
     expect(calls.map(({ options }) => options)).toEqual([{ r: 3, notFoundOk: true }])
@@ -219,7 +219,7 @@ describe('quorums', () => {
     expect(two?.bytes).toEqual(one?.bytes)
   })
 
-  test('writes that are sent again are logged once a minute, with their number', async () => {
+  test('write retries are logged once a minute with their count', async () => {
     const { objects, clock, log } = recorded(({ options }) =>
       options['w'] === 'quorum' ? unmet : undefined,
     )
@@ -229,14 +229,14 @@ describe('quorums', () => {
     expect(log.lines.map(({ fields }) => fields['writes'])).toEqual([1, 3])
   })
 
-  test('a busy disk refuses no write: the last try waits long for one vnode, also while others are silent', async () => {
+  test('the final write attempt keeps its long timeout after earlier timeouts', async () => {
     const late = new OperationError('BLOG_TIMEOUT', 'no answer in time', 'indefinite')
     const { objects, calls } = recorded((_call, n) => (n < 3 ? late : undefined))
     await objects.put(tokens, 'k', value, undefined)
     expect(calls.map(({ options }) => options['timeoutMs'])).toEqual([1_000, 400, 15_000])
   })
 
-  test('a second try goes past the node that failed the first (a read before a write, and a write)', async () => {
+  test('read and write retries avoid the node that failed', async () => {
     const away = new OperationError('BLOG_UNAVAILABLE', 'it broke', 'indefinite', {
       node: 'riak1:8087',
     })
@@ -255,7 +255,7 @@ describe('quorums', () => {
     }
   })
 
-  test('a write whose first try may be stored stays uncertain, however surely its second was not', async () => {
+  test('a write stays indefinite if the first attempt may have been stored', async () => {
     const late = new OperationError('BLOG_TIMEOUT', 'too late', 'indefinite', {
       node: 'riak1:8087',
     })
@@ -269,7 +269,7 @@ describe('quorums', () => {
     await expect(others.put(tokens, 'k', value, undefined)).rejects.toBe(gone)
   })
 
-  test('a write answered too late but stored becomes one value again', async () => {
+  test('a retry after a lost response leaves equal siblings, which the next put resolves', async () => {
     const { objects, riak } = recorded()
     riak.faults.inject({ call: 'put' }, { kind: 'lose-answer' })
     const stored = await objects.put(tokens, 'k', value, undefined)
@@ -280,7 +280,7 @@ describe('quorums', () => {
     expect(next.siblings).toBe(1)
   })
 
-  test("a writer's own ?w= is asked as given, once", async () => {
+  test('an explicit ?w= is used as given, without a retry', async () => {
     const { objects, calls } = recorded(() => unmet)
     await expect(objects.put(tokens, 'k', value, undefined, { w: 3 })).rejects.toBe(unmet)
     expect(calls.map(({ options }) => options)).toEqual([
@@ -288,7 +288,7 @@ describe('quorums', () => {
     ])
   })
 
-  test('an error that no other vnode can help is told at once', async () => {
+  test('a non-retryable error is thrown immediately', async () => {
     const refused = new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')
     const { objects, calls } = recorded(() => refused)
     await expect(objects.put(tokens, 'k', value, undefined)).rejects.toBe(refused)
@@ -296,7 +296,7 @@ describe('quorums', () => {
     expect(calls).toHaveLength(2)
   })
 
-  test('an unreadable sibling is in quarantine before a write covers it, and stays readable beside its reason', async () => {
+  test('an unparsable sibling is quarantined before a put replaces it', async () => {
     const { objects, riak, calls } = recorded()
     const at = { type: 'tokens', bucket: 'blog', key: 'k' }
     await objects.put(tokens, 'k', value, undefined)
@@ -313,7 +313,7 @@ describe('quorums', () => {
     expect(new TextDecoder().decode(copy?.siblings[0]?.value)).toContain('{oops')
   })
 
-  test('where the copy cannot be put, nothing is covered', async () => {
+  test('a put fails without replacing anything if quarantining fails', async () => {
     const { objects, riak } = recorded()
     const at = { type: 'tokens', bucket: 'blog', key: 'k' }
     await riak.put(at, { value: new TextEncoder().encode('{oops'), contentType: 'text/plain' })
@@ -325,7 +325,7 @@ describe('quorums', () => {
   })
 })
 
-test('a post can be edited while the cluster needs three seconds for each answer', async () => {
+test('a post can be saved while every Riak request takes three seconds', async () => {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock, isSingleNode: false })
@@ -345,7 +345,7 @@ test('a post can be edited while the cluster needs three seconds for each answer
   await saving
 })
 
-describe('settled', () => {
+describe('ClusterState', () => {
   const open = (isSingleNode: boolean, up = 3, of = 3) => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
@@ -353,12 +353,12 @@ describe('settled', () => {
     return { clock, riak, cluster: new ClusterState({ riak, clock, isSingleNode }) }
   }
 
-  test('a cluster whose nodes are all up at the start is settled', () => {
+  test('is settled at startup only if all nodes are up', () => {
     expect(open(false).cluster.isSettled()).toBe(true)
     expect(open(false, 2).cluster.isSettled()).toBe(false)
   })
 
-  test('from the loss of a node until five minutes after its return "not found" proves nothing', () => {
+  test('is unsettled from a node failure until five minutes after recovery', () => {
     const { clock, riak, cluster } = open(false)
     clock.advance(1_000)
     riak.setHealth(2, 3)
@@ -373,7 +373,7 @@ describe('settled', () => {
     expect(cluster.isSettled()).toBe(true)
   })
 
-  test('a node that has left the cluster does not keep "not found" in doubt, though RIAK_NODES names it', () => {
+  test('settles after a node leaves the ring, even if RIAK_NODES still lists it', () => {
     const { clock, riak, cluster } = open(false)
     cluster.watchedBy(() => Promise.resolve(true))
     cluster.noteRing(false)
@@ -387,7 +387,7 @@ describe('settled', () => {
     expect(cluster.isSettled()).toBe(false)
   })
 
-  test('a quorum that could not be met counts as a loss behind our connections', () => {
+  test('is unsettled for five minutes after an unmet quorum', () => {
     const { clock, cluster } = open(false)
     cluster.noteTrouble()
     expect(cluster.isSettled()).toBe(false)
@@ -395,7 +395,7 @@ describe('settled', () => {
     expect(cluster.isSettled()).toBe(true)
   })
 
-  test('a single node that answers is settled at once: nobody could return empty', () => {
+  test('is settled as soon as a single-node store responds', () => {
     const { clock, riak, cluster } = open(true, 1, 1)
     clock.advance(10)
     riak.setHealth(0, 1)

@@ -10,7 +10,7 @@ const large = rounds(2_000, 10_000)
 /** The page in the middle, at ten posts a page. */
 const middle = large / 20
 
-describe(`requests a page costs (${small} and ${large} posts)`, () => {
+describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   const filled: Filled[] = []
   beforeAll(async () => {
     filled.push(await fill(small), await fill(large))
@@ -33,22 +33,25 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
       (blog: Blog) => blog.listings.page({ kind: 'month', month: '2001-01' }, { limit: 30 }),
     ],
     ['the tag cloud', 1, (blog: Blog) => blog.listings.tags()],
-    ['the address of a post', 2, (blog: Blog) => blog.posts.bySlug('post-7')],
+    ['resolving a slug', 2, (blog: Blog) => blog.posts.bySlug('post-7')],
     [
-      'the comments of a post that is not there',
+      'the thread of a nonexistent post',
       2,
       (blog: Blog) => blog.comments.ofPost('01HZ0000000000000000000000', { limit: 100 }),
     ],
-  ])('%s: at most %i, no query, no list', async (_what, atMost, read) => {
-    for (const { riak, blog } of filled) {
-      const queries = riak.counts()['queryIndex']
-      expect(await requests(riak, () => read(blog))).toBeLessThanOrEqual(atMost)
-      expect(riak.counts()['queryIndex']).toBe(queries)
-      expect(riak.counts()['listKeys']).toBe(0)
-    }
-  })
+  ])(
+    '%s takes at most %i requests, without index queries or key listings',
+    async (_what, atMost, read) => {
+      for (const { riak, blog } of filled) {
+        const queries = riak.counts()['queryIndex']
+        expect(await requests(riak, () => read(blog))).toBeLessThanOrEqual(atMost)
+        expect(riak.counts()['queryIndex']).toBe(queries)
+        expect(riak.counts()['listKeys']).toBe(0)
+      }
+    },
+  )
 
-  test('the comments of a post, though it has none: 1', async () => {
+  test('an empty thread takes one request', async () => {
     for (const { riak, blog } of filled) {
       const found = await blog.posts.bySlug('post-7')
       const id = found.kind === 'post' ? found.post.id : ''
@@ -56,7 +59,7 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
     }
   })
 
-  test('a page from the middle costs no more, and is the right one', async () => {
+  test('a middle page returns the right posts in at most four requests', async () => {
     const { riak, blog } = filled[1]!
     const cost = await requests(riak, async () => {
       const page = await blog.listings.page({ kind: 'all' }, { limit: 10, page: middle })
@@ -68,7 +71,7 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
     expect(cost).toBeLessThanOrEqual(4)
   })
 
-  test('all are met once by walking the cursors', async () => {
+  test('following the cursors returns every post once', async () => {
     const { blog } = filled[1]!
     const seen = new Set<string>()
     let met = 0
@@ -88,7 +91,7 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
 
   // `integration/index-jobs-pb.test.ts` tests the same with fewer posts.
   test.runIf(isWhole)(
-    'index verify and rebuild of ten thousand read no source and no address one by one',
+    'verify and rebuild of 10,000 posts read no post or slug individually',
     async () => {
       const { riak, blog } = filled[1]!
       const before = riak.counts()
@@ -96,19 +99,19 @@ describe(`requests a page costs (${small} and ${large} posts)`, () => {
       expect(await blog.jobs.rebuild()).toEqual({ posts: large, written: 0 })
       const after = riak.counts()
       const sent = (call: string): number => after[call]! - before[call]!
-      // Each twice: ten pages of posts, ten of addresses.
+      // Verify and rebuild each run ten jobs for posts and ten for slugs.
       expect(sent('mapReduce')).toBe(40)
-      // `$bucket` of sources and derived objects, and the desk's index, a thousand at a time: a full last page
-      // is followed by an empty one.
+      // `$bucket` queries for sources and derived objects, plus the admin index, in pages of 1,000. A full last page is
+      // followed by an empty one.
       expect(sent('queryIndex')).toBeLessThanOrEqual(2 * (11 + 22 + 1 + 1 + 1) + 8)
-      // What is left are the listings themselves: 148 of them, of many segments.
+      // The remaining reads are the 148 listings and their segments.
       expect(sent('get')).toBeLessThan(2_000)
       expect(sent('put')).toBe(0)
     },
     120_000,
   )
 
-  test('counts of tags and months are those of the posts', async () => {
+  test('tag and month counts match the posts', async () => {
     const { blog } = filled[1]!
     const tags = await blog.listings.tags()
     expect(tags.find(({ tag }) => tag === 'all')?.count).toBe(large)

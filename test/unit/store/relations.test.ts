@@ -22,8 +22,8 @@ async function whoMentions(blog: Blog, post: PostView): Promise<readonly string[
 
 const gets = (riak: MemoryRiakKv): number => riak.counts()['get'] ?? 0
 
-describe('a post that others are related to', () => {
-  test('is found by its address, its id and its former address; what was taken back is gone', async () => {
+describe('incoming relations', () => {
+  test('are found by slug, id and former slug, and disappear when removed', async () => {
     const blog = await blogOn(memoryRiak())
     const early = await write(blog, 'Early', { body: 'Soon: [Target](/posts/target).' })
     const target = await write(blog, 'Target')
@@ -38,7 +38,7 @@ describe('a post that others are related to', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('does not inherit what is said of a post that has the same title', async () => {
+  test('are not shared between posts with the same title', async () => {
     const blog = await blogOn(memoryRiak())
     await write(blog, 'Hello')
     const second = await write(blog, 'Hello')
@@ -47,7 +47,7 @@ describe('a post that others are related to', () => {
     expect(await whoMentions(blog, second)).toEqual([])
   })
 
-  test('costs the same number of reads, however many they are', async () => {
+  test('cost a constant number of reads', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const target = await write(blog, 'Target')
@@ -76,7 +76,7 @@ describe('a post that others are related to', () => {
 })
 
 describe('a series', () => {
-  test('is in the order of its places, then of publication, and each part knows its neighbours', async () => {
+  test('is ordered by position, then by date, and links each part to its neighbours', async () => {
     const blog = await blogOn(memoryRiak())
     const part = (title: string, place?: number, publishedAt = '2020-01-01T00:00:00Z') =>
       write(blog, title, {
@@ -107,10 +107,10 @@ describe('a series', () => {
 })
 
 describe.each([
-  ['by jobs', 'registered'],
-  ['by reading', 'none'],
-] as const)('the derived direction, %s', (_how, modules) => {
-  test('is verified and made again', async () => {
+  ['with MapReduce', 'registered'],
+  ['with direct reads', 'none'],
+] as const)('the reverse relation index, %s', (_how, modules) => {
+  test('is verified and rebuilt', async () => {
     const riak = memoryRiak(realClock(), 1, modules)
     const blog = await blogOn(riak)
     await write(blog, 'Source', { body: '[t](/posts/target)', tags: ['x'] })
@@ -119,7 +119,7 @@ describe.each([
     expect(await blog.jobs.verify()).toEqual([])
     const at = { type: 'indexes', bucket: 'blog', key: 'in/post:target' }
     await riak.delete(at, { context: (await riak.get(at))!.context })
-    // Another server, which remembers nothing.
+    // A separate server with empty caches.
     const other = await blogOn(riak)
     expect(await other.jobs.verify()).toMatchObject([
       { kind: 'missing', object: 'indexes/blog/in/post:target' },
@@ -130,7 +130,7 @@ describe.each([
   })
 })
 
-test('links and authors of posts that an older version stored are found at the start of a server', async () => {
+test('relation and author listings are backfilled for legacy posts at startup', async () => {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   const before = await blogOn(riak, { clock })

@@ -6,26 +6,26 @@ import { fakeRing, type FakeRing } from '../../support/fake-ring.ts'
 function look(view: RingView, ring: FakeRing, explored: number = limits.ringExploredKeys) {
   const keys = view.nextKeys(explored)
   let hasMoved = false
-  let isAway = false
+  let isNodeDown = false
   for (const key of keys) {
     hasMoved = view.recordOwners(key, ring.preflist(key)) || hasMoved
     const missing = ring.missing(key)
     view.recordPresence(key, missing)
-    isAway ||= missing > 0
+    isNodeDown ||= missing > 0
   }
-  return { keys, hasMoved, isAway }
+  return { keys, hasMoved, isNodeDown }
 }
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`)
 
-describe('a look at a ring', () => {
+describe('RingView', () => {
   test.each([
     [3, 64],
     [5, 64],
     [10, 128],
     [20, 256],
   ])(
-    'of %i nodes and %i partitions: every node is known within three looks, and each met by every later one',
+    'discovers %i nodes on %i partitions within three probes, then covers each in every probe',
     (count, size) => {
       const nodes = named(count)
       const ring = fakeRing(size, nodes)
@@ -36,10 +36,10 @@ describe('a look at a ring', () => {
       expect(view.nodes()).toEqual([...nodes].sort())
       for (const node of nodes) {
         ring.down.add(node)
-        expect(look(view, ring).isAway).toBe(true)
+        expect(look(view, ring).isNodeDown).toBe(true)
         if (count > 3) expect(view.suspects()).toContain(node)
         ring.down.delete(node)
-        // Whoever is back is seen to be back.
+        // Recovery is detected too.
         for (let looks = 0; view.fallbacks > 0; looks++) {
           look(view, ring)
           expect(looks).toBeLessThan(3)
@@ -48,11 +48,11 @@ describe('a look at a ring', () => {
     },
   )
 
-  test('a node that was away from the start shows, and its name is known', () => {
+  test('detects a node that was down from the start', () => {
     const ring = fakeRing(64, named(3))
     ring.down.add('n3')
     const view = new RingView()
-    expect(look(view, ring, limits.ringFirstKeys).isAway).toBe(true)
+    expect(look(view, ring, limits.ringFirstKeys).isNodeDown).toBe(true)
     expect(view.nodes()).toEqual(['n1', 'n2', 'n3'])
     expect(view.fallbacks).toBeGreaterThan(10)
     ring.down.clear()
@@ -61,7 +61,7 @@ describe('a look at a ring', () => {
     expect(view.suspects()).toEqual([])
   })
 
-  test('of five nodes names the one that may be away', () => {
+  test('identifies the failed node among five', () => {
     const ring = fakeRing(64, named(5))
     const view = new RingView()
     look(view, ring, limits.ringFirstKeys)
@@ -70,7 +70,7 @@ describe('a look at a ring', () => {
     expect(view.suspects()).toEqual(['n4'])
   })
 
-  test('where preflists are not shown, keys tell all the same that a node is away, and that it is back', () => {
+  test('detects failure and recovery without preflists', () => {
     const ring = fakeRing(64, named(3))
     const view = new RingView()
     const lookBlind = (): void => {
@@ -87,7 +87,7 @@ describe('a look at a ring', () => {
     expect(view.fallbacks).toBe(0)
   })
 
-  test('is a handful of keys, and over a few minutes it meets every partition', () => {
+  test('uses at most eight keys per probe and eventually covers every partition', () => {
     const ring = fakeRing(64, named(5))
     const view = new RingView()
     const met = new Set<number>()
@@ -104,7 +104,7 @@ describe('a look at a ring', () => {
     expect(met.size).toBe(64)
   })
 
-  test('of two hundred nodes asks no more than its bound, and meets each within a few looks', () => {
+  test('respects the key limit with 200 nodes and detects a failure within five probes', () => {
     const nodes = named(200)
     const ring = fakeRing(1_024, nodes)
     const view = new RingView()
@@ -113,24 +113,24 @@ describe('a look at a ring', () => {
     }
     expect(view.nodes().length).toBeGreaterThan(190)
     ring.down.add(view.nodes()[77]!)
-    const seen = [1, 2, 3, 4, 5].some(() => look(view, ring).isAway)
+    const seen = [1, 2, 3, 4, 5].some(() => look(view, ring).isNodeDown)
     expect(seen).toBe(true)
   })
 
-  test('a partition that has another owner than before has moved: what it held may be on its way', () => {
+  test('reports a change of partition owner as a move, not a failure', () => {
     const ring = fakeRing(64, named(3))
     const view = new RingView()
     for (let at = 0; at < 40; at++) look(view, ring)
     for (let partition = 0; partition < 64; partition += 4) ring.owners[partition] = 'n4'
     const looks = [look(view, ring), look(view, ring)]
     expect(looks.some(({ hasMoved }) => hasMoved)).toBe(true)
-    expect(looks.some(({ isAway }) => isAway)).toBe(false)
+    expect(looks.some(({ isNodeDown }) => isNodeDown)).toBe(false)
     expect(view.nodes()).toContain('n4')
   })
 })
 
-describe('one node that owns everything', () => {
-  test('is known as such after the first look', () => {
+describe('RingView.isSingleNode', () => {
+  test('is true after the first full probe of a one-node ring', () => {
     const ring = fakeRing(64, ['n1'])
     const view = new RingView()
     look(view, ring, 8)
@@ -139,7 +139,7 @@ describe('one node that owns everything', () => {
     expect(view.isSingleNode()).toBe(true)
   })
 
-  test('is not the one that is left of three', () => {
+  test('is false when two of three nodes are down', () => {
     const ring = fakeRing(64, named(3))
     ring.down.add('n2').add('n3')
     const view = new RingView()
@@ -148,7 +148,7 @@ describe('one node that owns everything', () => {
     expect(view.isSingleNode()).toBe(false)
   })
 
-  test('is single no more once another has joined', () => {
+  test('becomes false when a second node joins', () => {
     const ring = fakeRing(64, ['n1'])
     const view = new RingView()
     look(view, ring, limits.ringFirstKeys)

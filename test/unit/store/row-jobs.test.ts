@@ -1,4 +1,4 @@
-/** What becomes of a page of keys when the cluster cannot run a job, or fails at it. */
+/** Fallbacks when the cluster rejects or fails a MapReduce job. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -18,28 +18,28 @@ interface Asked {
   readonly keys: readonly string[]
 }
 
-/** A cluster that answers jobs as told. */
-function stage(answer: (asked: Asked) => readonly JsonValue[] | StoreError): {
+/** A mock cluster that responds to jobs with `respond`. */
+function stage(answer: (submitted: Asked) => readonly JsonValue[] | StoreError): {
   readonly jobs: RowJobs
-  readonly asked: Asked[]
+  readonly submitted: Asked[]
   readonly log: ReturnType<typeof recordingLog>
   readonly clock: ReturnType<typeof createVirtualClock>
 } {
-  const asked: Asked[] = []
+  const submitted: Asked[] = []
   const clock = createVirtualClock()
   const log = recordingLog()
   const mapReduce = async ({ inputs, query }: MapReduceJob): Promise<readonly JsonValue[]> => {
     const [phase] = query
     const keys = 'bucket' in inputs ? [] : inputs.map(({ key }) => key)
     const language = phase !== undefined && 'map' in phase ? phase.map.language : ''
-    asked.push({ language, keys })
+    submitted.push({ language, keys })
     await Promise.resolve()
     const answered = answer({ language, keys })
     if (answered instanceof Error) throw answered
     return answered
   }
   const riak: RiakKv = Object.assign(memoryRiak(clock), { mapReduce })
-  return { jobs: new RowJobs({ riak, site: 'blog', clock, log }), asked, log, clock }
+  return { jobs: new RowJobs({ riak, site: 'blog', clock, log }), submitted, log, clock }
 }
 
 const keysOf = (count: number): string[] => Array.from({ length: count }, (_, n) => `k${n}`)
@@ -48,9 +48,9 @@ const refused = (): JobRefusedError => new JobRefusedError('unknown-function', '
 const scriptless = (): JobRefusedError => new JobRefusedError('no-javascript', 'gone')
 const timeout = (): OperationError => new OperationError('BLOG_TIMEOUT', 'no answer in time')
 
-describe('a page of keys by a job', () => {
-  test('one request, its rows, and what the job could not judge', async () => {
-    const { jobs, asked } = stage(({ keys }) => [
+describe('RowJobs.page', () => {
+  test('returns the rows and unresolved keys of a page in one request', async () => {
+    const { jobs, submitted } = stage(({ keys }) => [
       ...keys.slice(1).map(placeRow),
       ['unresolved', 'posts', 'blog', 'k0'],
       ['slug', 's', 'k1', 5, null],
@@ -59,19 +59,19 @@ describe('a page of keys by a job', () => {
     expect(rows).toHaveLength(1_000)
     expect(rows).toContainEqual(['slug', 's', 'k1', 5, null])
     expect(unread).toEqual(['k0'])
-    expect(asked).toHaveLength(1)
-    expect(asked[0]!.language).toBe('erlang')
+    expect(submitted).toHaveLength(1)
+    expect(submitted[0]!.language).toBe('erlang')
   })
 
-  test('a module that is not loaded: JavaScript, from now on, said once', async () => {
-    const { jobs, asked, log } = stage((job) =>
+  test('switches to JavaScript and logs once if the Erlang module is not loaded', async () => {
+    const { jobs, submitted, log } = stage((job) =>
       job.language === 'erlang' ? refused() : rowsOf(job),
     )
     for (let page = 0; page < 3; page++) {
       const { rows, unread } = await jobs.page(postJob, keysOf(10))
       expect([rows.length, unread.length]).toEqual([10, 0])
     }
-    expect(asked.map(({ language }) => language)).toEqual([
+    expect(submitted.map(({ language }) => language)).toEqual([
       'erlang',
       'javascript',
       'javascript',
@@ -80,30 +80,30 @@ describe('a page of keys by a job', () => {
     expect(log.lines).toHaveLength(1)
   })
 
-  test('neither language: everything is read, the cluster is not asked again for an hour, then it is', async () => {
+  test('returns all keys as unread if both languages are rejected, and retries after an hour', async () => {
     let isLoaded = false
-    const { jobs, asked, log, clock } = stage((job) => {
+    const { jobs, submitted, log, clock } = stage((job) => {
       if (isLoaded && job.language === 'erlang') return rowsOf(job)
       return job.language === 'erlang' ? refused() : scriptless()
     })
     expect((await jobs.page(postJob, keysOf(10))).unread).toEqual(keysOf(10))
     expect((await jobs.page(postJob, keysOf(10))).unread).toEqual(keysOf(10))
-    expect(asked).toHaveLength(2)
+    expect(submitted).toHaveLength(2)
     expect(log.lines).toHaveLength(2)
     isLoaded = true
     clock.advance(limits.jobRefusalMs + 1)
     expect((await jobs.page(postJob, keysOf(10))).rows).toHaveLength(10)
   })
 
-  test('a page that takes too long is halved until it does not; nothing is lost or doubled', async () => {
-    const { jobs, asked } = stage((job) => (job.keys.length > 300 ? timeout() : rowsOf(job)))
+  test('halves a page that times out, without losing or duplicating rows', async () => {
+    const { jobs, submitted } = stage((job) => (job.keys.length > 300 ? timeout() : rowsOf(job)))
     const { rows, unread } = await jobs.page(postJob, keysOf(1_000))
     expect(unread).toEqual([])
     expect(rows.map(([, , id]) => id).sort()).toEqual(keysOf(1_000).sort())
-    expect(asked.length).toBeLessThanOrEqual(8)
+    expect(submitted.length).toBeLessThanOrEqual(8)
   })
 
-  test('only the keys around one that no job survives are read one by one', async () => {
+  test('returns only a small batch as unread when one key fails every job', async () => {
     const { jobs } = stage((job) =>
       job.keys.includes('k777') ? new JobRefusedError('failed', 'badmatch') : rowsOf(job),
     )
@@ -113,25 +113,25 @@ describe('a page of keys by a job', () => {
     expect(rows.length + unread.length).toBe(1_000)
   })
 
-  test('a language in which everything fails is given up after a few small pages', async () => {
-    const { jobs, asked } = stage((job) =>
+  test('disables a language after repeated failures on small pages', async () => {
+    const { jobs, submitted } = stage((job) =>
       job.language === 'erlang' ? timeout() : new JobRefusedError('failed', 'out of memory'),
     )
     const { unread } = await jobs.page(postJob, keysOf(1_000))
     expect([...unread].sort()).toEqual(keysOf(1_000).sort())
-    expect(asked.length).toBeLessThanOrEqual(20)
-    const before = asked.length
+    expect(submitted.length).toBeLessThanOrEqual(20)
+    const before = submitted.length
     await jobs.page(postJob, keysOf(1_000))
-    expect(asked.length).toBe(before)
+    expect(submitted.length).toBe(before)
   })
 
-  test('rows that no job of ours gives: another module of that name, not asked again', async () => {
-    const { jobs, asked } = stage((job) =>
+  test('disables a language that returns rows in an unknown format', async () => {
+    const { jobs, submitted } = stage((job) =>
       job.language === 'erlang' ? [...rowsOf(job), ['what', 'is', 'this']] : scriptless(),
     )
     const { rows, unread } = await jobs.page(postJob, keysOf(5))
     expect([rows.length, unread.length]).toEqual([0, 5])
     await jobs.page(postJob, keysOf(5))
-    expect(asked.map(({ language }) => language)).toEqual(['erlang', 'javascript'])
+    expect(submitted.map(({ language }) => language)).toEqual(['erlang', 'javascript'])
   })
 })

@@ -14,8 +14,8 @@ async function issuesOf(work: Promise<unknown>): Promise<readonly string[]> {
   return error instanceof InvalidInputError ? error.issues.map(({ field }) => field) : []
 }
 
-describe('the settings of a site', () => {
-  test('what was never edited has the words of the program', async () => {
+describe('site settings', () => {
+  test('unset fields have their defaults', async () => {
     const blog = await blogOn(memoryRiak())
     expect(await blog.settings()).toMatchObject({
       title: 'Ringpost',
@@ -25,12 +25,12 @@ describe('the settings of a site', () => {
     })
   })
 
-  test('a site that was given a name is called by it until it has a title', async () => {
+  test('a named site uses its name as the default title', async () => {
     const garden = await blogOn(memoryRiak(), { site: 'garden' })
     expect(await garden.settings()).toMatchObject({ title: 'garden', tagline: '' })
   })
 
-  test('a change is seen at once here and by the next server that reads; the rest stays', async () => {
+  test('a change is visible on every server and leaves other fields unchanged', async () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
     const told: StoreChange[] = []
@@ -42,7 +42,7 @@ describe('the settings of a site', () => {
     expect(told).toEqual([{ kind: 'settings' }])
   })
 
-  test('the fields of a kind keep the order that their owner gave them, also on the next server', async () => {
+  test('the field order of a content type is preserved across servers', async () => {
     const riak = memoryRiak()
     const fieldsOn = async (): Promise<readonly string[]> => {
       const [kind] = (await (await blogOn(riak)).settings()).kinds
@@ -61,7 +61,7 @@ describe('the settings of a site', () => {
     }
   })
 
-  test('two servers that change different fields at once keep both changes', async () => {
+  test('concurrent changes to different fields are both preserved', async () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
     await one.changeSettings({ title: 'First' }, 'ann')
@@ -78,7 +78,7 @@ describe('the settings of a site', () => {
     }
   })
 
-  test('a change is later than what it replaces, although its server is ten minutes behind', async () => {
+  test('a change takes effect even if the server clock is ten minutes behind', async () => {
     const riak = memoryRiak()
     const ahead = createVirtualClock()
     ahead.advance(600_000)
@@ -91,7 +91,7 @@ describe('the settings of a site', () => {
     expect((await early.settings()).title).toBe('Behind')
   })
 
-  test('an older copy, and no answer at all, take nothing back', async () => {
+  test('a stale replica or "not found" does not revert a change', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     await blog.changeSettings({ title: 'Old' }, 'ann')
@@ -105,7 +105,7 @@ describe('the settings of a site', () => {
     expect((await blog.settings()).title).toBe('New')
   })
 
-  test('what says nothing new is not written, and tells nobody', async () => {
+  test('a no-op change writes nothing and emits no event', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     await blog.changeSettings({ title: 'Ours' }, 'ann')
@@ -134,7 +134,7 @@ describe('the settings of a site', () => {
     ['spamSince', { spamSince: 2999 }],
     ['spamSince', { spamSince: Number.NaN }],
     ['spamBefore', { spamBefore: -1 }],
-  ])('a wrong %s is refused by name, and nothing is written (%j)', async (field, change) => {
+  ])('an invalid %s is rejected without writing (%j)', async (field, change) => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     expect(await issuesOf(blog.changeSettings({ ...change, colophon: 'x' }, 'ann'))).toEqual([
@@ -144,7 +144,7 @@ describe('the settings of a site', () => {
   })
 })
 
-describe('settings as people type them', () => {
+describe('settings as text', () => {
   const settings: SiteSettings = {
     title: 'Ours',
     tagline: '',
@@ -168,11 +168,11 @@ describe('settings as people type them', () => {
     kinds: [],
   }
 
-  test.each(settingNames)('%s means after reading what it said before showing', (name) => {
+  test.each(settingNames)('%s round-trips through formatting and parsing', (name) => {
     expect(parseSetting(name, formatSetting(settings, name))).toEqual({ [name]: settings[name] })
   })
 
-  test('thousands may be set apart, a year may be left out, words are no number', () => {
+  test('numbers allow thousands separators and a blank year, but not words', () => {
     expect(parseSetting('spamBefore', ' 1 234 567 ')).toEqual({ spamBefore: 1_234_567 })
     expect(parseSetting('spamBefore', '1,234')).toEqual({ spamBefore: 1_234 })
     expect(parseSetting('spamSince', ' ')).toEqual({ spamSince: null })

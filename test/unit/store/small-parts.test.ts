@@ -8,7 +8,7 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
 describe('tokens', () => {
-  test('a token opens its scope; only its hash is stored; ended it opens nothing', async () => {
+  test('a token is stored only as a hash and grants its scope until it is revoked', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
@@ -24,7 +24,7 @@ describe('tokens', () => {
     expect(await blog.tokens.end('no id')).toBe(false)
   })
 
-  test('those that are valid are listed with their last use, also of an older program, sessions are not', async () => {
+  test('list returns valid tokens with their last use, including legacy ones but not sessions', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const [one, two] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
@@ -51,7 +51,7 @@ describe('tokens', () => {
     expect((await two.tokens.list()).map(({ name }) => name)).toEqual(['old'])
   })
 
-  test('made again of the same secret it is the same token, until it is ended', async () => {
+  test('create is idempotent for the same secret until the token is revoked', async () => {
     const blog = await blogOn(memoryRiak())
     const input = { name: 'ci', scope: 'write', secret: 'x'.repeat(43) } as const
     const first = await blog.tokens.create(input)
@@ -63,7 +63,7 @@ describe('tokens', () => {
     await expect(blog.tokens.create(input)).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
   })
 
-  test('a name of the program itself, an unknown scope and an end in the past are refused', async () => {
+  test('create rejects a reserved name, an unknown scope and a past expiry', async () => {
     const blog = await blogOn(memoryRiak())
     const wrong = { name: 'Merge', scope: 'all' as Scope, expiresAt: '2001-01-01' }
     await expect(blog.tokens.create(wrong)).rejects.toMatchObject({
@@ -82,7 +82,7 @@ describe('tokens', () => {
     expect(await two.tokens.authenticate(token)).toBeUndefined()
   })
 
-  test('guesses cost a read each at most, wrong shapes none, and no wrong token is believed', async () => {
+  test('a malformed token causes no read, and a wrong token is cached as invalid', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     for (const wrong of ['', 'x', 'ringpost_', `ringpost_${'!'.repeat(43)}`]) {
@@ -98,7 +98,7 @@ describe('tokens', () => {
 })
 
 describe('ids', () => {
-  test('fresh ones are ULIDs of their time; derived ones repeat, and parts cannot be confused', () => {
+  test('fresh ids are time-ordered ULIDs, and derived ids are deterministic and unambiguous', () => {
     const clock = createVirtualClock(Date.parse('2026-11-23T12:00:00Z'))
     const random = seededRandom(1)
     const [one, two] = [freshId(clock, random), freshId(clock, random)]
@@ -112,15 +112,15 @@ describe('ids', () => {
     expect(isId('8ZZZZZZZZZZZZZZZZZZZZZZZZZ')).toBe(false)
   })
 
-  test('a derived one is the same in every version: what was imported once is met again', () => {
+  test('derived ids are stable across versions, so repeated imports match', () => {
     expect(derivedId('a', 'b')).toBe('04EFQJVG6K4JNPB79NG30H6KMX')
     const guid = 'https://old.example/?p=1'
     expect(derivedId('import', 'wxr', guid)).toBe('6PJ047J9TN64QV0V36CNW46286')
   })
 })
 
-describe('small machines', () => {
-  test('a keyed queue runs one task a key at a time, goes on after a failure, and forgets', async () => {
+describe('concurrency helpers', () => {
+  test('KeyedQueue serialises tasks per key and continues after a failure', async () => {
     const queue = new KeyedQueue()
     const log: string[] = []
     const task =
@@ -139,7 +139,7 @@ describe('small machines', () => {
     await queue.idle()
   })
 
-  test('tasks of two keys run side by side', async () => {
+  test('KeyedQueue runs tasks with different keys concurrently', async () => {
     const queue = new KeyedQueue()
     const log: string[] = []
     let open = (): void => undefined
@@ -159,7 +159,7 @@ describe('small machines', () => {
     expect(log).toEqual(['other', 'first', 'second'])
   })
 
-  test('within: done in time, trailing after the budget, and a failure is told either way', async () => {
+  test('waitAtMost returns the result in time, stops waiting at the deadline and reports errors', async () => {
     const clock = createVirtualClock()
     const told: unknown[] = []
     const tell = (error: unknown): void => {

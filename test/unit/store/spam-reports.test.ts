@@ -40,8 +40,8 @@ const killed = async (blog: Blog): Promise<number | undefined> => {
   return (await blog.spamReport())?.killed
 }
 
-describe('decisions that Akismet is to be told of', () => {
-  test('wait from the very put of the decision, with all that Akismet wants to know', async () => {
+describe('Akismet reports', () => {
+  test('are queued with the decision and contain the data that Akismet needs', async () => {
     const on = await stage()
     const id = await addHeld(on)
     expect(await on.blog.reports.waiting()).toEqual({ due: [], count: 0, isMore: false })
@@ -59,7 +59,7 @@ describe('decisions that Akismet is to be told of', () => {
     })
   })
 
-  test('taken by one server, they are due for others only after a pause that grows', async () => {
+  test('become due again with exponential backoff after a claim', async () => {
     const on = await stage()
     const { clock, blog } = on
     await blog.comments.moderate(await addHeld(on), 'approved', 'mo')
@@ -80,7 +80,7 @@ describe('decisions that Akismet is to be told of', () => {
     expect(pauses).toEqual([15_000, 30_000, 60_000])
   })
 
-  test('once accepted they are gone, on every server and after a restart', async () => {
+  test('are removed for all servers once accepted', async () => {
     const on = await stage()
     const { blog, clock, riak } = on
     await blog.comments.moderate(await addHeld(on), 'spam', 'mo')
@@ -93,7 +93,7 @@ describe('decisions that Akismet is to be told of', () => {
     expect(later.reports.counted()).toBe(0)
   })
 
-  test('a decision that was changed while its report was on the way is reported after it', async () => {
+  test('are queued again if the decision changes while one is in flight', async () => {
     const on = await stage()
     const { blog, clock } = on
     const id = await addHeld(on)
@@ -107,7 +107,7 @@ describe('decisions that Akismet is to be told of', () => {
     expect(await blog.reports.claim(key!)).toMatchObject({ want: 'ham' })
   })
 
-  test('a text that was edited meanwhile is not reported for the old one', async () => {
+  test('are dropped if the comment was edited since the decision', async () => {
     const on = await stage()
     const { blog } = on
     const id = await addHeld(on)
@@ -118,7 +118,7 @@ describe('decisions that Akismet is to be told of', () => {
     expect(await blog.reports.waiting()).toMatchObject({ count: 0 })
   })
 
-  test('who sent a comment is forgotten after thirty days, and what is still due is given up', async () => {
+  test('are abandoned when visitor data is deleted after 30 days', async () => {
     const on = await stage()
     const { blog, clock, postId, riak } = on
     const id = await addHeld(on)
@@ -143,10 +143,10 @@ describe('decisions that Akismet is to be told of', () => {
   })
 })
 
-describe('an edit', () => {
+describe('a comment edit', () => {
   const good = { verdict: 'approved' } as const
 
-  test('that the check found good is shown at once; without a check it is held', async () => {
+  test('is published if it passes the spam check, and held if it is unchecked', async () => {
     const on = await stage()
     const id = await addHeld(on)
     const edited = await on.blog.comments.edit(id, { body: 'better' }, good)
@@ -155,7 +155,7 @@ describe('an edit', () => {
   })
 
   test.each(['spam', 'deleted', 'pending'] as const)(
-    'does not bring back by itself what a person has made %s',
+    'does not republish a comment that a moderator marked as %s',
     async (status) => {
       const on = await stage()
       const id = await addHeld(on)
@@ -166,7 +166,7 @@ describe('an edit', () => {
     },
   )
 
-  test('that turns a shown comment into spam takes it out, and is counted', async () => {
+  test('classified as spam hides the comment and increments the counter', async () => {
     const on = await stage()
     const id = await addHeld(on)
     await on.blog.comments.moderate(id, 'approved', 'mo')
@@ -178,7 +178,7 @@ describe('an edit', () => {
 })
 
 describe('the spam counter', () => {
-  test('counts what turns out to be spam, by check or decision, once, and what is thrown away', async () => {
+  test('counts each detected, marked or discarded spam comment once', async () => {
     const on = await stage()
     const { blog, postId } = on
     expect(await killed(blog)).toBe(0)
@@ -201,7 +201,7 @@ describe('the spam counter', () => {
     expect(await killed(blog)).toBe(2)
   })
 
-  test('never fails a comment, and is unknown, not 0, where it cannot be read', async () => {
+  test('does not fail a comment when unavailable, and reads as undefined', async () => {
     const on = await stage()
     const { blog, riak, postId } = on
     const error = new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
@@ -215,7 +215,7 @@ describe('the spam counter', () => {
     expect(await blog.spamReport()).toBeUndefined()
   })
 
-  test('keeps no page waiting: a sidebar without it is better than one that comes after seconds', async () => {
+  test('times out quickly so that pages do not wait for it', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
@@ -229,7 +229,7 @@ describe('the spam counter', () => {
     expect(report).toBeUndefined()
   })
 
-  test('is unknown where the store cannot say that there is none', async () => {
+  test('reads as undefined if it is not found while nodes are down', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock, isSingleNode: false })

@@ -7,7 +7,7 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const by = { by: 'ann' }
 
-/** Every put of this type is stored, and then refused: once, or all tries of it. */
+/** Makes puts of this type fail after they are stored, as many times as passed to `fail`. */
 async function failing(
   riak: MemoryRiakKv,
   type: string,
@@ -34,12 +34,12 @@ const failures: readonly (readonly [what: string, make: () => Error])[] = [
     'node_confirms was not met',
     () => new QuorumUnmetError({ operation: 'write', required: 2, answered: 1 }),
   ],
-  ['the answer came too late', () => new OperationError('BLOG_TIMEOUT', 'put', 'indefinite')],
+  ['the response timed out', () => new OperationError('BLOG_TIMEOUT', 'put', 'indefinite')],
   ['the connection broke', () => new OperationError('BLOG_UNAVAILABLE', 'put', 'indefinite')],
 ]
 
 describe.each(failures)('a write that was stored although %s', (_, failure) => {
-  test('is taken by its second try, and is one value', async () => {
+  test('succeeds on retry and yields a single value', async () => {
     const riak = memoryRiak()
     const { blog, fail } = await failing(riak, 'posts', failure)
     fail(1)
@@ -50,13 +50,13 @@ describe.each(failures)('a write that was stored although %s', (_, failure) => {
     const stored = (await riak.get(at))?.siblings.map(({ value }) =>
       new TextDecoder().decode(value),
     )
-    // The same bytes twice are one value; the next write makes them one object.
+    // Identical siblings count as one value, and the next write resolves them.
     expect(new Set(stored).size).toBe(1)
     await blog.posts.save(post.id, { body: 'b' }, { ...by, ifMatch: '*', mode: 'change' })
     expect((await riak.get(at))?.siblings).toHaveLength(1)
   })
 
-  test('a post: told as uncertain, and sent again with its key makes no second one', async () => {
+  test('is reported as indefinite, and retrying with the same key creates no duplicate post', async () => {
     const riak = memoryRiak()
     const { blog, fail } = await failing(riak, 'posts', failure)
     const keyed = { ...by, idempotencyKey: 'k' }
@@ -74,7 +74,7 @@ describe.each(failures)('a write that was stored although %s', (_, failure) => {
   })
 
   test.each([['k'], [undefined]])(
-    'a comment (key %s): sent again through another server it is one comment',
+    'creates no duplicate comment when retried on another server (key %s)',
     async (idempotencyKey) => {
       const riak = memoryRiak()
       const { blog, fail } = await failing(riak, 'comments', failure)

@@ -31,7 +31,7 @@ async function pass(clock: VirtualClock, ms: number): Promise<void> {
 interface Stage {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
-  /** Dies before it writes anything derived. */
+  /** A server that crashes before writing any derived object. */
   readonly dying: Blog
   readonly open: () => Promise<Blog>
 }
@@ -64,7 +64,7 @@ async function leaveBehind({ dying }: Stage): Promise<string> {
   return post.id
 }
 
-async function isWhole(blog: Blog, id: string): Promise<boolean> {
+async function isFullyDerived(blog: Blog, id: string): Promise<boolean> {
   const tags = await blog.listings.tags()
   const thread = await blog.comments.ofPost(id, { limit: 5 })
   const answer = await blog.posts.bySlug('left-behind')
@@ -77,17 +77,17 @@ interface StoredListing {
 }
 
 describe('the sweeper', () => {
-  test('what a killed process left is derived within a minute of the next start, without any command', async () => {
+  test('completes the writes of a crashed process within a minute of startup', async () => {
     const on = await stage()
     const id = await leaveBehind(on)
     const blog = await on.open()
-    expect(await isWhole(blog, id)).toBe(false)
+    expect(await isFullyDerived(blog, id)).toBe(false)
     blog.sweeper.start()
     await pass(on.clock, 60_000)
-    expect(await isWhole(blog, id)).toBe(true)
+    expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
-  test('leaves the threads of an erased post alone: it may have had 100,000 comments', async () => {
+  test('does not read the threads of an erased post', async () => {
     const on = await stage()
     const id = await leaveBehind(on)
     const erased = (await on.open()).erasures.erase({ kind: 'post', id }, 'ann')
@@ -103,7 +103,7 @@ describe('the sweeper', () => {
     expect(read).not.toContain('threads')
   })
 
-  test('however long the process was dead: the first sweep begins at the mark, not an hour ago', async () => {
+  test('resumes from the watermark after long downtime', async () => {
     const on = await stage()
     const before = await on.open()
     before.sweeper.start()
@@ -116,10 +116,10 @@ describe('the sweeper', () => {
     const blog = await on.open()
     blog.sweeper.start()
     await pass(on.clock, 60_000)
-    expect(await isWhole(blog, id)).toBe(true)
+    expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
-  test('stops at once, however long the lists of a large blog are read', async () => {
+  test('stops immediately during a slow index query', async () => {
     const on = await stage()
     await leaveBehind(on)
     const asked: string[] = []
@@ -139,7 +139,7 @@ describe('the sweeper', () => {
     expect(await Promise.race([stopped, Promise.resolve('still waits')])).toBe('stopped')
   })
 
-  test('stops after the batch under way, however much has changed', async () => {
+  test('stops after the current batch', async () => {
     const on = await stage()
     const count = 3 * limits.sweepBatch
     for (let n = 0; n < count; n++) {
@@ -162,44 +162,41 @@ describe('the sweeper', () => {
   })
 
   test.each([
-    ['alone, in an empty store: nothing of it', true, false, 0],
-    ['beside others: all of it', false, false, 20],
-    ['alone, after a process that died: all that there is', true, true, 21],
-  ])(
-    'a server that starts after an import looks at it again: %s',
-    async (_, isAlone, isLeft, looked) => {
-      const on = await stage()
-      if (isLeft) await leaveBehind(on)
-      const importer = await blogOn(on.riak, { clock: on.clock, isAlone })
-      await importer.importRuns.begin()
-      for (let n = 0; n < 20; n++) {
-        const options = { by: 'import', isOneOfMany: true }
-        await importer.posts.create({ title: `Post ${n}`, status: 'published' }, options)
-      }
-      // The clock of a save is a moment ahead of the time.
-      on.clock.advance(5)
-      await importer.importRuns.end()
-      on.clock.advance(60_000)
-      const read = new Set<string>()
-      const server = await blogOn(
-        interceptRiak(on.riak, {
-          beforeGet: ({ type, key }) => {
-            if (type === 'posts') read.add(key)
-          },
-        }),
-        { clock: on.clock },
-      )
-      server.sweeper.start()
-      await pass(on.clock, 10_000)
-      expect(read.size).toBe(looked)
-      const { total } = await server.listings.page({ kind: 'all' }, { limit: 1 })
-      expect(total).toBe(isLeft ? 21 : 20)
-      server.sweeper.stop().catch(() => undefined)
-      await pass(on.clock, 5_000)
-    },
-  )
+    ['no posts after an exclusive import into an empty store', true, false, 0],
+    ['all imported posts after a non-exclusive import', false, false, 20],
+    ['all posts after an exclusive import that followed a crash', true, true, 21],
+  ])('at startup rechecks %s', async (_, isAlone, isLeft, looked) => {
+    const on = await stage()
+    if (isLeft) await leaveBehind(on)
+    const importer = await blogOn(on.riak, { clock: on.clock, isAlone })
+    await importer.importRuns.begin()
+    for (let n = 0; n < 20; n++) {
+      const options = { by: 'import', isOneOfMany: true }
+      await importer.posts.create({ title: `Post ${n}`, status: 'published' }, options)
+    }
+    // A save's clock is slightly ahead of the wall time.
+    on.clock.advance(5)
+    await importer.importRuns.end()
+    on.clock.advance(60_000)
+    const read = new Set<string>()
+    const server = await blogOn(
+      interceptRiak(on.riak, {
+        beforeGet: ({ type, key }) => {
+          if (type === 'posts') read.add(key)
+        },
+      }),
+      { clock: on.clock },
+    )
+    server.sweeper.start()
+    await pass(on.clock, 10_000)
+    expect(read.size).toBe(looked)
+    const { total } = await server.listings.page({ kind: 'all' }, { limit: 1 })
+    expect(total).toBe(isLeft ? 21 : 20)
+    server.sweeper.stop().catch(() => undefined)
+    await pass(on.clock, 5_000)
+  })
 
-  test("a server that starts puts older posts on the authors' desk, whenever they were written", async () => {
+  test('backfills the admin post list index at startup', async () => {
     const { riak, clock, open } = await stage()
     const before = await open()
     const { post } = await before.posts.create({ title: 'Old' }, { by: 'ann' })
@@ -212,17 +209,17 @@ describe('the sweeper', () => {
     expect((await blog.desk.page({ shelf: 'draft', limit: 5 })).posts).toHaveLength(1)
   })
 
-  test('another server that lives sweeps it within two minutes', async () => {
+  test('completes the writes of another, crashed server within two minutes', async () => {
     const on = await stage()
     const blog = await on.open()
     blog.sweeper.start()
     await pass(on.clock, 30_000)
     const id = await leaveBehind(on)
     await pass(on.clock, 120_000)
-    expect(await isWhole(blog, id)).toBe(true)
+    expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
-  test('a server that starts while a node is away sweeps, also a blog that has no tag yet', async () => {
+  test('runs while a node is down, even without a tag catalog', async () => {
     const on = await stage()
     const id = await leaveBehind(on)
     const blog = await blogOn(on.riak, { clock: on.clock, isSingleNode: false })
@@ -230,10 +227,10 @@ describe('the sweeper', () => {
     blog.sweeper.start()
     await pass(on.clock, 60_000)
     await blog.sweeper.stop()
-    expect(await isWhole(blog, id)).toBe(true)
+    expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
-  test('an idle store is written nothing, and read next to nothing', async () => {
+  test('writes nothing and reads little on an idle store', async () => {
     const on = await stage()
     const blog = await on.open()
     for (let n = 0; n < 20; n++) {
@@ -245,12 +242,12 @@ describe('the sweeper', () => {
     await pass(on.clock, 600_000)
     const after = on.riak.counts()
     expect(after['put']).toBe(before['put'])
-    // Two index queries a sweep, some ten sweeps; no source that was derived is read again.
+    // About ten sweeps of two index queries each, without rereading derived sources.
     expect(after['get']! - before['get']!).toBeLessThan(20)
     expect(after['queryIndex']! - before['queryIndex']!).toBeGreaterThan(10)
   })
 
-  test('a sweep by a new server over listings cut into segments heals nothing and writes nothing', async () => {
+  test('finds nothing to repair in a segmented listing with a leftover duplicate entry', async () => {
     const riak = memoryRiak()
     const first = await blogOn(riak)
     const long = 'A summary that fills a segment soon. '.repeat(20)
@@ -269,7 +266,7 @@ describe('the sweeper', () => {
     }
     const { segments } = await stored('tag/many')
     expect(segments.length).toBeGreaterThan(2)
-    // As a cutter leaves it that died before its last step: a copy on the far side of its home.
+    // Simulate an interrupted split, which leaves a duplicate entry in the neighbouring segment.
     const keys = segments.slice(0, 2).map(({ id }) => `tag/many/S-${id}`)
     const older = await stored(keys[0]!)
     const { context, ...younger } = await stored(keys[1]!)
@@ -285,11 +282,11 @@ describe('the sweeper', () => {
     const swept = await second.sweeper.sweepOnce(0)
     expect(swept).toEqual({ seen: 400, healed: 0 })
     await second.settle()
-    // The sweep's own mark is all that may be written.
+    // Only the sweep watermark may be written.
     expect(riak.counts()['put']! - before!).toBeLessThanOrEqual(1)
   })
 
-  test('a sibling born by healing is merged, and what follows is derived', async () => {
+  test('merges siblings after a partition heals and updates derived objects', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const { post } = await blog.posts.create(
@@ -328,7 +325,7 @@ describe('the sweeper', () => {
     await blog.stop()
   })
 
-  test('after nodes have returned it tells the search of an older edit that another server has merged in', async () => {
+  test('notifies search of an older edit that another server merged after recovery', async () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const here = await blogOn(riak, { clock, isSingleNode: false })
@@ -359,7 +356,7 @@ describe('the sweeper', () => {
     expect(told.at(-1)).toBe('From here: From there.')
   })
 
-  test('one source that cannot be read does not stop the sweep, and holds the mark back', async () => {
+  test('continues past an unreadable source without advancing the watermark', async () => {
     const on = await stage()
     const id = await leaveBehind(on)
     const log = recordingLog()
@@ -370,7 +367,7 @@ describe('the sweeper', () => {
     const blog = await blogOn(on.riak, { clock: on.clock, log })
     blog.sweeper.start()
     await pass(on.clock, 60_000)
-    expect(await isWhole(blog, id)).toBe(true)
+    expect(await isFullyDerived(blog, id)).toBe(true)
     expect(log.lines.map(({ event }) => event)).toContain('failed to rederive a post or comment')
     const stopping = blog.sweeper.stop()
     await pass(on.clock, 2_000)

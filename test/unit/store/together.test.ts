@@ -1,4 +1,6 @@
-/** Shared texts in the store. The two sides of a cut are two stores, and healing brings objects over as siblings. */
+/**
+ * Working copies in the store. A partition is modelled as two stores, and healing copies objects across as siblings.
+ */
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
@@ -53,7 +55,7 @@ beforeEach(async () => {
 })
 afterEach(() => Promise.all([left.blog.stop(), right.blog.stop()]))
 
-/** Each window reports twice, so that all have heard of all. */
+/** Syncs each window twice, so that every window receives all updates. */
 async function meet(...pairs: readonly (readonly [SharedWindow, Side])[]): Promise<void> {
   for (const [window, { blog }] of [...pairs, ...pairs]) {
     aheadMs += 2_000
@@ -94,8 +96,8 @@ const edit = ({ blog }: Side, change: (text: string) => string) =>
     return blog.posts.save(id, { body: change(now?.body ?? '') }, how)
   })
 
-describe('a shared text', () => {
-  test('begun on both sides of a cut is one, and an edit that both sides took in is there once', async () => {
+describe('a working copy', () => {
+  test('converges after a partition and contains a save applied on both sides once', async () => {
     await meet([ann, left], [ben, right])
     ann.typeBehind('blue', ' and wide')
     ben.typeBehind('Grass is', ' very')
@@ -108,7 +110,7 @@ describe('a shared text', () => {
     expect([ann.text.toJSON(), ben.text.toJSON()]).toEqual([all, all])
   })
 
-  test('takes no word twice where a save comes over before its keystrokes do', async () => {
+  test('does not duplicate text when a save replicates before its updates', async () => {
     await meet([ann, left], [ben, right])
     ann.typeBehind('blue', ' and wide')
     await meet([ann, left])
@@ -122,7 +124,7 @@ describe('a shared text', () => {
     expect([ann.text.toJSON(), ben.text.toJSON()]).toEqual([all, all])
   })
 
-  test('keeps both sides of a conflict of saves, also when a program edits the side that is shown', async () => {
+  test('keeps both sides of a save conflict, even after an API edit', async () => {
     await meet([ann, left], [ben, right])
     ann.typeBehind('blue', ' today')
     ben.typeBehind('blue', ' tonight')
@@ -135,7 +137,7 @@ describe('a shared text', () => {
     expect(await ben.save(left.blog)).toMatchObject({ body: ann.text.toJSON(), conflicts: [] })
   })
 
-  test('has the words of a conflict once after somebody has settled it with both', async () => {
+  test('does not duplicate text after a conflict is resolved with both sides', async () => {
     await meet([ann, left], [ben, right])
     ann.typeBehind('blue', ' today')
     ben.typeBehind('blue', ' tonight')
@@ -153,7 +155,7 @@ describe('a shared text', () => {
     expect(ann.text.toJSON()).toBe(both)
   })
 
-  test('shows nobody a letter that is not stored, and stores it when it can', async () => {
+  test('never shares unstored updates, and stores them when writes recover', async () => {
     await meet([ann, left], [ben, left])
     left.hooks.beforePut = () => Promise.reject(lost())
     ann.typeBehind('blue', '!')
@@ -165,7 +167,7 @@ describe('a shared text', () => {
     expect(ben.text.toJSON()).toContain('blue!')
   })
 
-  test('is dropped when it is saved and left; a window that comes back later loses and doubles nothing', async () => {
+  test('is dropped when saved and idle, and a returning window neither loses nor duplicates text', async () => {
     await meet([ann, left], [ben, left])
     ben.typeBehind('blue', ' and wide')
     await meet([ben, left], [ann, left])
@@ -185,7 +187,7 @@ describe('a shared text', () => {
     })
   })
 
-  test('with many keystrokes stores few for each new one, and loses none while the older ones are not found', async () => {
+  test('writes only recent updates, and loses none while the older object is missing', async () => {
     await meet([ann, left], [ben, left])
     ann.typeBehind('blue', 'e'.repeat(20_000))
     await meet([ann, left])
@@ -213,7 +215,7 @@ describe('a shared text', () => {
       await expect.poll(() => storedUpdate(left, part)).toBe(noUpdate)
   })
 
-  test('that is full says so, and stores no more', async () => {
+  test('reports isFull and stops storing at its size limit', async () => {
     await meet([ann, left])
     ann.typeBehind('blue', 'e'.repeat(workingCopyBytesMax))
     expect((await ann.exchange(left.blog))?.shared).toMatchObject({ isFull: true })

@@ -1,4 +1,7 @@
-/** Saves while an older revision cannot be read: an answer names only what it shows, and nothing of others is replaced unseen. */
+/**
+ * Saves whose base revision is unavailable. A response names only the revisions that it shows, and no unseen change is
+ * overwritten.
+ */
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Fetched } from '../../../src/riak/riak-kv.ts'
@@ -7,7 +10,10 @@ import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-/** Anna's server reads everything. Ben's lacks what is `away`, and is answered by replicas that may be `late`. */
+/**
+ * Anna's server reads everything. Ben's cannot read revisions matching `isUnreachable`, and gets the `stale` post if
+ * set.
+ */
 let anna: Blog
 let ben: Blog
 let away: (revision: string) => boolean
@@ -47,11 +53,11 @@ async function save(
 ): Promise<SaveResult> {
   const ifMatch = on === '*' ? on : on.revision.split('.')
   const saved = await blog.posts.save(id, input, { by, ifMatch, mode: 'change' })
-  if (saved === undefined) throw new Error('the post is there')
+  if (saved === undefined) throw new Error('expected the post to exist')
   return saved
 }
 
-describe('a save beside another one, while the revision that both are based on cannot be read', () => {
+describe('a concurrent save whose merge base is unavailable', () => {
   let first: PostView
   let annas: PostView
   let answer: SaveResult
@@ -65,7 +71,7 @@ describe('a save beside another one, while the revision that both are based on c
     answer = await save(ben, 'ben', first, { body: lines('one', 'two', 'three', 'from Ben') })
   })
 
-  test('is answered with its own text, and the revision of that alone', async () => {
+  test('returns only its own content and revision', async () => {
     expect(answer.merge).toBe('pending')
     expect(answer.post.body).not.toContain('from Anna')
     expect(answer.post.revision).toBe(answer.own.join('.'))
@@ -76,10 +82,10 @@ describe('a save beside another one, while the revision that both are based on c
     })
   })
 
-  test.each(['while it is still away', 'when it is back'])(
-    'goes on %s: both lines are in the post',
+  test.each(['while the base is unavailable', 'after the base recovers'])(
+    'preserves both edits when saved again %s',
     async (when) => {
-      if (when === 'when it is back') away = () => false
+      if (when === 'after the base recovers') away = () => false
       const body = answer.post.body.replace('two', 'two, changed')
       await save(ben, 'ben', answer.post, { body })
       away = () => false
@@ -90,7 +96,7 @@ describe('a save beside another one, while the revision that both are based on c
     },
   )
 
-  test('goes on upon whatever is latest, with another field: both lines are in the post', async () => {
+  test('preserves both edits after an If-Match: * save of another field', async () => {
     await save(ben, 'ben', '*', { summary: 'In short.' }, first.id)
     away = () => false
     expect(await anna.posts.read(first.id)).toMatchObject({
@@ -100,7 +106,7 @@ describe('a save beside another one, while the revision that both are based on c
     })
   })
 
-  test('and a change of one field, based on the text that is not shown, takes nothing from it', async () => {
+  test('preserves both edits after a partial save based on the hidden head', async () => {
     await save(ben, 'anna', annas, { title: 'Better' })
     away = () => false
     expect(await anna.posts.read(first.id)).toMatchObject({
@@ -111,7 +117,7 @@ describe('a save beside another one, while the revision that both are based on c
   })
 })
 
-test('a change of one field, where neither the replicas nor the revisions have the text that it is based on: that text stays', async () => {
+test('a partial save preserves the body of a base revision that is completely unreachable', async () => {
   const first = await start()
   late = await riak.get({ type: 'posts', bucket: 'blog', key: first.id })
   const body = lines('from Anna', 'one', 'two', 'three')
@@ -124,7 +130,7 @@ test('a change of one field, where neither the replicas nor the revisions have t
   expect(await ben.posts.read(first.id)).toMatchObject({ title: 'Better', body, conflicts: [] })
 })
 
-test('a text based on several revisions that were merged since holds what each of them has', async () => {
+test('a save based on several since-merged revisions keeps the changes of each', async () => {
   const first = await start()
   const one = await save(anna, 'anna', first, { title: 'By Anna' })
   const two = await save(ben, 'ben', first, { summary: 'By Ben.' })
@@ -137,7 +143,7 @@ test('a text based on several revisions that were merged since holds what each o
   })
 })
 
-test('a new text that meets an older one of its id is answered with the revision of its own words, for what is typed on', async () => {
+test('a create that merges with an existing post returns the revision of its own content', async () => {
   const by = { by: 'ben', id: '01HZ0000000000000000000000' }
   await anna.posts.create({ title: 'There', body: 'first' }, by)
   riak.faults.inject({ call: 'get', type: 'posts' }, { kind: 'not-found' })
@@ -147,7 +153,7 @@ test('a new text that meets an older one of its id is answered with the revision
   expect(await ben.posts.revision(post.id, own[0]!)).toMatchObject({ body: 'second' })
 })
 
-test('two texts that were begun apart under one id stand beside each other, and the account that began the post keeps it', async () => {
+test('two independent first revisions conflict, and the original creator keeps ownership', async () => {
   const first = await start()
   const text = { title: 'Kept', body: 'begun apart' }
   const both = await ben.posts.save(first.id, text, { by: 'a-ben', ifMatch: [], mode: 'change' })

@@ -13,7 +13,7 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { freshFolder } from '../../support/program.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
-describe('days of views', () => {
+describe('daily view tallies', () => {
   const ranking = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.nat(3)), { maxLength: 2 })
   const tally = fc.record({
     id: fc.constantFrom('1', '2', '3'),
@@ -31,8 +31,8 @@ const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 30_000 })
 
 let clock: VirtualClock
 let riak: RiakKv
-/** `refused`: nothing is stored. `unanswered`: it is stored, and nobody is told. */
-let fate: 'acknowledged' | 'refused' | 'unanswered'
+/** `rejected`: nothing is stored. `unacknowledged`: the put is stored but times out. */
+let fate: 'acknowledged' | 'rejected' | 'unacknowledged'
 let puts: number
 let largestPut: number
 beforeEach(() => {
@@ -45,7 +45,7 @@ beforeEach(() => {
   riak.put = async (at, content, options) => {
     puts += 1
     largestPut = Math.max(largestPut, content.value.length)
-    const stored = fate === 'refused' ? undefined : await put(at, content, options)
+    const stored = fate === 'rejected' ? undefined : await put(at, content, options)
     if (fate === 'acknowledged') return stored
     throw new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
   }
@@ -60,7 +60,7 @@ function read(blog: Blog, times: number, postId?: string, referrer?: string): vo
   for (let view = 0; view < times; view++) blog.views.count('UTC', postId, referrer)
 }
 
-test('the views of two servers are added up within ten seconds, and then nothing is written', async () => {
+test('views from two servers are summed within ten seconds, and idle servers write nothing', async () => {
   const [one, other] = [await server(), await server()]
   read(one, 3, 'boats', 'a.example')
   read(other, 2, 'boats', 'b.example')
@@ -82,8 +82,8 @@ test('the views of two servers are added up within ten seconds, and then nothing
   expect(puts).toBe(before)
 })
 
-test.each(['refused', 'unanswered'] as const)(
-  'a put that is %s neither loses nor doubles a view',
+test.each(['rejected', 'unacknowledged'] as const)(
+  'a put that is %s neither loses nor duplicates views',
   async (trouble) => {
     const blog = await server()
     fate = trouble
@@ -103,7 +103,7 @@ test.each(['refused', 'unanswered'] as const)(
   },
 )
 
-describe('a server that is killed', () => {
+describe('the view journal', () => {
   const log = { write: vi.fn() }
   let folder: string
   beforeEach(() => {
@@ -111,7 +111,7 @@ describe('a server that is killed', () => {
     folder = path
     return remove
   })
-  /** It has a clock of its own, which stands still when it is dead. */
+  /** Each server has a separate clock. Not advancing it simulates a crash. */
   async function keeping(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
     const own = createVirtualClock()
     const blog = await blogOn(riak, { clock: own })
@@ -119,7 +119,7 @@ describe('a server that is killed', () => {
     return { blog, own }
   }
 
-  test('leaves its views to the next, which stores each once, whatever was stored before', async () => {
+  test('recovers each view exactly once after a crash', async () => {
     const first = await keeping(folder)
     read(first.blog, 3, 'boats', 'a.example')
     first.own.advance(10_000)
@@ -128,7 +128,7 @@ describe('a server that is killed', () => {
     read(first.blog, 1, undefined, 'b.example')
     appendFileSync(join(folder, readdirSync(folder)[0]!), 'half a li')
     writeFileSync(join(folder, 'empty'), '')
-    fate = 'unanswered'
+    fate = 'unacknowledged'
     const second = await keeping(folder)
     read(second.blog, 1, 'tea')
     await second.blog.stop()
@@ -148,7 +148,7 @@ describe('a server that is killed', () => {
     expect(readdirSync(folder)).toEqual([])
   })
 
-  test('at full load leaves all but those of its last 10 ms', async () => {
+  test('loses at most the last 10 ms of views under load', async () => {
     const { blog, own } = await keeping(folder)
     read(blog, 5_000)
     own.advance(10)
@@ -156,7 +156,7 @@ describe('a server that is killed', () => {
     expect(await totals()).toEqual([5_000])
   })
 
-  test('counts on where its disk fails, and says so once', async () => {
+  test('logs a disk failure once while counting continues', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')
     const { blog } = await keeping(file)
@@ -175,7 +175,7 @@ test('each site has its own views', async () => {
   expect(await totals()).toEqual([0])
 })
 
-test('what a server has counted is not stored where counting is off', async () => {
+test('counted views are discarded if counting is disabled', async () => {
   const blog = await server()
   read(blog, 3)
   await (await server()).changeSettings({ views: 'off' }, 'ana')
@@ -183,7 +183,7 @@ test('what a server has counted is not stored where counting is off', async () =
   expect(await totals()).toEqual([0])
 })
 
-test('days are those of the blog, and one that has ended is stored all the same', async () => {
+test('views are grouped by day in the site time zone, including across midnight', async () => {
   const blog = await server()
   // Midnight in Tokyo is 15:00 UTC.
   clock.advance(2 * 86_400_000 + 15 * 3_600_000 - (clock.nowMs() % 86_400_000) - 1)
@@ -195,7 +195,7 @@ test('days are those of the blog, and one that has ended is stored all the same'
   expect(await totals(3, 'Asia/Tokyo')).toEqual([0, 1, 2])
 })
 
-test('made-up referrers keep out no real one, and with restarts make no day large', async () => {
+test('fake referrers neither evict real ones nor grow a day without bound across restarts', async () => {
   for (let start = 0; start < 40; start++) {
     const blog = await server()
     for (let spam = 0; spam < 1_000; spam++) {
