@@ -22,7 +22,7 @@ import { StoreError, assert } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { decodeUri } from '../kernel/text.ts'
-import type { Blog, ExportRecord, ExportGap, CopyStep, PostView } from '../store/blog/blog.ts'
+import type { Blog, ExportRecord, ExportGap, ExportScanStep, PostView } from '../store/blog/blog.ts'
 import { zipWriter, folderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
@@ -249,7 +249,7 @@ function showGap({ type, key, kind, reason }: ExportGap): string {
 }
 
 /** A step of the walk; missing objects are reported by the run. */
-type ExportStep = Exclude<CopyStep, { kind: 'gap' }>
+type ExportStep = Exclude<ExportScanStep, { kind: 'gap' }>
 
 /** The JSON layout: all records in one file, one a line, with the media beside it. */
 async function writeJson(run: ExportRun): Promise<void> {

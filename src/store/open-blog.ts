@@ -55,7 +55,7 @@ import { openCollaboration } from './collaboration/collaboration.ts'
 import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
 import { openViews } from './views/views.ts'
-import type { OwnWriteListener, StoreCore } from './objects/core.ts'
+import type { LocalWriteListener, StoreCore } from './objects/core.ts'
 
 export interface BlogOptions {
   readonly riak: RiakKv
@@ -112,7 +112,9 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
   const searchListeners = new Listeners<[PostUpdate]>()
-  const { add: onOwnWrite, tell: notifyLocalWrite } = new Listeners<Parameters<OwnWriteListener>>()
+  const { add: onOwnWrite, tell: notifyLocalWrite } = new Listeners<
+    Parameters<LocalWriteListener>
+  >()
   const derived = latestEntries<number>(limits.sweepRemembered)
 
   const lists = openLists(core)

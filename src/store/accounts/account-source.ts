@@ -11,7 +11,7 @@ import { eachBounded, Listeners } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
+import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
 export class AccountSource {
   readonly #core: StoreCore
@@ -68,7 +68,7 @@ export class AccountSource {
       const found = await this.#find(name)
       if (found?.value === undefined) return undefined
       const next = transform(found.value, this.#nextClock(found.value))
-      if (isAsFound(authorBucket, next, found)) return found.value
+      if (isAlreadyStored(authorBucket, next, found)) return found.value
       return this.#put(name, next, found)
     })
   }

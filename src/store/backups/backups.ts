@@ -47,7 +47,7 @@ import type { CommentSource } from '../comments/comment-source.ts'
 import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { isSame } from '../objects/merged-object.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
@@ -78,7 +78,7 @@ export interface BackupOptions extends StoreCore {
 export function openBackups(options: BackupOptions): Backups {
   const { objects, clock, counter } = options
   const scan = new ExportScan(options)
-  const exportWatermark = new HighMark(objects, 'export/mark')
+  const exportWatermark = new Watermark(objects, 'export/mark')
   return {
     count: () => scan.count(),
 
@@ -128,7 +128,7 @@ export function openBackups(options: BackupOptions): Backups {
 
     noteExport: (begunMs) => exportWatermark.raise(Math.min(begunMs, clock.nowMs())),
 
-    noteRestored: () => new HighMark(objects, restoredMark).raise(clock.nowMs()),
+    noteRestored: () => new Watermark(objects, restoredAtKey).raise(clock.nowMs()),
   }
 }
 

@@ -38,12 +38,12 @@ import type { PostView } from '../blog/blog.ts'
 import type {
   ExportRecord,
   ExportGap,
-  CopyStep,
+  ExportScanStep,
   ExportRecordType,
 } from '../blog/backup-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
-import { isSilence } from '../objects/quorums.ts'
+import { isTimeoutOrUnmetQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import { type PostSource } from '../posts/post-source.ts'
 import { toQuarantineRecord, withoutAddresses, withoutVisitor } from './export-records.ts'
@@ -79,7 +79,7 @@ export class ExportScan {
     return count
   }
 
-  async *steps(request: Request): AsyncGenerator<CopyStep> {
+  async *steps(request: Request): AsyncGenerator<ExportScanStep> {
     const posts = peekable(this.#scan(postBucket))
     const drafts = peekable(this.#scan(draftBucket))
     const comments = peekable(this.#scan(commentBucket))
@@ -114,7 +114,7 @@ export class ExportScan {
       readonly comments: Peekable<FetchedObject<CommentValue>>
     },
     request: Request,
-  ): AsyncGenerator<CopyStep> {
+  ): AsyncGenerator<ExportScanStep> {
     // Drafts are read before the post: then the revisions that they are based on are exported, too.
     const drafts: FetchedObject<DraftValue>[] = []
     for await (const draft of takeForPost(scans.drafts, id)) drafts.push(draft)
@@ -142,7 +142,7 @@ export class ExportScan {
   }
 
   /** All revisions of a post, from the latest back to the first, except heads whose text is in the post itself. */
-  async *#revisions(value: PostValue): AsyncGenerator<CopyStep> {
+  async *#revisions(value: PostValue): AsyncGenerator<ExportScanStep> {
     const known = new Set(value.heads.filter((head) => !isReference(head)).map(({ id }) => id))
     let frontier = [
       ...value.heads.filter(isReference).map(({ id }) => id),
@@ -169,12 +169,12 @@ export class ExportScan {
     postId: string,
     scan: Peekable<FetchedObject<CommentValue>>,
     { addresses }: Request,
-  ): AsyncGenerator<CopyStep> {
+  ): AsyncGenerator<ExportScanStep> {
     const seen = new Set<string>()
     const parentKeys = new Set<string>()
     const trim = (value: CommentValue): CommentValue =>
       addresses ? withoutVisitor(value) : withoutAddresses(value)
-    const exportComment = (fetched: FetchedObject<CommentValue>): Generator<CopyStep> => {
+    const exportComment = (fetched: FetchedObject<CommentValue>): Generator<ExportScanStep> => {
       const { key, found } = fetched
       seen.add(key)
       const value = found?.value && trim(found.value)
@@ -192,7 +192,7 @@ export class ExportScan {
     }
   }
 
-  async *#settings(): AsyncGenerator<CopyStep> {
+  async *#settings(): AsyncGenerator<ExportScanStep> {
     const fetched = await this.#fetch(siteBucket, 'settings')
     if (fetched.found !== undefined) yield* this.#object('sites', siteBucket, fetched)
     const others = await this.#fetch(otherSites, othersKey)
@@ -200,7 +200,7 @@ export class ExportScan {
   }
 
   /** Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a copy sends none. */
-  async *#subscribers(): AsyncGenerator<CopyStep> {
+  async *#subscribers(): AsyncGenerator<ExportScanStep> {
     const isSubscriber = (key: string): boolean => key.startsWith(`${subscribersPrefix}/`)
     for await (const { key, found, ...rest } of this.#scan(subscribers, isSubscriber)) {
       if (found?.value === undefined) {
@@ -216,7 +216,7 @@ export class ExportScan {
   }
 
   /** Unreadable bytes in quarantine, of exported bucket types. */
-  async *#quarantine(): AsyncGenerator<CopyStep> {
+  async *#quarantine(): AsyncGenerator<ExportScanStep> {
     for await (const { key, found } of this.#scan(quarantineBucket)) {
       const value = found?.value
       if (value !== undefined && exportedTypes.test(value.type)) {
@@ -231,8 +231,8 @@ export class ExportScan {
     bucket: Bucket<T>,
     { key, found, failure }: FetchedObject<T>,
     { isNeeded = false, addresses = true }: { isNeeded?: boolean; addresses?: boolean } = {},
-  ): Generator<CopyStep> {
-    const gap = (kind: ExportGap['kind'], reason: string): CopyStep => ({
+  ): Generator<ExportScanStep> {
+    const gap = (kind: ExportGap['kind'], reason: string): ExportScanStep => ({
       kind: 'gap',
       gap: { type, key, kind, reason },
     })
@@ -277,7 +277,7 @@ export class ExportScan {
         this.#options.objects.read(bucket, key, 'edit')
       return { key, found: await retryWhileBusy(this.#options.clock, read) }
     } catch (error) {
-      if (!isSilence(error)) throw error
+      if (!isTimeoutOrUnmetQuorum(error)) throw error
       return { key, found: undefined, failure: String(error) }
     }
   }

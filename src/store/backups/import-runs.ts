@@ -14,7 +14,7 @@
 
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { HighMark } from '../objects/high-mark.ts'
+import { Watermark } from '../objects/watermark.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -39,14 +39,14 @@ export function openImportRuns({
   readonly listMany: () => Promise<void>
   readonly isAlone: boolean
 }): ImportRuns {
-  const begun = new HighMark(objects, 'import/begun')
-  const ended = new HighMark(objects, 'import/ended')
+  const begun = new Watermark(objects, 'import/begun')
+  const ended = new Watermark(objects, 'import/ended')
   const read = async (): Promise<{ readonly begunMs: number; readonly endedMs: number }> => {
     const [begunMs, endedMs] = await Promise.all([begun.read(), ended.read()])
     return { begunMs, endedMs }
   }
-  const fullyDerived = new HighMark(objects, fullyDerivedKey)
-  const backfilled = new HighMark(objects, listingBackfillKey)
+  const fullyDerived = new Watermark(objects, fullyDerivedKey)
+  const backfilled = new Watermark(objects, listingBackfillKey)
   let wasFullyDerived = false
   let wasEmpty = false
   const hasChangedSince = async (sinceMs: number): Promise<boolean> => {

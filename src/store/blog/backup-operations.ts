@@ -51,7 +51,7 @@ export interface ExportGap {
  * What `walk` returns. After each `post` step come that post's revisions, the post itself, its drafts and its
  * comments. After `rest` come settings, counters, media (without their bytes) and quarantine.
  */
-export type CopyStep =
+export type ExportScanStep =
   /** `view` is the merged post, or undefined if it cannot be read. */
   | { readonly kind: 'post'; readonly id: string; readonly view: PostView | undefined }
   | { readonly kind: 'rest' }
@@ -73,7 +73,7 @@ export interface Backups {
    *   last two are included only for comments awaiting moderation or a spam report.
    * @throws StoreError if the store is unavailable.
    */
-  walk(options: { readonly addresses: boolean }): AsyncIterable<CopyStep>
+  walk(options: { readonly addresses: boolean }): AsyncIterable<ExportScanStep>
   /** Streams a file's bytes. @throws OperationError if a chunk cannot be read. */
   mediaChunks(value: MediaValue): AsyncIterable<Uint8Array>
   /**

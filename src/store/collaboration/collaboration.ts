@@ -23,7 +23,7 @@ import type { Blog, Collaboration, EditorSyncRequest } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 import { keysUnder } from '../objects/remove.ts'
 import type { History } from '../posts/history.ts'
 import type { PostAbsence, MergedPost, PostSource } from '../posts/post-source.ts'
@@ -105,10 +105,14 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     if (room.post === undefined) return
     const all = mergePresence(room.windows, found?.value ?? room.windows)
     room.windows = { ...all, windows: Object.fromEntries(recent(all)) }
-    if (found === undefined ? recent(all).length === 0 : isAsFound(presence, room.windows, found))
+    if (
+      found === undefined
+        ? recent(all).length === 0
+        : isAlreadyStored(presence, room.windows, found)
+    )
       return
     // Presence is best effort, and the next poll retries.
-    await objects.putUnseen(presence, key, room.windows, found).catch(ignoreStoreError)
+    await objects.putWithoutReturn(presence, key, room.windows, found).catch(ignoreStoreError)
   }
 
   const poll = (room: Room): Promise<void> =>

@@ -258,7 +258,7 @@ export class WorkingCopy {
     const value = { ...stored, ...this.#valueWith(this.#summarise().update) }
     const older = this.#older === undefined ? {} : { older: this.#older }
     // Siblings are merged by the next round's read.
-    await objects.putUnseen(sharedTexts, this.#key, { ...value, ...older }, found)
+    await objects.putWithoutReturn(sharedTexts, this.#key, { ...value, ...older }, found)
   }
 
   #valueWith(update: Uint8Array): SharedTextValue {
@@ -287,7 +287,7 @@ export class WorkingCopy {
     const found = await this.#readOlder()
     const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
     if (all.length <= workingCopyBytesMax) {
-      await objects.putUnseen(sharedTexts, this.#olderKey, this.#valueWith(all), found)
+      await objects.putWithoutReturn(sharedTexts, this.#olderKey, this.#valueWith(all), found)
     }
     // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)

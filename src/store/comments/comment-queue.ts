@@ -15,7 +15,12 @@ import { containsAll, wordsOf } from '../../kernel/text.ts'
 import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
-import { countPlaces, keptCounts, readPlaced, walkPlaces } from '../objects/place-walk.ts'
+import {
+  countByIndex,
+  createCountCache,
+  readIndexedObject,
+  paginateByIndex,
+} from '../objects/index-pagination.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { toCommentView, type CommentSource } from './comment-source.ts'
 import { seenToken } from './seen-token.ts'
@@ -32,7 +37,7 @@ export type CommentQueue = Pick<Comments, 'queue' | 'queueCount'>
 export function openCommentQueue(options: QueueOptions): CommentQueue {
   const { riak, site, clock, cluster, source, posts } = options
   const index = { type: commentBucket.type, bucket: site, field: queueField }
-  const counts = keptCounts(clock)
+  const counts = createCountCache(clock)
   options.onChange(({ kind }) => {
     if (kind === 'comment') counts.clear()
   })
@@ -42,11 +47,11 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
       const terms = wordsOf(find)
       // Each post is read once for all its comments on the page.
       const titles = new Map<string, Promise<QueuedPost | undefined>>()
-      const { found, unread, ...page } = await walkPlaces({
+      const { found, unread, ...page } = await paginateByIndex({
         riak,
         clock,
         index,
-        shelf: status,
+        prefix: status,
         sinceMs,
         limit,
         cursor,
@@ -56,7 +61,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
           if (!titles.has(postId)) titles.set(postId, readTitle(posts, postId))
           // Reads a quorum, so that moderators see what was just decided.
           const [value, post] = await Promise.all([
-            readPlaced(cluster, () => source.read(key, 'edit')),
+            readIndexedObject(cluster, () => source.read(key, 'edit')),
             titles.get(postId),
           ])
           if (typeof value === 'string') return value
@@ -66,7 +71,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
       })
       return { ...page, comments: found, unread: unread.map(idOfKey) }
     },
-    queueCount: (status) => counts.of(status, () => countPlaces(riak, index, status)),
+    queueCount: (status) => counts.of(status, () => countByIndex(riak, index, status)),
   }
 }
 

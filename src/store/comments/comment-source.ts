@@ -13,9 +13,9 @@ import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { CommentView, WriteTuning } from '../blog/blog.ts'
-import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
-import type { ReadUse } from '../objects/quorums.ts'
-import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
+import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
+import type { ReadPurpose } from '../objects/quorums.ts'
+import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
 /** Lookup attempts while nodes may lack index entries. Each query may reach any of the 3 replicas. */
 const lookupAttemptsMax = 8
@@ -33,7 +33,7 @@ interface CreateOptions {
   readonly findEarlier?: (() => Promise<CommentValue | undefined>) | undefined
 }
 
-type Core = StoreCore & { readonly notifyLocalWrite: OwnWriteListener }
+type Core = StoreCore & { readonly notifyLocalWrite: LocalWriteListener }
 
 export class CommentSource {
   readonly #core: Core
@@ -74,8 +74,8 @@ export class CommentSource {
   }
 
   /** @throws OperationError `BLOG_UNREADABLE_VALUE` */
-  async read(key: string, use: ReadUse): Promise<CommentValue | undefined> {
-    return (await this.#read(key, use))?.value
+  async read(key: string, purpose: ReadPurpose): Promise<CommentValue | undefined> {
+    return (await this.#read(key, purpose))?.value
   }
 
   /** Whether a quorum finds a readable comment. */
@@ -124,7 +124,7 @@ export class CommentSource {
     return this.#core.queue.run(`comments/${key}`, async () => {
       const found = await this.#read(key, 'edit')
       const next = await transform(found?.value)
-      if (found?.value !== undefined && isAsFound(commentBucket, next, found)) {
+      if (found?.value !== undefined && isAlreadyStored(commentBucket, next, found)) {
         return { value: found.value, isWritten: false, isFresh: false }
       }
       const written = await this.#put(key, next, found, undefined)
@@ -141,7 +141,8 @@ export class CommentSource {
       if (found?.value === undefined) return undefined
       // An erased comment stays as it is.
       const next = withoutErased(transform(found.value, this.#core.clock.nowMs()))
-      if (isAsFound(commentBucket, next, found)) return { value: found.value, isWritten: false }
+      if (isAlreadyStored(commentBucket, next, found))
+        return { value: found.value, isWritten: false }
       return this.#put(key, next, found, undefined)
     })
   }
@@ -152,8 +153,8 @@ export class CommentSource {
     return found
   }
 
-  async #read(key: string, use: ReadUse): Promise<MergedObject<CommentValue> | undefined> {
-    const found = await this.#core.objects.readSource(commentBucket, key, use)
+  async #read(key: string, purpose: ReadPurpose): Promise<MergedObject<CommentValue> | undefined> {
+    const found = await this.#core.objects.readSource(commentBucket, key, purpose)
     // Comments are usually moderated just after being read, so caching the key saves an index query.
     if (found?.value !== undefined) this.#keys.set(found.value.id, key)
     return found

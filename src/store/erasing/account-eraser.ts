@@ -14,7 +14,7 @@ import { eachBounded } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { findDrafts, type NameFilter, type PersonOptions } from './find-person.ts'
 
@@ -72,7 +72,11 @@ export async function eraseTokens(
         const found = await objects.read(tokenBucket, key, 'edit')
         if (found?.value === undefined) return
         const wasErased = isErasedToken(found.value)
-        if (wasErased ? isAsFound(tokenBucket, erasedToken, found) : !belongsToPerson(found.value))
+        if (
+          wasErased
+            ? isAlreadyStored(tokenBucket, erasedToken, found)
+            : !belongsToPerson(found.value)
+        )
           return
         written += 1
         // A session needs no tombstone, because it is invalid without its account.

@@ -7,13 +7,11 @@ import { limits } from '../../kernel/limits.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import { idOfKey } from '../objects/keys.ts'
-import { isWorthAnotherTry } from '../objects/quorums.ts'
+import { isRetryableError } from '../objects/quorums.ts'
 
 /** Whether the error comes from nodes that are down, overloaded or recovering. */
 export function isOutage(error: unknown): error is StoreError {
-  return (
-    isWorthAnotherTry(error) || (error instanceof StoreError && error.code === 'BLOG_UNSETTLED')
-  )
+  return isRetryableError(error) || (error instanceof StoreError && error.code === 'BLOG_UNSETTLED')
 }
 
 /** The lookups of one attempt. After the first outage the rest are skipped, because each could wait for a timeout. */

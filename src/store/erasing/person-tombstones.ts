@@ -16,7 +16,7 @@ import {
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 
 /** Idempotent: what the person has chosen since the erasure stays. @returns how many objects were written. */
 export async function writeTombstones(
@@ -68,7 +68,7 @@ function replace<T>(
   return queue.run(`${bucket.type}/${key}`, async () => {
     const found = await objects.read(bucket, key, 'edit')
     const next = update(found?.value)
-    if (found !== undefined && isAsFound(bucket, next, found)) return 0
+    if (found !== undefined && isAlreadyStored(bucket, next, found)) return 0
     // Unreadable siblings would be copied to quarantine before they are replaced.
     await objects.putUnion(bucket, key, next, found && { ...found, unreadable: [] })
     return 1

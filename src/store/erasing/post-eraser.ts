@@ -39,7 +39,7 @@ import { isPostListing, tagCatalog } from '../listings/listings.ts'
 import type { Lists } from '../listings/lists.ts'
 import { currentMemberships, relationsByListing } from '../listings/relations.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
@@ -169,7 +169,8 @@ export async function erasePosts(
 function tombstonePost({ objects, queue, clock }: PostEraserOptions, id: string): Promise<void> {
   return queue.run(`posts/${id}`, async () => {
     const found = await objects.read(postBucket, id, 'edit')
-    if (found?.value?.erased !== undefined && isAsFound(postBucket, found.value, found)) return
+    if (found?.value?.erased !== undefined && isAlreadyStored(postBucket, found.value, found))
+      return
     const heads = found?.value?.heads ?? []
     const seen = heads.map((head) => head.clock)
     const erasedClock = found?.value?.erased ?? nextClock(clock.nowMs(), seen)
@@ -242,7 +243,7 @@ function tombstoneComment(core: StoreCore, key: string): Promise<boolean> {
     }
     const seen = value === undefined ? [] : [commentClock(value), value.report?.clock ?? 0]
     const next = erasedComment(identity, value?.erased ?? nextClock(clock.nowMs(), seen))
-    if (found !== undefined && isAsFound(commentBucket, next, found)) return false
+    if (found !== undefined && isAlreadyStored(commentBucket, next, found)) return false
     // Unreadable siblings would be copied to quarantine before they are replaced.
     await objects.putUnion(commentBucket, key, next, found && { ...found, unreadable: [] })
     return true

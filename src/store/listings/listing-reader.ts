@@ -29,7 +29,7 @@ import type { ReadTuning } from '../blog/blog.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
-import type { ReadUse } from '../objects/quorums.ts'
+import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
 export interface ListingHealth {
@@ -68,13 +68,13 @@ export class ListingReader<D> {
   /** @param health - collects any damage found. @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
   async directory(
     name: string,
-    use: ReadUse,
+    purpose: ReadPurpose,
     tuning?: ReadTuning,
     health: Health = newHealth(),
   ): Promise<Directory<D>> {
-    const found = await this.#objects.read(this.#bucket, name, use, tuning)
+    const found = await this.#objects.read(this.#bucket, name, purpose, tuning)
     if (found !== undefined) recordHealth(health, found)
-    if (found === undefined && use !== 'expectAbsent') {
+    if (found === undefined && purpose !== 'expectAbsent') {
       await this.#cluster.assertAbsent(`the listing ${name}`)
     }
     if (found !== undefined && found.value === undefined) this.#damaged.add(name)
@@ -87,9 +87,9 @@ export class ListingReader<D> {
     name: string,
     request: PageRequest,
     tuning?: ReadTuning,
-    use: 'page' | 'expectAbsent' = 'page',
+    purpose: 'page' | 'expectAbsent' = 'page',
   ): Promise<{ readonly page: Page<D>; readonly nextShowingMs: number | undefined }> {
-    const directory = await this.directory(name, use, tuning)
+    const directory = await this.directory(name, purpose, tuning)
     const boundarySegments = await this.segments(
       name,
       cutByBounds(directory, request),
@@ -110,27 +110,27 @@ export class ListingReader<D> {
   }
 
   /** All present entries, with as many reads as it takes. */
-  async all(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
-    return newestOfEach(await this.rawEntries(name, use))
+  async all(name: string, purpose: ReadPurpose): Promise<readonly Entry<D>[]> {
+    return newestOfEach(await this.rawEntries(name, purpose))
   }
 
   /** All stored entries, including tombstones and superseded versions. */
-  async rawEntries(name: string, use: ReadUse): Promise<readonly Entry<D>[]> {
-    const directory = await this.directory(name, use)
-    const segments = await this.segments(name, directory.segments, use)
+  async rawEntries(name: string, purpose: ReadPurpose): Promise<readonly Entry<D>[]> {
+    const directory = await this.directory(name, purpose)
+    const segments = await this.segments(name, directory.segments, purpose)
     return [directory, ...segments.values()].flatMap((object) => object.entries)
   }
 
   /** Like `rawEntries`, but reports damage and omits the entries' data, which may total gigabytes. */
   async inspect(
     name: string,
-    use: ReadUse,
+    purpose: ReadPurpose,
   ): Promise<ListingHealth & { entries: readonly Entry<null>[] }> {
     const health = newHealth()
-    const directory = await this.directory(name, use, undefined, health)
+    const directory = await this.directory(name, purpose, undefined, health)
     const inconsistent = straysOf(directory, directory).length > 0 ? [directory.floor] : []
     const read = await eachBounded(directory.segments, limits.storeConcurrency, async (ref) => {
-      const [segment] = (await this.segments(name, [ref], use, undefined, health)).values()
+      const [segment] = (await this.segments(name, [ref], purpose, undefined, health)).values()
       if (segment === undefined) return undefined
       const isMiscounted = countPresent(directory, segment) !== ref.count
       if (isMiscounted || straysOf(directory, segment).length > 0) inconsistent.push(ref.from)
@@ -150,13 +150,13 @@ export class ListingReader<D> {
   async segments(
     name: string,
     refs: Directory<D>['segments'],
-    use: ReadUse,
+    purpose: ReadPurpose,
     tuning?: ReadTuning,
     health: Health = newHealth(),
   ): Promise<ReadonlyMap<string, Segment<D>>> {
     const read = await eachBounded(refs, limits.storeConcurrency, async (ref) => {
       const key = segmentKey(name, ref.id)
-      const found = await this.#objects.read(this.#bucket, key, use, tuning)
+      const found = await this.#objects.read(this.#bucket, key, purpose, tuning)
       if (found !== undefined) recordHealth(health, found)
       if (found?.value?.kind === 'segment') return [[ref.id, found.value] as const]
       // The directory names this segment, so it exists.

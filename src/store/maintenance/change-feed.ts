@@ -12,8 +12,8 @@ import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/
 import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, ChangeFeed, PostUpdate, StoreChange } from '../blog/blog.ts'
-import type { OwnWriteListener, StoreCore } from '../objects/core.ts'
-import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
+import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
 import { toPostUpdate, type PostSource } from '../posts/post-source.ts'
@@ -31,7 +31,7 @@ const individualEventsMax = 50
 
 export interface ChangeFeedOptions extends StoreCore {
   readonly source: PostSource
-  readonly onOwnWrite: (listener: OwnWriteListener) => unknown
+  readonly onOwnWrite: (listener: LocalWriteListener) => unknown
   readonly emit: (change: StoreChange) => void
   readonly onChange: Blog['onChange']
   readonly onErased: (listener: () => void) => unknown
@@ -50,7 +50,7 @@ export function openChangeFeed(
     posts: new ChangeWindow(options, 'posts'),
     comments: new ChangeWindow(options, 'comments'),
   }
-  const restored = new HighMark(options.objects, restoredMark)
+  const restored = new Watermark(options.objects, restoredAtKey)
   const startedMs = clock.nowMs()
   let restoredMs: number | undefined
   /** Monotonic start time of the last successful poll. */

@@ -20,7 +20,7 @@ import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { HighMark } from '../objects/high-mark.ts'
+import { Watermark } from '../objects/watermark.ts'
 import { Lease } from '../objects/lease.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -74,7 +74,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     ...options,
     rederiver,
     jobs,
-    mark: new HighMark(objects, centres.localKey('sweep/mark')),
+    mark: new Watermark(objects, centres.localKey('sweep/mark')),
     lateSinceMs: () => centres.lateSinceMs(),
   })
   const holder = freshId(clock, random)

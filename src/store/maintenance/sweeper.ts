@@ -27,7 +27,7 @@ import { logStoreError, ignoreStoreError, ignoreUnsettled } from '../../kernel/e
 import type { IndexJobs, Sweeper } from '../blog/blog.ts'
 import type { CatalogCounts } from '../listings/catalog-counts.ts'
 import { batchesOf, eachBounded, jittered, recurring, sleep } from '../../kernel/async.ts'
-import { HighMark } from '../objects/high-mark.ts'
+import { Watermark } from '../objects/watermark.ts'
 import { fullyDerivedKey, listingBackfillKey } from '../backups/import-runs.ts'
 import type { SourceType, Rederiver } from './rederiver.ts'
 import { pageChanges, pageKeys } from '../../riak/index-pages.ts'
@@ -49,7 +49,7 @@ export interface SweeperOptions extends BackfillOptions {
   readonly counts: CatalogCounts
   readonly jobs: IndexJobs
   /** Everything that changed before this stored time has been derived. */
-  readonly mark: HighMark
+  readonly mark: Watermark
   /** What another data centre wrote since then may still arrive, epoch ms. */
   readonly lateSinceMs: () => number | undefined
 }
@@ -71,7 +71,7 @@ const sources: readonly SourceType[] = ['posts', 'comments']
 
 export function openSweeper(options: SweeperOptions): Sweeper {
   const { clock, random, log, objects, cluster, lost, jobs, mark, lateSinceMs } = options
-  const fullyDerived = new HighMark(objects, fullyDerivedKey)
+  const fullyDerived = new Watermark(objects, fullyDerivedKey)
   let watermarkMs: number | undefined
   /** Read once: it can only change while no server runs. */
   let fullyDerivedMs: number | undefined
@@ -230,7 +230,7 @@ async function backfillListings(
   shouldStop: () => boolean,
 ): Promise<void> {
   const { objects, riak, site, clock, source, rederiver } = options
-  const mark = new HighMark(objects, listingBackfillKey)
+  const mark = new Watermark(objects, listingBackfillKey)
   if ((await mark.read()) > 0) return
   let isComplete = true
   const isDue = async (id: string): Promise<boolean> => {

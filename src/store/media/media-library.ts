@@ -18,8 +18,8 @@ import { containsAll, wordsOf } from '../../kernel/text.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference, Media, MediaFile } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { readPlaced, walkPlaces } from '../objects/place-walk.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { readIndexedObject, paginateByIndex } from '../objects/index-pagination.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 
 export async function readLibrary(
   options: StoreCore,
@@ -28,16 +28,16 @@ export async function readLibrary(
 ): ReturnType<Media['page']> {
   const { riak, site, clock, objects, cluster } = options
   const terms = wordsOf(find)
-  const { found, next, unread } = await walkPlaces<MediaFile>({
+  const { found, next, unread } = await paginateByIndex<MediaFile>({
     riak,
     clock,
     index: { type: mediaBucket.type, bucket: site, field: libraryField },
-    shelf: libraryShelf,
+    prefix: libraryShelf,
     limit,
     cursor,
     isSearch: terms.length > 0,
     read: async ({ key, term }) => {
-      const value = await readPlaced(cluster, async () => {
+      const value = await readIndexedObject(cluster, async () => {
         return (await objects.readSource(mediaBucket, key, 'edit'))?.value
       })
       if (typeof value === 'string') return value
@@ -77,7 +77,7 @@ export async function backfillLibraryIndex(library: Library, pace: Pace): Promis
   let written = 0
   for (const hash of await findUnindexed(library, pace)) {
     const found = await pace(() => objects.read(mediaBucket, hash, 'edit'))
-    if (found?.value === undefined || isAsFound(mediaBucket, found.value, found)) continue
+    if (found?.value === undefined || isAlreadyStored(mediaBucket, found.value, found)) continue
     await objects.putUnion(mediaBucket, hash, found.value, found)
     written++
   }

@@ -29,9 +29,9 @@ export class ClusterState {
   /** Time of the last connection change at startup. Only later changes count as failures. */
   readonly #firstChangeMs: number
   /** Monotonic times of the last failure seen by this server and by others. */
-  #seenMs: number | undefined
-  #toldMs: number | undefined
-  #doubtMs = -Infinity
+  #localFailureMs: number | undefined
+  #remoteFailureMs: number | undefined
+  #timedOutAtMs = -Infinity
   #hasIncompleteNodes = false
   #ring: RingKnowledge = 'unwatched'
   #isRingOfOne = false
@@ -55,13 +55,13 @@ export class ClusterState {
   }
 
   isSettled(): boolean {
-    return !this.#isTroubled() && (this.#isSingleNode || !this.isInDoubt())
+    return !this.#isDegraded() && (this.#isSingleNode || !this.hasRecentTimeout())
   }
 
   /** Whether all nodes are back but handoff may still be in progress. */
   isHealing(): boolean {
     // While a node is down, every ring probe records a new failure.
-    return !this.isSettled() && (this.troubleAgeMs() ?? 0) > 2 * limits.ringLookMs
+    return !this.isSettled() && (this.failureAgeMs() ?? 0) > 2 * limits.ringLookMs
   }
 
   /** Whether the first vnode to respond may be stale, so that pages should read a quorum. */
@@ -70,16 +70,16 @@ export class ClusterState {
   }
 
   /** Whether even a quorum may be stale. */
-  shouldAskAll(): boolean {
-    return this.#hasIncompleteNodes || this.#isTroubled()
+  shouldReadAllReplicas(): boolean {
+    return this.#hasIncompleteNodes || this.#isDegraded()
   }
 
-  #isTroubled(): boolean {
+  #isDegraded(): boolean {
     if (this.#isNodeMissing()) return true
     if (this.#isSingleNode) return false
     if (this.#ring === 'unknown') return true
     if (this.#isRingOfOne) return false
-    const age = this.troubleAgeMs()
+    const age = this.failureAgeMs()
     return age !== undefined && age < limits.unsettledMs
   }
 
@@ -93,59 +93,59 @@ export class ClusterState {
   }
 
   /** Whether a vnode timed out in the last few seconds. */
-  isInDoubt(): boolean {
-    return this.#clock.monotonicMs() - this.#doubtMs < limits.doubtMs
+  hasRecentTimeout(): boolean {
+    return this.#clock.monotonicMs() - this.#timedOutAtMs < limits.doubtMs
   }
 
   /** Time since any server saw a failure, or undefined if none is known. */
-  troubleAgeMs(): number | undefined {
-    const own = this.ownTroubleAgeMs()
-    if (this.#toldMs === undefined) return own
-    return Math.min(own ?? Infinity, this.#clock.monotonicMs() - this.#toldMs)
+  failureAgeMs(): number | undefined {
+    const localAgeMs = this.localFailureAgeMs()
+    if (this.#remoteFailureMs === undefined) return localAgeMs
+    return Math.min(localAgeMs ?? Infinity, this.#clock.monotonicMs() - this.#remoteFailureMs)
   }
 
   /** Time since this server saw a failure. */
-  ownTroubleAgeMs(): number | undefined {
+  localFailureAgeMs(): number | undefined {
     const { changedAtMs } = this.#riak.health()
     if (this.#isNodeMissing()) return 0
     const changed = changedAtMs === this.#firstChangeMs ? [] : [changedAtMs]
-    const seen = this.#seenMs === undefined ? [] : [this.#seenMs]
+    const seen = this.#localFailureMs === undefined ? [] : [this.#localFailureMs]
     const times = [...changed, ...seen]
     return times.length === 0 ? undefined : this.#clock.monotonicMs() - Math.max(...times)
   }
 
   /** Records an unmet quorum or an unreachable node. */
-  noteTrouble(): void {
-    this.#seenMs = this.#clock.monotonicMs()
+  recordFailure(): void {
+    this.#localFailureMs = this.#clock.monotonicMs()
   }
 
   /**
    * Records that a vnode timed out because it is slow or partitioned. "Not found" is briefly unreliable, and the next
    * ring probe detects a lasting failure.
    */
-  noteDoubt(): void {
-    this.#doubtMs = this.#clock.monotonicMs()
+  recordTimeout(): void {
+    this.#timedOutAtMs = this.#clock.monotonicMs()
   }
 
   /** Records whether any node has lost data (`../ring/disk-canaries.ts`). */
-  noteIncompleteNodes(areThere: boolean): void {
-    this.#hasIncompleteNodes = areThere
+  setIncompleteNodes(hasAny: boolean): void {
+    this.#hasIncompleteNodes = hasAny
   }
 
   /** Records a failure reported by another server. */
-  noteToldTrouble(ageMs: number): void {
+  recordRemoteFailure(ageMs: number): void {
     const atMs = this.#clock.monotonicMs() - ageMs
-    this.#toldMs = Math.max(this.#toldMs ?? -Infinity, atMs)
+    this.#remoteFailureMs = Math.max(this.#remoteFailureMs ?? -Infinity, atMs)
   }
 
   /** @param refresh - probes the ring, and resolves to false if that fails. */
-  watchedBy(refresh: () => Promise<boolean>): void {
+  attachMonitor(refresh: () => Promise<boolean>): void {
     this.#ring = 'unknown'
     this.#refresh = refresh
   }
 
   /** Records a completed ring probe. @param isRingOfOne - one node owns all partitions. */
-  noteRing(isRingOfOne: boolean): void {
+  recordProbe(isRingOfOne: boolean): void {
     this.#ring = 'known'
     this.#hasHadOthers ||= !isRingOfOne
     this.#isRingOfOne = isRingOfOne && !this.#hasHadOthers
@@ -155,14 +155,14 @@ export class ClusterState {
    * @param subject - names the object in the error. @throws OperationError `BLOG_UNSETTLED` if "not found" is
    *   unreliable.
    */
-  async assertAbsent(what: string): Promise<void> {
-    if (!this.isSettled() || !(await this.#refresh()) || !this.isSettled()) throw unsettled(what)
+  async assertAbsent(subject: string): Promise<void> {
+    if (!this.isSettled() || !(await this.#refresh()) || !this.isSettled()) throw unsettled(subject)
   }
 }
 
-export function unsettled(what: string): OperationError {
+export function unsettled(subject: string): OperationError {
   return new OperationError(
     'BLOG_UNSETTLED',
-    `${what} was not found, but may exist: nodes are down or recovering`,
+    `${subject} was not found, but may exist: nodes are down or recovering`,
   )
 }

@@ -24,4 +24,4 @@ export interface StoreCore {
  *
  * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
  */
-export type OwnWriteListener = (name: string, changedMs: number) => void
+export type LocalWriteListener = (name: string, changedMs: number) => void

@@ -15,6 +15,9 @@ export function postOfKey(key: string): string {
 
 /** Truncates the cursor, because the message is logged. */
 export function unknownCursor(cursor: string): OperationError {
-  const named = JSON.stringify(cursor.slice(0, 100))
-  return new OperationError('BLOG_BAD_REQUEST', `the cursor ${named} is not valid for this listing`)
+  const quoted = JSON.stringify(cursor.slice(0, 100))
+  return new OperationError(
+    'BLOG_BAD_REQUEST',
+    `the cursor ${quoted} is not valid for this listing`,
+  )
 }

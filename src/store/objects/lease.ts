@@ -34,12 +34,12 @@ export class Lease implements LeasedJob {
   }
 
   async doneMs(): Promise<number> {
-    return timeOf((await this.#entries()).get('verified'))
+    return storedTime((await this.#entries()).get('verified'))
   }
 
   async take(): Promise<boolean> {
     const held = (await this.#entries()).get('lease')
-    if (this.#isAnothers(held)) return false
+    if (this.#isHeldByOther(held)) return false
     const stored = await this.#put('lease', this.#clock.nowMs() + limits.leaseMs, held)
     return stored.get('lease')?.version === this.#holder
   }
@@ -53,14 +53,14 @@ export class Lease implements LeasedJob {
   async release(): Promise<void> {
     const held = (await this.#entries()).get('lease')
     // `done` may already have released it.
-    const isOurs = held?.version === this.#holder && timeOf(held) > 0
+    const isOurs = held?.version === this.#holder && storedTime(held) > 0
     if (isOurs) await this.#put('lease', 0, held)
   }
 
   /** A lease that ends too far in the future comes from a wrong clock, and is ignored. */
-  #isAnothers(held: Entry<CatalogRow> | undefined): boolean {
-    const leftMs = timeOf(held) - this.#clock.nowMs()
-    return held?.version !== this.#holder && leftMs > 0 && leftMs <= 2 * limits.leaseMs
+  #isHeldByOther(held: Entry<CatalogRow> | undefined): boolean {
+    const remainingMs = storedTime(held) - this.#clock.nowMs()
+    return held?.version !== this.#holder && remainingMs > 0 && remainingMs <= 2 * limits.leaseMs
   }
 
   async #entries(): Promise<ReadonlyMap<string, Entry<CatalogRow>>> {
@@ -91,6 +91,6 @@ function byId(entries: readonly Entry<CatalogRow>[]): ReadonlyMap<string, Entry<
   return new Map(entries.map((entry) => [entry.id, entry]))
 }
 
-function timeOf(entry: Entry<CatalogRow> | undefined): number {
+function storedTime(entry: Entry<CatalogRow> | undefined): number {
   return entry?.data?.count ?? 0
 }

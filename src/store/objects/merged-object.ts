@@ -12,7 +12,7 @@ import type { CausalContext, IndexEntry, Sibling, Fetched } from '../../riak/ria
 import type { SiblingState } from '../blog/blog.ts'
 
 /** Number of objects remembered so that each sibling warning is logged once. */
-const siblingsNamedMax = 1_000
+const loggedObjectsMax = 1_000
 
 /** An object as it was returned by a read or a put. */
 export interface MergedObject<T> {
@@ -43,7 +43,7 @@ export function isSame<T>(bucket: Bucket<T>, a: T, b: T): boolean {
 }
 
 /** Whether a put of `next` can be skipped, because the value, siblings and index entries are already correct. */
-export function isAsFound<T>(bucket: Bucket<T>, next: T, found: MergedObject<T>): boolean {
+export function isAlreadyStored<T>(bucket: Bucket<T>, next: T, found: MergedObject<T>): boolean {
   if (!found.isUniform || found.unreadable.length > 0 || found.value === undefined) return false
   return isSame(bucket, next, found.value) && isIndexed(bucket, found)
 }
@@ -55,7 +55,11 @@ export function isIndexed<T>(bucket: Bucket<T>, found: MergedObject<T>): boolean
   return bucket.indexes(found.value).every(({ field, value }) => stored.has(`${field}=${value}`))
 }
 
-export function foundAlone<T>(context: CausalContext, value: T, sibling: Sibling): MergedObject<T> {
+export function fromSingleSibling<T>(
+  context: CausalContext,
+  value: T,
+  sibling: Sibling,
+): MergedObject<T> {
   return {
     context,
     value,
@@ -93,7 +97,7 @@ interface Parsed<T> {
   readAtMs: number
 }
 
-export class ParsedValues {
+export class ParsedValueCache {
   /** Keyed by bucket type and key. */
   readonly #values: LRUCache<string, Parsed<unknown>>
 
@@ -109,8 +113,8 @@ export class ParsedValues {
 
   /** @returns undefined unless this bucket's codec parsed it. */
   get<T>(bucket: Bucket<T>, key: string): Parsed<T> | undefined {
-    const known = this.#values.get(cacheKey(bucket, key))
-    return known?.bucket === bucket ? (known as Parsed<T>) : undefined
+    const cached = this.#values.get(cacheKey(bucket, key))
+    return cached?.bucket === bucket ? (cached as Parsed<T>) : undefined
   }
 
   set<T>(key: string, parsed: Parsed<T>): void {
@@ -135,38 +139,38 @@ function cacheKey(bucket: Bucket<unknown>, key: string): string {
 // Riak rejects a put that would leave more than 100 siblings (`object.siblings.maximum`), but never one that replaces
 // them. An object with many is logged once.
 
-export class SiblingWatch {
+export class SiblingStats {
   readonly #log: Log
-  readonly #named = latestEntries<true>(siblingsNamedMax)
+  readonly #logged = latestEntries<true>(loggedObjectsMax)
   #largest = 0
   #merges = 0
-  #refused = 0
+  #rejected = 0
 
   constructor(log: Log) {
     this.#log = log
   }
 
   /** @param at - the object's location, for the log. */
-  met(at: () => string, count: number): void {
+  record(at: () => string, count: number): void {
     this.#largest = Math.max(this.#largest, count)
     if (count < 2) return
     this.#merges++
     if (count < limits.siblingsMany) return
-    const place = at()
-    if (this.#named.get(place) === true) return
-    this.#named.set(place, true)
+    const location = at()
+    if (this.#logged.get(location) === true) return
+    this.#logged.set(location, true)
     this.#log.write('warn', 'an object has many siblings; its next write will resolve them', {
-      at: place,
+      at: location,
       siblings: count,
     })
   }
 
-  refused(): void {
-    this.#refused++
+  recordRejection(): void {
+    this.#rejected++
   }
 
   state(): SiblingState {
-    return { largest: this.#largest, merges: this.#merges, refused: this.#refused }
+    return { largest: this.#largest, merges: this.#merges, refused: this.#rejected }
   }
 }
 

@@ -21,13 +21,13 @@ const anyVnodeTimeoutMs = 1_000
 /** Timeout for querying all vnodes after a quorum finds nothing. */
 const absenceTimeoutMs = 500
 /** After a recent timeout, this caps every request that has a lower-quorum fallback. */
-const doubtTimeoutMs = 400
+const shortTimeoutMs = 400
 /**
  * How long a page waits for all vnodes while replicas may be stale. After a timeout, pages briefly skip that attempt.
  */
 const allForPageTimeoutMs = 100
 
-export type ReadUse =
+export type ReadPurpose =
   /** A public page. The first vnode that has the object is enough. */
   | 'page'
   /**
@@ -44,10 +44,10 @@ export type ReadUse =
 
 export interface ReadPlan {
   /** Tried first while vnodes may be stale, waiting for all of them. Skipped after a recent timeout. */
-  readonly ifOld?: GetOptions
+  readonly ifStale?: GetOptions
   readonly first: GetOptions
   /** Skips `first` if it timed out recently. A page reads ten objects and would otherwise wait ten times. */
-  readonly isImpatient?: boolean
+  readonly failsFast?: boolean
   /** The last resort, if an earlier attempt failed and none found the object. */
   readonly ifFailed?: GetOptions
   /** Accepts the first "not found". Otherwise absence is confirmed with `everyVnode`. */
@@ -80,27 +80,27 @@ const allVnodes: GetOptions = {
 // a false "not found" just after they recover. The last attempt accepts any response and uses the full request timeout,
 // so that saves on a busy cluster can still read their post.
 const edit: ReadPlan = {
-  ifOld: allVnodes,
+  ifStale: allVnodes,
   first: { r: 'quorum', notFoundOk: true, timeoutMs: quorumReadTimeoutMs },
   ifFailed: { r: 1, notFoundOk: true, everywhere: true },
 }
 
-const readPlans: Readonly<Record<ReadUse, ReadPlan>> = {
+const readPlans: Readonly<Record<ReadPurpose, ReadPlan>> = {
   // A recovered vnode may be empty. With notfound_ok=false its "not found" does not count towards r, so the read
   // continues until one vnode has the object or two lack it. Without basic_quorum, it would wait for an unresponsive
   // third.
   page: { first: { ...oneVnode, basicQuorum: true } },
   expectAbsent: {
-    ifOld: { ...oneVnode, timeoutMs: allForPageTimeoutMs },
+    ifStale: { ...oneVnode, timeoutMs: allForPageTimeoutMs },
     first: { ...anyVnode, basicQuorum: true },
     isBestEffort: true,
   },
   // A recovered node responds as fast as the others but with stale values, so read a quorum. If that times out, any
   // vnode with the object is enough.
   unsettledPage: {
-    ifOld: { ...allVnodes, timeoutMs: allForPageTimeoutMs },
+    ifStale: { ...allVnodes, timeoutMs: allForPageTimeoutMs },
     first: { r: 'quorum', notFoundOk: true, timeoutMs: limits.unsettledReadTimeoutMs },
-    isImpatient: true,
+    failsFast: true,
     ifFailed: anyVnode,
   },
   edit,
@@ -118,8 +118,8 @@ const writePlan: readonly PutOptions[] = [
 ]
 
 /** An explicit `?r=` gives a single attempt with that quorum, which fails if it is not met. */
-export function planRead(use: ReadUse, tuning: ReadTuning | undefined): ReadPlan {
-  const plan = readPlans[use]
+export function planRead(purpose: ReadPurpose, tuning: ReadTuning | undefined): ReadPlan {
+  const plan = readPlans[purpose]
   if (tuning?.r === undefined) return plan
   const { notFoundOk } = plan.first
   const first = { r: tuning.r, ...(notFoundOk === undefined ? {} : { notFoundOk }) }
@@ -136,18 +136,18 @@ export function planWrite(tuning: WriteTuning | undefined): readonly PutOptions[
 }
 
 /** Caps the timeout while a vnode is unresponsive. Healthy ones respond within milliseconds. */
-export function inHaste<T extends GetOptions | PutOptions>(options: T): T {
+export function withShortTimeout<T extends GetOptions | PutOptions>(options: T): T {
   const { timeoutMs = 0 } = options
-  return timeoutMs > doubtTimeoutMs ? { ...options, timeoutMs: doubtTimeoutMs } : options
+  return timeoutMs > shortTimeoutMs ? { ...options, timeoutMs: shortTimeoutMs } : options
 }
 
 /** Whether a request with fewer vnodes, or through another node, might succeed. */
-export function isWorthAnotherTry(error: unknown): boolean {
+export function isRetryableError(error: unknown): boolean {
   if (!(error instanceof StoreError)) return false
-  return tryAgain.has(error.code)
+  return retryableCodes.has(error.code)
 }
 
-const tryAgain: ReadonlySet<StoreErrorCode> = new Set([
+const retryableCodes: ReadonlySet<StoreErrorCode> = new Set([
   'BLOG_QUORUM_UNMET',
   'BLOG_TIMEOUT',
   'BLOG_UNAVAILABLE',
@@ -155,19 +155,19 @@ const tryAgain: ReadonlySet<StoreErrorCode> = new Set([
 ])
 
 /** Whether a request failed because too few vnodes responded in time. */
-export function isSilence(error: unknown): boolean {
+export function isTimeoutOrUnmetQuorum(error: unknown): boolean {
   if (!(error instanceof StoreError)) return false
   return error.code === 'BLOG_TIMEOUT' || error.code === 'BLOG_QUORUM_UNMET'
 }
 
 /** Options that steer a retry away from the node that failed. */
-export function pastNodeOf(error: unknown): { readonly avoid?: string } {
+export function avoidFailedNode(error: unknown): { readonly avoid?: string } {
   const node = error instanceof StoreError ? error.node : undefined
   return node === undefined ? {} : { avoid: node }
 }
 
 /** Returns the second error, marked indefinite if the first attempt may have been stored. */
-export function asUncertainAs(first: unknown, second: unknown): unknown {
+export function preserveIndefinite(first: unknown, second: unknown): unknown {
   const mayBeStored = first instanceof StoreError && first.outcome === 'indefinite'
   if (!mayBeStored || !(second instanceof StoreError) || second.outcome === 'indefinite') {
     return second

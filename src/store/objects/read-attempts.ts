@@ -10,10 +10,10 @@ import type { Fetched, GetOptions } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
   everyVnode,
-  inHaste,
-  isSilence,
-  isWorthAnotherTry,
-  pastNodeOf,
+  withShortTimeout,
+  isTimeoutOrUnmetQuorum,
+  isRetryableError,
+  avoidFailedNode,
   type ReadPlan,
 } from './quorums.ts'
 
@@ -48,11 +48,13 @@ export const readAttempts: readonly ReadAttempt[] = [
   {
     // While even a quorum may be stale, wait briefly for every replica.
     name: 'allReplicas',
-    options: ({ plan: { ifOld }, cluster, timedOutRecently }) =>
-      ifOld && cluster.shouldAskAll() && !timedOutRecently(ifOld) ? ifOld : undefined,
+    options: ({ plan: { ifStale }, cluster, timedOutRecently }) =>
+      ifStale && cluster.shouldReadAllReplicas() && !timedOutRecently(ifStale)
+        ? ifStale
+        : undefined,
     isNotFoundFinal: () => true,
-    tolerates: isWorthAnotherTry,
-    timeoutKey: (plan) => plan.ifOld,
+    tolerates: isRetryableError,
+    timeoutKey: (plan) => plan.ifStale,
     isOpportunistic: true,
   },
   {
@@ -61,18 +63,18 @@ export const readAttempts: readonly ReadAttempt[] = [
     options: ({ plan, cluster }) =>
       plan.isBestEffort ? adaptTimeout(cluster, plan.first) : undefined,
     isNotFoundFinal: () => true,
-    tolerates: isSilence,
+    tolerates: isTimeoutOrUnmetQuorum,
   },
   {
     // On a healthy cluster, this is the only request for an object that exists.
     name: 'regular',
     options({ plan, cluster, known, timedOutRecently }) {
-      if (plan.isBestEffort || (plan.isImpatient && timedOutRecently(plan.first))) return undefined
+      if (plan.isBestEffort || (plan.failsFast && timedOutRecently(plan.first))) return undefined
       const options = adaptTimeout(cluster, plan.first)
       return known === undefined ? options : { ...options, known }
     },
     isNotFoundFinal: ({ plan }) => plan.mayMiss === true,
-    tolerates: (error, { plan }) => plan.ifFailed !== undefined && isWorthAnotherTry(error),
+    tolerates: (error, { plan }) => plan.ifFailed !== undefined && isRetryableError(error),
     timeoutKey: (plan) => plan.first,
   },
   {
@@ -80,26 +82,26 @@ export const readAttempts: readonly ReadAttempt[] = [
     name: 'confirmAbsent',
     options({ plan, cluster, errors }) {
       if (plan.isBestEffort) return undefined
-      return { ...adaptTimeout(cluster, everyVnode), ...pastNodeOf(errors.regular) }
+      return { ...adaptTimeout(cluster, everyVnode), ...avoidFailedNode(errors.regular) }
     },
     isNotFoundFinal: ({ notFound }) => notFound.regular === true,
-    tolerates: isSilence,
+    tolerates: isTimeoutOrUnmetQuorum,
   },
   {
     // One vnode and a longer timeout, avoiding the node that failed. Fail-fast plans ignore a failed confirmation.
     name: 'lastResort',
     options({ plan, notFound, errors }) {
       if (plan.ifFailed === undefined) return undefined
-      const options = { ...plan.ifFailed, ...pastNodeOf(errors.regular) }
-      if (plan.isImpatient) return notFound.regular ? undefined : options
-      return { ...options, ...pastNodeOf(errors.confirmAbsent) }
+      const options = { ...plan.ifFailed, ...avoidFailedNode(errors.regular) }
+      if (plan.failsFast) return notFound.regular ? undefined : options
+      return { ...options, ...avoidFailedNode(errors.confirmAbsent) }
     },
     isNotFoundFinal: () => true,
-    tolerates: isSilence,
+    tolerates: isTimeoutOrUnmetQuorum,
   },
 ]
 
 /** Shortens the timeout while a vnode is suspected to be down. */
 function adaptTimeout(cluster: ClusterState, options: GetOptions): GetOptions {
-  return cluster.isInDoubt() ? inHaste(options) : options
+  return cluster.hasRecentTimeout() ? withShortTimeout(options) : options
 }

@@ -25,30 +25,30 @@ import type { ReadTuning, SiblingState, WriteTuning } from '../blog/blog.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
   assertReadable,
-  foundAlone,
+  fromSingleSibling,
   isParsedFrom,
   isSame,
-  ParsedValues,
-  SiblingWatch,
+  ParsedValueCache,
+  SiblingStats,
   isSiblingLimit,
   type MergedObject,
   type Stored,
 } from './merged-object.ts'
 import {
-  asUncertainAs,
-  inHaste,
-  isSilence,
-  isWorthAnotherTry,
-  pastNodeOf,
+  preserveIndefinite,
+  withShortTimeout,
+  isTimeoutOrUnmetQuorum,
+  isRetryableError,
+  avoidFailedNode,
   planRead,
   planWrite,
-  type ReadUse,
+  type ReadPurpose,
 } from './quorums.ts'
 import { readAttempts, type ReadState } from './read-attempts.ts'
 
 /** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */
 const siblingRoundsMax = 3
-const repeatLogMs = 60_000
+const retryLogIntervalMs = 60_000
 /** Default size of the parsed value cache, in stored bytes. Memory use is about double. */
 const parsedBytesMax = 33_554_432
 
@@ -75,12 +75,12 @@ export class Objects {
   readonly #clock: Clock
   readonly #log: Log
   readonly #cluster: ClusterState
-  readonly #parsed: ParsedValues
-  readonly #siblings: SiblingWatch
+  readonly #parsed: ParsedValueCache
+  readonly #siblings: SiblingStats
   /** When a read with these options last timed out or missed its quorum, in monotonic ms. */
   readonly #timedOutAtMs = new Map<GetOptions, number>()
-  #repeats = 0
-  #repeatLoggedMs = -Infinity
+  #retries = 0
+  #retryLoggedMs = -Infinity
 
   constructor(options: ObjectsOptions) {
     this.#riak = options.riak
@@ -88,8 +88,8 @@ export class Objects {
     this.#clock = options.clock
     this.#log = options.log
     this.#cluster = options.cluster
-    this.#siblings = new SiblingWatch(options.log)
-    this.#parsed = new ParsedValues(options.parsedBytes ?? parsedBytesMax)
+    this.#siblings = new SiblingStats(options.log)
+    this.#parsed = new ParsedValueCache(options.parsedBytes ?? parsedBytesMax)
   }
 
   siblings(): SiblingState {
@@ -107,14 +107,14 @@ export class Objects {
   async read<T>(
     bucket: Bucket<T>,
     key: string,
-    use: ReadUse,
+    purpose: ReadPurpose,
     tuning?: ReadTuning,
   ): Promise<MergedObject<T> | undefined> {
     const known = this.#parsed.get(bucket, key)
     if (known && known.readAtMs >= (tuning?.unchangedSinceMs ?? Infinity)) return known.found
     const readAtMs = this.#clock.monotonicMs()
-    const isPage = use === 'page'
-    const plan = isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : use
+    const isPage = purpose === 'page'
+    const plan = isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : purpose
     const seen = isPage && known ? { context: known.found.context, siblings: [] } : undefined
     const fetched = await this.fetch(this.at(bucket.type, key), plan, tuning, seen)
     if (fetched === undefined) return undefined
@@ -135,10 +135,10 @@ export class Objects {
   async readSource<T>(
     bucket: Bucket<T>,
     key: string,
-    use: ReadUse,
+    purpose: ReadPurpose,
     tuning?: ReadTuning,
   ): Promise<MergedObject<T> | undefined> {
-    const found = await this.read(bucket, key, use, tuning)
+    const found = await this.read(bucket, key, purpose, tuning)
     if (found !== undefined) assertReadable(this.at(bucket.type, key), found)
     return found
   }
@@ -151,12 +151,12 @@ export class Objects {
    */
   async fetch(
     at: Location,
-    use: ReadUse,
+    purpose: ReadPurpose,
     tuning?: ReadTuning,
     known?: Fetched,
   ): Promise<Fetched | undefined> {
     const read: ReadState = {
-      plan: planRead(use, tuning),
+      plan: planRead(purpose, tuning),
       cluster: this.#cluster,
       known,
       timedOutRecently: (options) => this.#timedOutRecently(options),
@@ -171,10 +171,10 @@ export class Objects {
         if (found !== undefined || attempt.isNotFoundFinal(read)) return found
         read.notFound[attempt.name] = true
       } catch (error) {
-        if (!attempt.isOpportunistic) this.#note(error)
+        if (!attempt.isOpportunistic) this.#recordError(error)
         if (!attempt.tolerates(error, read)) throw error
         const timeoutKey = attempt.timeoutKey?.(read.plan)
-        if (timeoutKey && isSilence(error)) this.#recordTimeout(timeoutKey)
+        if (timeoutKey && isTimeoutOrUnmetQuorum(error)) this.#recordTimeout(timeoutKey)
         read.errors[attempt.name] = error
       }
     }
@@ -187,7 +187,7 @@ export class Objects {
   }
 
   #recordTimeout(options: GetOptions): void {
-    this.#cluster.noteDoubt()
+    this.#cluster.recordTimeout()
     this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
   }
 
@@ -211,7 +211,7 @@ export class Objects {
       const isOurs =
         fetched.siblings.length === 1 && only !== undefined && equalBytes(only.value, bytes)
       // Riak returned the bytes that were sent, so skip parsing.
-      if (isOurs) return foundAlone(fetched.context, sent.value, only)
+      if (isOurs) return fromSingleSibling(fetched.context, sent.value, only)
       return this.#resolve(bucket, key, fetched)
     }
     throw new OperationError(
@@ -225,7 +225,7 @@ export class Objects {
    * Like `put`, but does not return the stored value. For values such as content-addressed revisions, which never
    * conflict.
    */
-  async putUnseen<T>(
+  async putWithoutReturn<T>(
     bucket: Bucket<T>,
     key: string,
     value: T,
@@ -244,7 +244,7 @@ export class Objects {
     bucket: Bucket<T>,
     key: string,
     delta: T,
-    isRefused: (current: T) => boolean = () => false,
+    shouldSkip: (current: T) => boolean = () => false,
   ): Promise<{
     readonly value: T
     readonly isWritten: boolean
@@ -252,7 +252,7 @@ export class Objects {
   }> {
     const before = await this.read(bucket, key, 'merge')
     const current = before?.value
-    if (current !== undefined && isRefused(current)) {
+    if (current !== undefined && shouldSkip(current)) {
       return { value: current, isWritten: false, before }
     }
     const next = current === undefined ? delta : bucket.merge(current, delta)
@@ -275,8 +275,8 @@ export class Objects {
     const union = stored.value ?? value
     if (stored.isUniform) return { ...stored, value: union }
     // One more put is enough. Concurrent writers and later reads merge whatever remains.
-    const again = await this.put(bucket, key, union, stored)
-    return { ...again, value: again.value ?? union }
+    const rewritten = await this.put(bucket, key, union, stored)
+    return { ...rewritten, value: rewritten.value ?? union }
   }
 
   /**
@@ -293,19 +293,19 @@ export class Objects {
   ): Promise<Fetched | undefined> {
     let failure: unknown
     const plan = planWrite(tuning)
-    for (const [tries, quorums] of plan.entries()) {
-      if (tries > 0) this.#logRepeat(at, failure)
+    for (const [attempt, quorums] of plan.entries()) {
+      if (attempt > 0) this.#logRetry(at, failure)
       try {
         return await this.#riak.put(at, content, {
-          ...(quorums === plan.at(-1) ? quorums : this.#inHaste(quorums)),
+          ...(quorums === plan.at(-1) ? quorums : this.#adaptTimeout(quorums)),
           ...options,
           isRepeatable: true,
-          ...pastNodeOf(failure),
+          ...avoidFailedNode(failure),
         })
       } catch (error) {
-        this.#note(error)
-        failure = asUncertainAs(failure, error)
-        if (!isWorthAnotherTry(error)) break
+        this.#recordError(error)
+        failure = preserveIndefinite(failure, error)
+        if (!isRetryableError(error)) break
       }
     }
     throw failure
@@ -315,17 +315,17 @@ export class Objects {
    * Rate-limited, because a busy store can fail hundreds of writes together. Each line counts the retries since the
    * last.
    */
-  #logRepeat(at: Location, failure: unknown): void {
-    this.#repeats += 1
+  #logRetry(at: Location, failure: unknown): void {
+    this.#retries += 1
     const nowMs = this.#clock.monotonicMs()
-    if (nowMs - this.#repeatLoggedMs < repeatLogMs) return
+    if (nowMs - this.#retryLoggedMs < retryLogIntervalMs) return
     this.#log.write('warn', 'a write failed; retrying with w=1', {
       at: showLocation(at),
       error: String(failure),
-      writes: this.#repeats,
+      writes: this.#retries,
     })
-    this.#repeats = 0
-    this.#repeatLoggedMs = nowMs
+    this.#retries = 0
+    this.#retryLoggedMs = nowMs
   }
 
   /**
@@ -347,7 +347,7 @@ export class Objects {
         return await this.#putOnce(bucket, at, next.value, next.before, options, tuning)
       } catch (error) {
         if (!isSiblingLimit(error) || round === siblingRoundsMax) throw error
-        this.#siblings.refused()
+        this.#siblings.recordRejection()
         const found = await this.read(bucket, at.key, 'edit')
         // The object exists but cannot be read, so its nodes are unreachable.
         if (found === undefined) throw error
@@ -379,19 +379,19 @@ export class Objects {
     return { fetched, value, bytes }
   }
 
-  #inHaste(options: PutOptions): PutOptions {
-    return this.#cluster.isInDoubt() ? inHaste(options) : options
+  #adaptTimeout(options: PutOptions): PutOptions {
+    return this.#cluster.hasRecentTimeout() ? withShortTimeout(options) : options
   }
 
-  #note(error: unknown): void {
-    if (isSilence(error)) this.#cluster.noteDoubt()
+  #recordError(error: unknown): void {
+    if (isTimeoutOrUnmetQuorum(error)) this.#cluster.recordTimeout()
     if (error instanceof StoreError && error.code === 'BLOG_QUORUM_UNMET') {
-      this.#cluster.noteTrouble()
+      this.#cluster.recordFailure()
     }
   }
 
   #resolve<T>(bucket: Bucket<T>, key: string, fetched: Fetched): MergedObject<T> {
-    this.#siblings.met(() => showLocation(this.at(bucket.type, key)), fetched.siblings.length)
+    this.#siblings.record(() => showLocation(this.at(bucket.type, key)), fetched.siblings.length)
     const resolved = resolveSiblings(bucket, fetched.siblings)
     const unreadable = resolved.unreadable.flatMap(({ index, reason }) => {
       const sibling = fetched.siblings[index]

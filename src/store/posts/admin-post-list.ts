@@ -21,12 +21,12 @@ import type {
 import { limits } from '../../kernel/limits.ts'
 import { containsAll, wordsOf } from '../../kernel/text.ts'
 import {
-  countPlaces,
-  keptCounts,
-  readPlaced,
-  walkPlaces,
+  countByIndex,
+  createCountCache,
+  readIndexedObject,
+  paginateByIndex,
   type IndexPosition,
-} from '../objects/place-walk.ts'
+} from '../objects/index-pagination.ts'
 import type { PostSource, ReadPost, MergedPost } from './post-source.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -42,11 +42,11 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
   const page: AdminPostList['page'] = async (request) => {
     const { shelf, by, kind, limit, cursor } = request
     const terms = wordsOf(request.find ?? '')
-    const result = await walkPlaces({
+    const result = await paginateByIndex({
       riak,
       clock,
       index,
-      shelf: shelfOf(shelf, by),
+      prefix: shelfOf(shelf, by),
       from: shelf === 'scheduled' ? scheduledFrom(clock.nowMs(), by) : undefined,
       limit,
       cursor,
@@ -64,14 +64,14 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
       return { count: posts.length + unread.length, isMore: next !== null }
     }
     const countScheduled = (): Promise<BoundedCount> =>
-      countPlaces(riak, index, shelfOf('scheduled', by), scheduledFrom(clock.nowMs(), by))
+      countByIndex(riak, index, shelfOf('scheduled', by), scheduledFrom(clock.nowMs(), by))
     if (shelf === 'scheduled') return countScheduled()
-    const all = await countPlaces(riak, index, shelfOf(shelf, by))
+    const all = await countByIndex(riak, index, shelfOf(shelf, by))
     if (shelf !== 'published' || all.isMore) return all
     // Scheduled posts are also indexed under `published`.
     return { count: Math.max(0, all.count - (await countScheduled()).count), isMore: false }
   }
-  const counts = keptCounts(clock)
+  const counts = createCountCache(clock)
   options.onChange(({ kind }) => {
     if (kind === 'post') counts.clear()
   })
@@ -89,7 +89,7 @@ async function readEntry(
   terms: readonly string[],
   { key, term }: IndexPosition,
 ): Promise<AdminPostEntry | 'nothing' | 'unread'> {
-  const read = await readPlaced(cluster, async () => {
+  const read = await readIndexedObject(cluster, async () => {
     const { found, merged } = (await source.read(key, 'edit')) ?? {}
     return found && merged && { found, merged }
   })

@@ -32,8 +32,8 @@ import { isHash, isId } from '../../kernel/ids.ts'
 import type { DraftSave, DraftVersion, DraftView, Drafts } from '../blog/blog.ts'
 import { checkAutosave } from '../blog/post-input.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { walkPlaces } from '../objects/place-walk.ts'
-import { isAsFound } from '../objects/merged-object.ts'
+import { paginateByIndex } from '../objects/index-pagination.ts'
+import { isAlreadyStored } from '../objects/merged-object.ts'
 
 /** Maximum number of earlier, unacknowledged autosaves that a request may name. */
 const versionsNamedMax = 100
@@ -61,7 +61,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       const savedAtMs = clock.nowMs()
       const clocks = found?.value?.heads.map((head) => head.clock) ?? []
       const next = transform(found?.value, { savedAtMs, clock: nextClock(savedAtMs, clocks) })
-      if (found !== undefined && isAsFound(draftBucket, next, found)) return next
+      if (found !== undefined && isAlreadyStored(draftBucket, next, found)) return next
       return (await objects.putUnion(draftBucket, key, next, found)).value
     })
   }
@@ -94,11 +94,11 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
     read: (postId, author) => read(`${postId}/${author}`),
 
     async of(author, { limit, cursor }) {
-      const { found, next } = await walkPlaces({
+      const { found, next } = await paginateByIndex({
         riak,
         clock,
         index: { ...at, field: writerField },
-        shelf: writerShelf(author),
+        prefix: writerShelf(author),
         limit,
         cursor,
         isSearch: false,

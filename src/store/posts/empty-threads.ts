@@ -36,7 +36,7 @@ export class EmptyThreads {
     // A corrupt thread counts as existing. Reading it triggers a rebuild.
     const exists =
       !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
-    if (!exists) await this.#objects.putUnseen(threads, key, emptyDirectory(), undefined)
+    if (!exists) await this.#objects.putWithoutReturn(threads, key, emptyDirectory(), undefined)
     this.#known.set(postId, true)
     return !exists
   }

@@ -12,7 +12,7 @@ import { eachBounded } from '../../kernel/async.ts'
 import { latestEntries } from '../../kernel/kept-answers.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
+import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { History } from './history.ts'
 
@@ -39,7 +39,7 @@ export class ErasedPosts {
   /** @returns whether anything had to be written or deleted. */
   async settle(id: string, found: MergedObject<PostValue>): Promise<boolean> {
     const { value } = found
-    const isClean = value === undefined || isAsFound(postBucket, value, found)
+    const isClean = value === undefined || isAlreadyStored(postBucket, value, found)
     // Omit unreadable siblings, which would otherwise be copied to quarantine.
     if (!isClean)
       await this.#core.objects.putUnion(postBucket, id, value, { ...found, unreadable: [] })

@@ -101,7 +101,7 @@ export class History {
     const before = options.isNew
       ? undefined
       : await this.#objects.read(revisionBucket, key, 'edit').catch(ignoreStoreError)
-    await this.#objects.putUnseen(revisionBucket, key, revision, before, options.tuning)
+    await this.#objects.putWithoutReturn(revisionBucket, key, revision, before, options.tuning)
     this.#acknowledged.set(key, true)
     this.#cache(key, revision)
   }

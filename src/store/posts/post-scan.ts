@@ -11,7 +11,7 @@ import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { PostUpdate, PostScan, ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { HighMark, restoredMark } from '../objects/high-mark.ts'
+import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
 
 export interface PostScanOptions extends StoreCore {
@@ -41,7 +41,7 @@ export function openPostScan(options: PostScanOptions): PostScan {
       }
     },
 
-    restoredAtMs: () => new HighMark(objects, restoredMark).read(),
+    restoredAtMs: () => new Watermark(objects, restoredAtKey).read(),
 
     async look(ids, tuning) {
       const found = await eachBounded(ids, limits.storeConcurrency, (id) => readUpdate(id, tuning))

@@ -35,7 +35,7 @@ import { currentMemberships, relationsByListing } from '../listings/relations.ts
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
-import type { ReadUse } from '../objects/quorums.ts'
+import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
 import { replayDeferred } from './replay.ts'
@@ -75,8 +75,8 @@ export class PostSource {
    * @returns undefined if nothing was found, although the post may still exist (see `PostAbsence`).
    * @throws OperationError `BLOG_UNREADABLE_VALUE` if no sibling can be parsed.
    */
-  async read(id: string, use: ReadUse, tuning?: ReadTuning): Promise<ReadPost | undefined> {
-    const found = await this.#objects.readSource(postBucket, id, use, tuning)
+  async read(id: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<ReadPost | undefined> {
+    const found = await this.#objects.readSource(postBucket, id, purpose, tuning)
     if (found === undefined) return undefined
     if (found.value === undefined || isErased({ found })) return { found, merged: undefined }
     this.#history.cacheHeads(found.value)

@@ -4,7 +4,7 @@
  */
 
 import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
-import type { OwnWriteListener } from '../objects/core.ts'
+import type { LocalWriteListener } from '../objects/core.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import { isErased, type PostSource, type MergedPost } from './post-source.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -58,7 +58,7 @@ export class PostWriter {
   readonly #queue: KeyedQueue
   readonly #clock: Clock
   readonly #erased: ErasedPosts
-  readonly #notifyLocalWrite: OwnWriteListener
+  readonly #notifyLocalWrite: LocalWriteListener
 
   constructor(options: {
     source: PostSource
@@ -66,7 +66,7 @@ export class PostWriter {
     queue: KeyedQueue
     clock: Clock
     erased: ErasedPosts
-    notifyLocalWrite: OwnWriteListener
+    notifyLocalWrite: LocalWriteListener
   }) {
     this.#notifyLocalWrite = options.notifyLocalWrite
     this.#erased = options.erased

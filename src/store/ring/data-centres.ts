@@ -14,7 +14,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { RemoteDataCentre } from '../blog/blog.ts'
-import type { HighMarks } from '../objects/high-mark.ts'
+import type { Watermarks } from '../objects/watermark.ts'
 
 const heartbeatIntervalMs = 60_000
 /** Replication counts as stalled after this long without a heartbeat. */
@@ -30,7 +30,7 @@ export interface DataCentresOptions {
   readonly clock: Clock
   readonly log: Log
   /** Heartbeat times by data centre name. */
-  readonly marks: Pick<HighMarks, 'read' | 'raise'>
+  readonly marks: Pick<Watermarks, 'read' | 'raise'>
 }
 
 interface Heartbeat {

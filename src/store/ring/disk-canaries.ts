@@ -22,7 +22,7 @@ import type { Location } from '../../kernel/location.ts'
 import { limits } from '../../kernel/limits.ts'
 import { eachBounded } from '../../kernel/async.ts'
 import type { CausalContext } from '../../riak/riak-kv.ts'
-import type { HighMarks } from '../objects/high-mark.ts'
+import type { Watermarks } from '../objects/watermark.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** In a ten-node cluster, each node is the first primary of some canary with 99% probability. */
@@ -37,7 +37,7 @@ const reportMsMax = 604_800_000
 
 export interface DiskCanariesOptions extends Omit<StoreCore, 'random' | 'objects' | 'queue'> {
   /** The highest value observed for each canary on its first primary. */
-  readonly seen: HighMarks
+  readonly seen: Watermarks
   /** Each data centre has separate canaries, since remote ones reveal nothing about local disks. */
   readonly centre: string | undefined
 }
@@ -158,7 +158,7 @@ export class DiskCanaries {
       this.#low.set(name, { sinceMs, owner: await this.#findOwner(name) })
     }
     const nodes = this.incompleteNodes()
-    cluster.noteIncompleteNodes(nodes.length > 0)
+    cluster.setIncompleteNodes(nodes.length > 0)
     if (nodes.join() === before.join()) return
     if (nodes.length > 0) log.write('warn', 'Riak nodes have lost data', { nodes })
     else log.write('info', 'all Riak nodes have recovered their data', {})

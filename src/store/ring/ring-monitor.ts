@@ -17,8 +17,8 @@ import type { Timer } from '../../kernel/ports.ts'
 import type { PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import { eachBounded, jittered, waitAtMost, throwLater } from '../../kernel/async.ts'
-import { HighMark, HighMarks } from '../objects/high-mark.ts'
-import { isWorthAnotherTry } from '../objects/quorums.ts'
+import { Watermark, Watermarks } from '../objects/watermark.ts'
+import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
 import { RingView } from './ring-view.ts'
@@ -32,7 +32,7 @@ export const ringFirstWaitMs = 1_500
 
 export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
   /** When any server last saw a node down. */
-  readonly mark: HighMark
+  readonly mark: Watermark
   readonly disks: DiskCanaries
   readonly centres: DataCentres
 }
@@ -75,7 +75,7 @@ export class RingMonitor implements Ring {
     if (this.#isStarted) return
     this.#isStarted = true
     const { clock, cluster } = this.#options
-    cluster.watchedBy(() => this.#refresh())
+    cluster.attachMonitor(() => this.#refresh())
     await waitAtMost(clock, ringFirstWaitMs, this.#tick(), throwLater)
   }
 
@@ -87,7 +87,7 @@ export class RingMonitor implements Ring {
 
   state(): RingState {
     const { cluster, disks, centres } = this.#options
-    const age = cluster.troubleAgeMs()
+    const age = cluster.failureAgeMs()
     const incompleteNodes = disks.incompleteNodes()
     const otherCentres = centres.others()
     const lateSinceMs = centres.lateSinceMs()
@@ -161,7 +161,7 @@ export class RingMonitor implements Ring {
       this.#applyResults(results)
       this.#isFirst = false
       this.#probedMs = startedMs
-      cluster.noteRing(this.#view.isSingleNode())
+      cluster.recordProbe(this.#view.isSingleNode())
     } catch (error) {
       // No node responded, which the client's `health()` already reports.
       logStoreError(this.#options.log, 'debug', 'ring probe failed', error)
@@ -181,7 +181,7 @@ export class RingMonitor implements Ring {
       // The default type always exists; the key need not exist.
       return await riak.preflist({ type: 'default', bucket: site, key })
     } catch (error) {
-      if (!(error instanceof StoreError) || isWorthAnotherTry(error)) throw error
+      if (!(error instanceof StoreError) || isRetryableError(error)) throw error
       if (this.#preflistRetryMs === -Infinity) {
         const event = 'the cluster does not support preflists; node names are unknown'
         log.write('info', event, { error: String(error) })
@@ -211,12 +211,12 @@ export class RingMonitor implements Ring {
     let hasMoved = false
     for (const { key, preflist, presence } of results) {
       if (preflist !== undefined) hasMoved = this.#view.recordOwners(key, preflist) || hasMoved
-      if (presence === 'timeout') cluster.noteDoubt()
+      if (presence === 'timeout') cluster.recordTimeout()
       else this.#view.recordPresence(key, presence)
     }
     if (hasMoved) log.write('info', 'partition ownership has changed', {})
     const isNodeDown = this.#view.fallbacks > 0
-    if (isNodeDown || hasMoved) cluster.noteTrouble()
+    if (isNodeDown || hasMoved) cluster.recordFailure()
     if (isNodeDown !== this.#isNodeDown) {
       if (isNodeDown) {
         const suspects = this.#view.suspects()
@@ -251,7 +251,7 @@ interface KeyProbe {
 
 const gossipIntervalMs = 60_000
 
-type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: HighMark }
+type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: Watermark }
 
 class FailureGossip {
   readonly #options: FailureGossipOptions
@@ -285,11 +285,13 @@ class FailureGossip {
     if (!hasMoved) return
     const age = Math.max(0, this.#options.clock.nowMs() - markMs)
     // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
-    this.#options.cluster.noteToldTrouble(isFirst ? age : Math.min(age, sinceMs + gossipIntervalMs))
+    this.#options.cluster.recordRemoteFailure(
+      isFirst ? age : Math.min(age, sinceMs + gossipIntervalMs),
+    )
   }
 
   async #publish(): Promise<void> {
-    const age = this.#options.cluster.ownTroubleAgeMs()
+    const age = this.#options.cluster.localFailureAgeMs()
     if (age === undefined) return
     const now = this.#options.clock.monotonicMs()
     const atMs = now - age
@@ -320,18 +322,18 @@ export function openRing(
   const centres = new DataCentres({
     ...core,
     own: centre,
-    marks: new HighMarks(objects, 'ring/centres'),
+    marks: new Watermarks(objects, 'ring/centres'),
   })
   const disks = new DiskCanaries({
     ...core,
-    seen: new HighMarks(objects, centres.localKey('ring/disks')),
+    seen: new Watermarks(objects, centres.localKey('ring/disks')),
     centre,
   })
   const ring = isSingleNode
     ? unwatchedRing(cluster)
     : new RingMonitor({
         ...core,
-        mark: new HighMark(objects, centres.localKey('ring/trouble')),
+        mark: new Watermark(objects, centres.localKey('ring/trouble')),
         disks,
         centres,
       })

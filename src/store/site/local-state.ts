@@ -12,7 +12,7 @@ import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { WholeFile } from '../../kernel/ports.ts'
 import type { Blog, LocalState, OtherSites, PostScan } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { cacheResetKey, HighMark } from '../objects/high-mark.ts'
+import { cacheResetKey, Watermark } from '../objects/watermark.ts'
 import { Objects } from '../objects/read-merge-write.ts'
 import { findLostWrite, seenWritesSchema, type SeenWrites } from './lost-writes.ts'
 import type { StoredSite } from './sites.ts'
@@ -31,7 +31,7 @@ interface LocalStateOptions extends StoreCore {
 
 export function openLocalState(options: LocalStateOptions): LocalState {
   const { settings, others, site, clock, log } = options
-  const resetMark = new HighMark(options.objects, cacheResetKey)
+  const resetMark = new Watermark(options.objects, cacheResetKey)
   const serially = atATime(1)
   let stateFile: WholeFile | undefined
   let savedText = ''
@@ -77,7 +77,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     ]
   })
 
-  async function raise(mark: HighMark): Promise<number> {
+  async function raise(mark: Watermark): Promise<number> {
     const atMs = nextClock(clock.nowMs(), [await mark.read(), resetAtMs ?? 0])
     await mark.raise(atMs)
     return atMs
@@ -132,7 +132,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
       const listed = (await others.list().catch(ignoreUnsettled)) ?? []
       const names = [site, ...listed.map(({ name }) => name)]
       for (const name of names)
-        await raise(new HighMark(new Objects({ ...options, site: name }), cacheResetKey))
+        await raise(new Watermark(new Objects({ ...options, site: name }), cacheResetKey))
       return names
     },
     async diagnose(file) {

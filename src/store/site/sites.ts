@@ -36,7 +36,7 @@ import type {
 import { checkSettings } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAsFound, type MergedObject } from '../objects/merged-object.ts'
+import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
 export const settingsKey = 'settings'
 
@@ -102,7 +102,7 @@ export function openSite(
 
   const isAbsenceProven = async (): Promise<boolean> => {
     // A read that timed out returns nothing, also on a single node.
-    if (cluster.isInDoubt()) return false
+    if (cluster.hasRecentTimeout()) return false
     return (await cluster.assertAbsent(settingsKey).then(() => true, ignoreUnsettled)) === true
   }
 
@@ -163,7 +163,7 @@ export function openSite(
       )
       const before = mapRegisters(after, last, (_next, known) => known)
       if (registerCount(after) > 0) await recordSteps?.([{ kind: 'settings', before, after }])
-      if (found !== undefined && isAsFound(sites, merged, found)) return false
+      if (found !== undefined && isAlreadyStored(sites, merged, found)) return false
       await store(mergeSites(imported, after), found)
       return true
     })

@@ -3,7 +3,11 @@ import { describe, expect, test } from 'vitest'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
 
-const [original, ofA, ofB] = ['the original password', 'password set on A', 'password set on B']
+const [original, passwordA, passwordB] = [
+  'the original password',
+  'password set on A',
+  'password set on B',
+]
 const email = 'ana@example.org'
 
 async function setUp(skewMs: number) {
@@ -14,7 +18,7 @@ async function setUp(skewMs: number) {
 }
 
 async function validPasswords(blog: Blog): Promise<string[]> {
-  const all = [original, ofA, ofB]
+  const all = [original, passwordA, passwordB]
   const accounts = await Promise.all(all.map((each) => blog.authors.verify('ana', each)))
   return all.filter((_, index) => accounts[index] !== undefined)
 }
@@ -40,7 +44,7 @@ describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) =
   )
 
   test.each([
-    ['a password change', (blog: Blog) => blog.authors.setPassword('ana', ofA, 'ana')],
+    ['a password change', (blog: Blog) => blog.authors.setPassword('ana', passwordA, 'ana')],
     ['ending all sessions', (blog: Blog) => blog.sessions.endAll('ana', 'ana')],
     ['a demotion', (blog: Blog) => blog.authors.setRole('ana', 'author', 'mo')],
   ])('%s revokes the sessions, apps and links issued on the other side', async (_name, retract) => {
@@ -61,42 +65,47 @@ describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) =
   })
 
   test.each([
-    ['two different password changes require a reset', 'ana', ofB, []],
-    ['a password change sent to both sides works', 'ana', ofA, [ofA]],
-    ['a password set by the operator wins over a concurrent change', 'operator', ofB, [ofA]],
+    ['two different password changes require a reset', 'ana', passwordB, []],
+    ['a password change sent to both sides works', 'ana', passwordA, [passwordA]],
+    [
+      'a password set by the operator wins over a concurrent change',
+      'operator',
+      passwordB,
+      [passwordA],
+    ],
   ])('%s', async (_name, by, second, valid) => {
     const { a, b, heal } = await setUp(skewMs)
     b.passwords.strength = 2
-    await a.authors.setPassword('ana', ofA, by)
+    await a.authors.setPassword('ana', passwordA, by)
     await b.authors.setPassword('ana', second, 'ana')
     await heal()
     expect(await validPasswords(b)).toEqual(valid)
     expect(await a.authors.read('ana')).toMatchObject({ hasPassword: true, email })
-    await a.authors.setPassword('ana', ofA, 'ana')
+    await a.authors.setPassword('ana', passwordA, 'ana')
     await heal()
-    expect(await validPasswords(b)).toEqual([ofA])
+    expect(await validPasswords(b)).toEqual([passwordA])
   })
 
   test('rehashing the old password neither restores it nor locks the account', async () => {
     const { a, b, heal } = await setUp(skewMs)
-    await a.authors.setPassword('ana', ofA, 'ana')
+    await a.authors.setPassword('ana', passwordA, 'ana')
     b.passwords.strength = 2
     await b.authors.verify('ana', original)
     await heal()
-    expect(await validPasswords(b)).toEqual([ofA])
+    expect(await validPasswords(b)).toEqual([passwordA])
   })
 
   test('a password change revokes only the passkeys added concurrently', async () => {
     const { a, b, heal } = await setUp(skewMs)
     await addPasskey(a, 'before')
-    await a.authors.setPassword('ana', ofA, 'ana')
+    await a.authors.setPassword('ana', passwordA, 'ana')
     await addPasskey(a, 'later')
     await addPasskey(b, 'concurrent')
     await heal()
     expect(
       await b.passkeys.use('ana', { id: 'concurrent', usedAtMs: 1, counter: 1 }),
     ).toBeUndefined()
-    await b.authors.setPassword('ana', ofB, 'ana')
+    await b.authors.setPassword('ana', passwordB, 'ana')
     expect(await passkeyIds(b)).toEqual(['before', 'later'])
   })
 
@@ -104,7 +113,7 @@ describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) =
     'a password change keeps the email %s despite a concurrent change',
     async (expected) => {
       const { a, b, heal } = await setUp(skewMs)
-      await a.authors.setPassword('ana', ofA, 'ana')
+      await a.authors.setPassword('ana', passwordA, 'ana')
       if (expected !== email) await a.authors.change('ana', { email: expected }, 'ana')
       await b.authors.change('ana', { email: 'other@example.org' }, 'ana')
       await heal()
@@ -116,7 +125,7 @@ describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) =
     const { a, b, heal } = await setUp(skewMs)
     await a.authors.close('ana', 'mo')
     await a.authors.add({ name: 'ana', role: 'author' }, 'mo')
-    await b.authors.setPassword('ana', ofB, 'ana')
+    await b.authors.setPassword('ana', passwordB, 'ana')
     await addPasskey(b, 'concurrent')
     await heal()
     expect([await validPasswords(b), await passkeyIds(b)]).toEqual([[], []])

@@ -41,7 +41,7 @@ function add(
   return on.authors.add({ name, password, role: 'editor', ...more }, 'operator')
 }
 
-async function refusal(work: Promise<unknown>): Promise<unknown> {
+async function rejectionReason(work: Promise<unknown>): Promise<unknown> {
   const error = await work.then(
     () => undefined,
     (reason: unknown) => reason,
@@ -52,35 +52,35 @@ async function refusal(work: Promise<unknown>): Promise<unknown> {
 }
 
 /** Runs `work` while account reads return a false "not found". */
-async function unfound<T>(work: () => Promise<T>): Promise<T> {
-  const withdraw = riak.faults.inject(
+async function withAccountsMissing<T>(work: () => Promise<T>): Promise<T> {
+  const clearFault = riak.faults.inject(
     { call: 'get', type: 'authors', times: Infinity },
     { kind: 'not-found' },
   )
-  return work().finally(withdraw)
+  return work().finally(clearFault)
 }
 
 describe('accounts', () => {
   test('sign-in works on every server and ignores the case of the username', async () => {
-    const made = await add(blog, ' Ana ', { displayName: 'Ana Lind' })
-    expect(made).toMatchObject({
+    const created = await add(blog, ' Ana ', { displayName: 'Ana Lind' })
+    expect(created).toMatchObject({
       name: 'ana',
       role: 'editor',
       displayName: 'Ana Lind',
       setAside: [],
     })
-    const elsewhere = await server()
-    expect(await elsewhere.authors.verify('ANA', password)).toEqual(made)
-    expect(await elsewhere.authors.verify('ana', other)).toBeUndefined()
-    expect(await elsewhere.authors.verify('ben', password)).toBeUndefined()
-    expect(JSON.stringify(made)).not.toContain('cheap')
+    const otherServer = await server()
+    expect(await otherServer.authors.verify('ANA', password)).toEqual(created)
+    expect(await otherServer.authors.verify('ana', other)).toBeUndefined()
+    expect(await otherServer.authors.verify('ben', password)).toBeUndefined()
+    expect(JSON.stringify(created)).not.toContain('cheap')
   })
 
   test('a full name is normalised to a username, and either signs in', async () => {
-    const made = await add(blog, 'José Lind')
-    expect(made).toMatchObject({ name: 'jose-lind', displayName: 'José Lind' })
+    const created = await add(blog, 'José Lind')
+    expect(created).toMatchObject({ name: 'jose-lind', displayName: 'José Lind' })
     for (const typed of ['José Lind', 'jose lind', 'jose-lind']) {
-      expect(await blog.authors.verify(typed, password)).toEqual(made)
+      expect(await blog.authors.verify(typed, password)).toEqual(created)
     }
     expect(await add(blog, 'Søren Groß')).toMatchObject({ name: 'soren-gross' })
   })
@@ -107,19 +107,19 @@ describe('accounts', () => {
     ['a javascript: URL', { url: 'javascript:alert(1)' }, ['url']],
     ['two invalid fields', { name: '', password: '' }, ['name', 'password']],
   ])('add rejects %s', async (_what, input, fields) => {
-    expect(await refusal(add(blog, 'ana', input))).toEqual(fields)
+    expect(await rejectionReason(add(blog, 'ana', input))).toEqual(fields)
     expect(await blog.authors.list()).toEqual([])
   })
 
   test.each(reservedNames)('add rejects the reserved username %s', async (name) => {
-    expect(await refusal(add(blog, name))).toEqual(['name'])
+    expect(await rejectionReason(add(blog, name))).toEqual(['name'])
   })
 
   test('add rejects a duplicate username and leaves the existing account unchanged', async () => {
     await add(blog)
-    expect(await refusal(add(await server(), 'ANA', { password: other, role: 'admin' }))).toEqual([
-      'name',
-    ])
+    expect(
+      await rejectionReason(add(await server(), 'ANA', { password: other, role: 'admin' })),
+    ).toEqual(['name'])
     expect(await blog.authors.verify('ana', password)).toMatchObject({ role: 'editor' })
     expect(await blog.authors.verify('ana', other)).toBeUndefined()
   })
@@ -128,17 +128,17 @@ describe('accounts', () => {
     const first = await add(blog)
     clock.advance(60_000)
     // The other side does not find it, and writes a sibling.
-    const elsewhere = await server()
-    const late = await unfound(() =>
-      refusal(add(elsewhere, 'ana', { password: other, role: 'admin' })),
+    const otherServer = await server()
+    const late = await withAccountsMissing(() =>
+      rejectionReason(add(otherServer, 'ana', { password: other, role: 'admin' })),
     )
     expect(late).toEqual(['name'])
-    for (const each of [blog, elsewhere, await server()]) {
-      expect(await each.authors.verify('ana', password)).toMatchObject({
+    for (const instance of [blog, otherServer, await server()]) {
+      expect(await instance.authors.verify('ana', password)).toMatchObject({
         account: first.account,
         role: 'editor',
       })
-      expect(await each.authors.verify('ana', other)).toBeUndefined()
+      expect(await instance.authors.verify('ana', other)).toBeUndefined()
     }
     expect((await blog.authors.read('ana'))?.setAside).toHaveLength(1)
   })
@@ -149,17 +149,17 @@ describe('accounts', () => {
     const here = await add(blog, 'ana', { role: 'admin' })
     const session = await blog.sessions.start(here, { agent: '' })
     expect(await blog.sessions.authenticate(session.token)).toBeDefined()
-    const elsewhere = await server(behind)
-    const first = await unfound(() => add(elsewhere, 'ana', { password: other }))
+    const otherServer = await server(behind)
+    const first = await withAccountsMissing(() => add(otherServer, 'ana', { password: other }))
     clock.advance(tokenCacheMs)
     expect(await blog.sessions.authenticate(session.token)).toBeUndefined()
     expect((await blog.authors.read('ana'))?.account).toBe(first.account)
   })
 
   test('the strength check receives the profile and blog title, and its message is returned', async () => {
-    const asked: (readonly [string, readonly string[]])[] = []
+    const calls: (readonly [string, readonly string[]])[] = []
     const judgePassword = (word: string, known: readonly string[]): Promise<string | undefined> => {
-      asked.push([word, known])
+      calls.push([word, known])
       return Promise.resolve(word.startsWith('a weak') ? 'Add another word.' : undefined)
     }
     const strict = await blogOn(riak, { clock, passwords, judgePassword })
@@ -170,9 +170,11 @@ describe('accounts', () => {
       issues: [{ field: 'password', message: 'Add another word.' }],
     })
     await add(strict, 'ana', about)
-    expect(await refusal(strict.authors.setPassword('ana', weak, 'ana'))).toEqual(['password'])
+    expect(await rejectionReason(strict.authors.setPassword('ana', weak, 'ana'))).toEqual([
+      'password',
+    ])
     const known = ['ana', 'Ana Lind', 'ana@mail.example', 'Harbour Notes']
-    expect(asked).toEqual([weak, password, weak].map((word) => [word, known]))
+    expect(calls).toEqual([weak, password, weak].map((word) => [word, known]))
     // An existing weak password still signs in.
     await blog.authors.setPassword('ana', weak, 'ana')
     expect(await strict.authors.verify('ana', weak)).toMatchObject({ name: 'ana' })
@@ -203,9 +205,9 @@ describe('accounts', () => {
     await add(blog)
     const cluster = await blogOn(riak, { clock, passwords, isSingleNode: false })
     riak.setHealth(2, 3)
-    expect(await unfound(() => refusal(cluster.authors.verify('ana', password)))).toBe(
-      'BLOG_UNSETTLED',
-    )
+    expect(
+      await withAccountsMissing(() => rejectionReason(cluster.authors.verify('ana', password))),
+    ).toBe('BLOG_UNSETTLED')
   })
 
   test('sign-in rehashes with the current parameters without undoing a password change', async () => {
@@ -220,20 +222,20 @@ describe('accounts', () => {
 
     // A password change wins over a rehash on another server.
     passwords.strength = 3
-    const elsewhere = await server()
+    const otherServer = await server()
     await blog.authors.setPassword('ana', other, 'ana')
-    await elsewhere.authors.verify('ana', password)
-    await elsewhere.settle()
+    await otherServer.authors.verify('ana', password)
+    await otherServer.settle()
     expect(await blog.authors.verify('ana', password)).toBeUndefined()
     expect(await blog.authors.verify('ana', other)).toBeDefined()
   })
 
   test('concurrent changes to different fields are both preserved', async () => {
     await add(blog)
-    const elsewhere = await server()
+    const otherServer = await server()
     await Promise.all([
       blog.authors.change('ana', { email: 'ana@example.org' }, 'ana'),
-      elsewhere.authors.setRole('ana', 'author', 'operator'),
+      otherServer.authors.setRole('ana', 'author', 'operator'),
     ])
     expect(await blog.authors.read('ana')).toMatchObject({
       email: 'ana@example.org',
@@ -260,22 +262,22 @@ describe('accounts', () => {
 
 describe('a session', () => {
   let ana: AuthorView
-  let elsewhere: Blog
+  let otherServer: Blog
   const start = async (on: Blog = blog): Promise<string> =>
     (await on.sessions.start(ana, { agent: 'Firefox' })).token
-  const isOpen = async (on: Blog, token: string): Promise<boolean> =>
+  const isValid = async (on: Blog, token: string): Promise<boolean> =>
     (await on.sessions.authenticate(token)) !== undefined
 
   beforeEach(async () => {
     ana = await add(blog)
-    elsewhere = await server()
+    otherServer = await server()
   })
 
   test('is valid on every server and carries the current account', async () => {
     const token = await start()
     expect(token).toMatch(/^[\w-]{43}$/)
-    expect(await isOpen(blog, token)).toBe(true)
-    expect((await elsewhere.sessions.authenticate(token))?.account).toEqual(ana)
+    expect(await isValid(blog, token)).toBe(true)
+    expect((await otherServer.sessions.authenticate(token))?.account).toEqual(ana)
   })
 
   test('is stored only as a hash and is not interchangeable with an API token', async () => {
@@ -288,18 +290,18 @@ describe('a session', () => {
     expect(await blog.tokens.authenticate(token)).toBeUndefined()
     expect(await blog.tokens.authenticate(`ringpost_${token}`)).toBeUndefined()
     const { token: api } = await blog.tokens.create({ name: 'ana', scope: 'admin' })
-    expect(await isOpen(blog, api)).toBe(false)
-    expect(await isOpen(blog, api.replace('ringpost_', ''))).toBe(false)
+    expect(await isValid(blog, api)).toBe(false)
+    expect(await isValid(blog, api.replace('ringpost_', ''))).toBe(false)
   })
 
   test('is revoked immediately on this server and within 5 s on others', async () => {
     const token = await start()
-    await isOpen(elsewhere, token)
+    await isValid(otherServer, token)
     const { id } = (await blog.sessions.authenticate(token))!
     expect(await blog.sessions.end('ana', id)).toBe(true)
-    expect(await isOpen(blog, token)).toBe(false)
+    expect(await isValid(blog, token)).toBe(false)
     clock.advance(tokenCacheMs)
-    expect(await isOpen(elsewhere, token)).toBe(false)
+    expect(await isValid(otherServer, token)).toBe(false)
     expect(await blog.sessions.end('ana', id)).toBe(true)
   })
 
@@ -310,7 +312,7 @@ describe('a session', () => {
     expect(await blog.sessions.end('ben', id)).toBe(false)
     expect(await blog.sessions.end('ana', 'f'.repeat(64))).toBe(false)
     expect(await blog.sessions.end('ana', '../x')).toBe(false)
-    expect(await isOpen(blog, token)).toBe(true)
+    expect(await isValid(blog, token)).toBe(true)
   })
 
   test.each([
@@ -320,50 +322,50 @@ describe('a session', () => {
     ['signing out everywhere', (on: Blog) => on.sessions.endAll('ana', 'ana')],
   ])('is revoked by %s on a server whose clock is an hour behind', async (_what, act) => {
     const token = await start()
-    await isOpen(blog, token)
+    await isValid(blog, token)
     const behind = await server(createVirtualClock(clock.nowMs() - 3_600_000))
     await act(behind)
     clock.advance(tokenCacheMs)
-    expect(await isOpen(blog, token)).toBe(false)
-    expect(await isOpen(elsewhere, token)).toBe(false)
+    expect(await isValid(blog, token)).toBe(false)
+    expect(await isValid(otherServer, token)).toBe(false)
   })
 
   test('is valid if it started after a password change', async () => {
     ana = (await blog.authors.setPassword('ana', other, 'ana'))!
-    expect(await isOpen(elsewhere, await start())).toBe(true)
+    expect(await isValid(otherServer, await start())).toBe(true)
   })
 
   test('expires after two weeks of inactivity', async () => {
     const token = await start()
     for (let week = 0; week < 4; week++) {
       clock.advance(sessionIdleMs / 2)
-      expect(await isOpen(blog, token)).toBe(true)
+      expect(await isValid(blog, token)).toBe(true)
       await blog.settle()
     }
     clock.advance(sessionIdleMs)
-    expect(await isOpen(blog, token)).toBe(false)
+    expect(await isValid(blog, token)).toBe(false)
   })
 
   test('expires after 90 days even if it is in use', async () => {
     const token = await start()
     for (let passed = 0; passed < limits.sessionMs; passed += sessionIdleMs / 2) {
-      expect(await isOpen(blog, token)).toBe(true)
+      expect(await isValid(blog, token)).toBe(true)
       await blog.settle()
       clock.advance(sessionIdleMs / 2)
     }
-    expect(await isOpen(blog, token)).toBe(false)
+    expect(await isValid(blog, token)).toBe(false)
   })
 
   test('stays valid for a grace period during an outage, only on servers that have validated it', async () => {
     const token = await start()
-    expect(await isOpen(blog, token)).toBe(true)
+    expect(await isValid(blog, token)).toBe(true)
     const error = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
     riak.faults.inject({ call: 'get', times: Infinity }, { kind: 'fail', error })
     clock.advance(tokenCacheMs)
-    expect(await isOpen(blog, token)).toBe(true)
+    expect(await isValid(blog, token)).toBe(true)
     clock.advance(outageGraceMs)
-    expect(await refusal(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
-    expect(await refusal(elsewhere.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
+    expect(await rejectionReason(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
+    expect(await rejectionReason(otherServer.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
   })
 
   test('gets no outage grace period after it was revoked', async () => {
@@ -373,7 +375,7 @@ describe('a session', () => {
     const error = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
     riak.faults.inject({ call: 'get', times: Infinity }, { kind: 'fail', error })
     clock.advance(1)
-    expect(await refusal(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
+    expect(await rejectionReason(blog.sessions.authenticate(token))).toBe('BLOG_UNAVAILABLE')
   })
 
   test('stays valid in an outage after another account has changed', async () => {
@@ -391,17 +393,17 @@ describe('a session', () => {
     const cluster = await blogOn(riak, { clock, passwords, isSingleNode: false })
     riak.setHealth(2, 3)
     riak.faults.inject({ call: 'get', type: 'tokens', times: Infinity }, { kind: 'not-found' })
-    expect(await refusal(cluster.sessions.authenticate(token))).toBe('BLOG_UNSETTLED')
+    expect(await rejectionReason(cluster.sessions.authenticate(token))).toBe('BLOG_UNSETTLED')
   })
 
   test('is listed for its owner, newest first, until it is revoked or expires', async () => {
     await add(blog, 'ana-2')
     const first = await start()
     clock.advance(1_000)
-    await start(elsewhere)
+    await start(otherServer)
     const other = (await blog.authors.read('ana-2'))!
     await blog.sessions.start(other, { agent: 'Lynx' })
-    const listed = await elsewhere.sessions.list(ana)
+    const listed = await otherServer.sessions.list(ana)
     expect(listed.map(({ startedAt }) => startedAt)).toEqual([
       '2026-11-23T12:00:01.000Z',
       '2026-11-23T12:00:00.000Z',
@@ -415,10 +417,10 @@ describe('a session', () => {
   })
 
   test('with a malformed token is rejected without a Riak request', async () => {
-    const asked = { ...riak.counts() }
+    const calls = { ...riak.counts() }
     for (const token of ['', 'x', `${'A'.repeat(42)}!`, 'A'.repeat(44)]) {
-      expect(await isOpen(blog, token)).toBe(false)
+      expect(await isValid(blog, token)).toBe(false)
     }
-    expect(riak.counts()).toEqual(asked)
+    expect(riak.counts()).toEqual(calls)
   })
 })

@@ -12,7 +12,7 @@ const dayMs = 86_400_000
 const startMs = Date.parse('2030-03-03T08:00:00Z')
 
 /** A clock whose wall time is set by the test. */
-function standing(): Clock & { wallMs: number } {
+function manualClock(): Clock & { wallMs: number } {
   const clock = { ...realClock(), wallMs: startMs, nowMs: () => clock.wallMs }
   return clock
 }
@@ -32,7 +32,7 @@ async function schedule(blog: Blog, count: number, everyMs: number, tag: string)
 }
 
 /** Rewrites the catalogs in the legacy format, without the dates of scheduled posts. */
-async function forgetMoments(riak: MemoryRiakKv): Promise<void> {
+async function writeLegacyCatalogs(riak: MemoryRiakKv): Promise<void> {
   for (const key of ['catalog/tags', 'catalog/months']) {
     const at = { type: 'indexes', bucket: 'blog', key }
     const found = (await riak.get(at))!
@@ -47,7 +47,7 @@ async function forgetMoments(riak: MemoryRiakKv): Promise<void> {
 
 describe('catalogs', () => {
   test('count each of 300 scheduled posts from its publication time', async () => {
-    const clock = standing()
+    const clock = manualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     await schedule(blog, 300, dayMs, 'daily')
     for (const [days, count] of [
@@ -67,7 +67,7 @@ describe('catalogs', () => {
   })
 
   test('listing totals include only published posts when hundreds are scheduled', async () => {
-    const clock = standing()
+    const clock = manualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     await schedule(blog, 500, dayMs, 'daily')
     for (const days of [0, 1, 45, 333]) {
@@ -98,12 +98,12 @@ describe('catalogs', () => {
       },
     ],
   ])('legacy counts pass verification and are recomputed by %s', async (_by, act) => {
-    const clock = standing()
+    const clock = manualClock()
     const riak = memoryRiak(clock)
     const before = await blogOn(riak, { clock })
     await schedule(before, 3, dayMs, 'soon')
     await before.stop()
-    await forgetMoments(riak)
+    await writeLegacyCatalogs(riak)
     const blog = await blogOn(riak, { clock })
     expect(await blog.jobs.verify()).toEqual([])
     await act(blog)

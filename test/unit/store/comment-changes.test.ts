@@ -9,9 +9,9 @@ test('a comment emits a change event when it is approved or removed, but not whe
   const clock = createVirtualClock()
   const blog = await blogOn(memoryRiak(clock), { clock })
   const { post } = await blog.posts.create({ title: 'A', status: 'published' }, { by: 'ann' })
-  const told: StoreChange[] = []
-  const stop = blog.onChange((change) => told.push(change))
-  const ofPost = { kind: 'comment', postId: post.id }
+  const events: StoreChange[] = []
+  const stop = blog.onChange((change) => events.push(change))
+  const commentEvent = { kind: 'comment', postId: post.id }
 
   const held = await blog.comments.add(
     post.id,
@@ -20,18 +20,18 @@ test('a comment emits a change event when it is approved or removed, but not whe
   )
   const spam = await blog.comments.add(post.id, { author: 'y', body: 'spam' }, { verdict: 'spam' })
   await blog.settle()
-  expect([held?.changed, spam?.changed, told]).toEqual([true, true, []])
+  expect([held?.changed, spam?.changed, events]).toEqual([true, true, []])
 
   await blog.comments.moderate(held?.comment.id ?? '', 'approved', 'somebody')
   await blog.settle()
-  expect(told).toContainEqual(ofPost)
-  told.length = 0
+  expect(events).toContainEqual(commentEvent)
+  events.length = 0
   await blog.comments.moderate(held?.comment.id ?? '', 'spam', 'somebody')
   await blog.settle()
-  expect(told).toContainEqual(ofPost)
-  told.length = 0
+  expect(events).toContainEqual(commentEvent)
+  events.length = 0
   await blog.comments.add(post.id, { author: 'z', body: 'at once' }, { verdict: 'approved' })
   await blog.settle()
-  expect(told).toContainEqual(ofPost)
+  expect(events).toContainEqual(commentEvent)
   stop()
 })

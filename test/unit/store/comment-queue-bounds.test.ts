@@ -6,7 +6,7 @@ import {
   queueSearchBatch,
   queueCountMax,
   queueCountMs,
-} from '../../../src/store/objects/place-walk.ts'
+} from '../../../src/store/objects/index-pagination.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
@@ -14,14 +14,14 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const postId = '01HZ0000000000000000000000'
-const idOf = (n: number): string => `01HZ${String(n).padStart(22, '0')}`
+const commentId = (n: number): string => `01HZ${String(n).padStart(22, '0')}`
 
 /** Writes spam comments directly, oldest first, skipping derived objects for speed. */
 async function fill(riak: MemoryRiakKv, count: number): Promise<void> {
   for (let n = 0; n < count; n++) {
     const body = n === 0 ? 'the needle' : `hay ${n}`
     const text = { author: 'a', email: '', url: '', body, clock: n + 1 }
-    const of = { id: idOf(n), postId, parent: null, createdAtMs: n }
+    const of = { id: commentId(n), postId, parent: null, createdAtMs: n }
     const value = newComment(of, text, { status: 'spam', by: 'check' })
     const content = {
       value: commentBucket.encode(value),
@@ -32,7 +32,7 @@ async function fill(riak: MemoryRiakKv, count: number): Promise<void> {
   }
 }
 
-interface Filled {
+interface Fixture {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
@@ -40,7 +40,7 @@ interface Filled {
   readonly cost: { ms: number }
 }
 
-async function filled(count: number): Promise<Filled> {
+async function setUp(count: number): Promise<Fixture> {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   await fill(riak, count)
@@ -52,7 +52,7 @@ async function filled(count: number): Promise<Filled> {
 }
 
 test('a queue search stops at its read limit and resumes from the cursor', async () => {
-  const { blog, riak } = await filled(limits.queueSearchedMax + 100)
+  const { blog, riak } = await setUp(limits.queueSearchedMax + 100)
   const before = riak.counts()['get']!
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
   expect(first.comments).toEqual([])
@@ -62,12 +62,12 @@ test('a queue search stops at its read limit and resumes from the cursor', async
   expect(riak.counts()['get']! - before).toBeLessThan(first.searched + 10)
   const rest = { status: 'spam' as const, limit: 50, find: 'needle', cursor: first.next! }
   const second = await blog.comments.queue(rest)
-  expect(second.comments.map(({ id }) => id)).toEqual([idOf(0)])
+  expect(second.comments.map(({ id }) => id)).toEqual([commentId(0)])
   expect(second.next).toBeNull()
 }, 60_000)
 
 test('a queue search on a slow store stops at its time limit and resumes from the cursor', async () => {
-  const { blog, cost } = await filled(300)
+  const { blog, cost } = await setUp(300)
   cost.ms = 20
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
   expect(first.next).not.toBeNull()
@@ -78,7 +78,7 @@ test('a queue search on a slow store stops at its time limit and resumes from th
 })
 
 test('queueCount stops at its limit and sets isMore', async () => {
-  const { blog } = await filled(queueCountMax + 1)
+  const { blog } = await setUp(queueCountMax + 1)
   expect(await blog.comments.queueCount('spam')).toEqual({
     count: queueCountMax,
     isMore: true,
@@ -86,32 +86,32 @@ test('queueCount stops at its limit and sets isMore', async () => {
 })
 
 test('queueCount is cached for three seconds and invalidated by a local decision', async () => {
-  const { blog, riak, clock } = await filled(3)
+  const { blog, riak, clock } = await setUp(3)
   await blog.comments.queueCount('spam')
   const queries = (): number => riak.counts()['queryIndex']!
-  const asked = queries()
+  const initialQueries = queries()
   clock.advance(queueCountMs - 1)
   await blog.comments.queueCount('spam')
-  expect(queries()).toBe(asked)
+  expect(queries()).toBe(initialQueries)
   clock.advance(1)
   await blog.comments.queueCount('spam')
-  expect(queries()).toBe(asked + 1)
-  await blog.comments.moderate(idOf(1), 'approved', 'ann')
+  expect(queries()).toBe(initialQueries + 1)
+  await blog.comments.moderate(commentId(1), 'approved', 'ann')
   expect(await blog.comments.queueCount('spam')).toEqual({ count: 2, isMore: false })
 })
 
 test('the queue reports an indexed comment as unread if it is not found while nodes are down', async () => {
-  const { blog, riak } = await filled(2)
+  const { blog, riak } = await setUp(2)
   const other = await blogOn(riak, { isSingleNode: false })
-  const key = `${postId}/${idOf(1)}`
-  const end = riak.faults.inject(
+  const key = `${postId}/${commentId(1)}`
+  const clearFault = riak.faults.inject(
     { call: 'get', type: 'comments', key, times: Infinity },
     { kind: 'not-found' },
   )
   riak.setHealth(1, 3)
   const page = await other.comments.queue({ status: 'spam', limit: 10 })
-  expect(page.unread).toEqual([idOf(1)])
-  expect(page.comments.map(({ id }) => id)).toEqual([idOf(0)])
-  end()
+  expect(page.unread).toEqual([commentId(1)])
+  expect(page.comments.map(({ id }) => id)).toEqual([commentId(0)])
+  clearFault()
   expect((await blog.comments.queue({ status: 'spam', limit: 10 })).comments).toHaveLength(2)
 })

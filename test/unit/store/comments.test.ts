@@ -6,14 +6,14 @@ import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
-interface Stage {
+interface Fixture {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly post: PostView
 }
 
-async function stage(): Promise<Stage> {
+async function setUp(): Promise<Fixture> {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock })
@@ -23,89 +23,92 @@ async function stage(): Promise<Stage> {
 
 const approved = { verdict: 'approved' } as const
 const held = { verdict: 'pending' } as const
-const says = (body: string): { author: string; body: string } => ({ author: 'guest', body })
+const guestComment = (body: string): { author: string; body: string } => ({ author: 'guest', body })
 
 describe('adding comments', () => {
   test('deduplicates the same author and body within ten minutes, but not later', async () => {
-    const { clock, blog, post } = await stage()
-    const first = await blog.comments.add(post.id, says('hello'), approved)
+    const { clock, blog, post } = await setUp()
+    const first = await blog.comments.add(post.id, guestComment('hello'), approved)
     // Just under ten minutes later, possibly in the next deduplication window.
     clock.advance(599_000)
-    const again = await blog.comments.add(post.id, says('hello'), approved)
-    expect(again).toEqual({ comment: first!.comment, changed: false })
+    const retry = await blog.comments.add(post.id, guestComment('hello'), approved)
+    expect(retry).toEqual({ comment: first!.comment, changed: false })
     clock.advance(1_300_000)
-    const later = await blog.comments.add(post.id, says('hello'), approved)
+    const later = await blog.comments.add(post.id, guestComment('hello'), approved)
     expect(later?.changed).toBe(true)
     expect(later?.comment.id).not.toBe(first?.comment.id)
-    const other = await blog.comments.add(post.id, says('hello!'), approved)
+    const other = await blog.comments.add(post.id, guestComment('hello!'), approved)
     expect(other?.changed).toBe(true)
   })
 
   test('deduplicates by Idempotency-Key indefinitely and rejects its reuse by another author', async () => {
-    const { clock, blog, post } = await stage()
+    const { clock, blog, post } = await setUp()
     const keyed = { ...approved, idempotencyKey: 'k' }
-    const first = await blog.comments.add(post.id, says('hello'), keyed)
+    const first = await blog.comments.add(post.id, guestComment('hello'), keyed)
     clock.advance(86_400_000)
-    const again = await blog.comments.add(post.id, says('hello'), keyed)
-    expect(again).toEqual({ comment: first!.comment, changed: false })
+    const retry = await blog.comments.add(post.id, guestComment('hello'), keyed)
+    expect(retry).toEqual({ comment: first!.comment, changed: false })
     await expect(
       blog.comments.add(post.id, { author: 'other', body: 'x' }, keyed),
     ).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
   })
 
   test('stores a comment once when two servers receive it concurrently', async () => {
-    const { riak, blog, post } = await stage()
+    const { riak, blog, post } = await setUp()
     const clock = createVirtualClock()
     const other = await blogOn(riak, { clock })
     const both = await Promise.all([
-      blog.comments.add(post.id, says('hello'), approved),
-      other.comments.add(post.id, says('hello'), approved),
+      blog.comments.add(post.id, guestComment('hello'), approved),
+      other.comments.add(post.id, guestComment('hello'), approved),
     ])
     expect(both[0]!.comment.id).toBe(both[1]!.comment.id)
     expect((await blog.comments.ofPost(post.id, { limit: 5 })).total).toBe(1)
   })
 
   test('returns before the thread entry of a held comment is written, and ofPost waits for it', async () => {
-    const { clock, riak, post } = await stage()
-    let letThrough = (): void => undefined
-    const stopped = new Promise<void>((resolve) => (letThrough = resolve))
+    const { clock, riak, post } = await setUp()
+    let release = (): void => undefined
+    const stopped = new Promise<void>((resolve) => (release = resolve))
     const slow = interceptRiak(riak, {
       beforePut: ({ type }) => (type === 'threads' ? stopped : undefined),
     })
     const blog = await blogOn(slow, { clock })
-    const added = await blog.comments.add(post.id, says('hello'), { ...held, listsHeldLater: true })
+    const added = await blog.comments.add(post.id, guestComment('hello'), {
+      ...held,
+      listsHeldLater: true,
+    })
     const queued = await blog.comments.queue({ status: 'pending', limit: 5 })
     const thread = blog.comments.ofPost(post.id, { limit: 5, all: true })
     expect(await blog.comments.read(added!.comment.id)).toMatchObject({ body: 'hello' })
     expect(queued.comments).toMatchObject([{ body: 'hello' }])
     await blog.comments.counts([post.id])
-    letThrough()
+    release()
     expect((await thread).comments).toMatchObject([{ body: 'hello', status: 'pending' }])
   })
 
   test('requires a public post, unless a signed form skips the check', async () => {
-    const { riak, blog, post } = await stage()
+    const { riak, blog, post } = await setUp()
     const draft = await blog.posts.create({ title: 'Draft' }, { by: 'ann' })
-    expect(await blog.comments.add(draft.post.id, says('x'), approved)).toBeUndefined()
+    expect(await blog.comments.add(draft.post.id, guestComment('x'), approved)).toBeUndefined()
     const unknown = '01HZ0000000000000000000000'
-    expect(await blog.comments.add(unknown, says('x'), approved)).toBeUndefined()
-    const gets = riak.faults.inject(
+    expect(await blog.comments.add(unknown, guestComment('x'), approved)).toBeUndefined()
+    const clearFault = riak.faults.inject(
       { call: 'get', type: 'posts', times: Infinity },
       { kind: 'not-found' },
     )
-    await expect(blog.comments.add(post.id, says('x'), approved)).rejects.toMatchObject({
+    await expect(blog.comments.add(post.id, guestComment('x'), approved)).rejects.toMatchObject({
       code: 'BLOG_UNSETTLED',
     })
     const signed = { ...approved, postIsKnown: true }
-    expect((await blog.comments.add(post.id, says('x'), signed))?.changed).toBe(true)
-    gets()
+    expect((await blog.comments.add(post.id, guestComment('x'), signed))?.changed).toBe(true)
+    clearFault()
   })
 
   test('rejects a comment immediately after the post is unpublished', async () => {
-    const { blog, post } = await stage()
-    await blog.comments.add(post.id, says('in time'), approved)
+    const { blog, post } = await setUp()
+    await blog.comments.add(post.id, guestComment('in time'), approved)
     await blog.posts.save(post.id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
-    expect(await blog.comments.add(post.id, says('late'), approved)).toBeUndefined()
+    expect(await blog.comments.add(post.id, guestComment('late'), approved)).toBeUndefined()
   })
 
   test.each([
@@ -119,7 +122,7 @@ describe('adding comments', () => {
     ['url', { author: 'a', body: 'x', url: 'javascript:alert(1)' }],
     ['parent', { author: 'a', body: 'x', parent: '../x' }],
   ])('rejects an invalid %s (%o)', async (field, input) => {
-    const { blog, post } = await stage()
+    const { blog, post } = await setUp()
     await expect(blog.comments.add(post.id, input, approved)).rejects.toMatchObject({
       code: 'BLOG_INVALID_INPUT',
       issues: [{ field }],
@@ -129,9 +132,9 @@ describe('adding comments', () => {
 
 describe('ofPost while nodes are down or recovering', () => {
   test('omits missing held comments with all: "found", and throws with all: true', async () => {
-    const { riak, post } = await stage()
+    const { riak, post } = await setUp()
     const blog = await blogOn(riak, { isSingleNode: false })
-    await blog.comments.add(post.id, says('hello'), { ...approved, postIsKnown: true })
+    await blog.comments.add(post.id, guestComment('hello'), { ...approved, postIsKnown: true })
     riak.setHealth(2, 3)
     const found = await blog.comments.ofPost(post.id, { limit: 5, all: 'found' })
     expect(found).toMatchObject({ comments: [{ body: 'hello' }], next: null, isWhole: false })
@@ -146,8 +149,8 @@ describe('with a stale index replica', () => {
     ['is edited', (blog: Blog, id: string) => blog.comments.edit(id, { body: 'more' })],
     ['is approved', (blog: Blog, id: string) => blog.comments.moderate(id, 'approved', 'ann')],
   ])('a comment %s on another server after retrying the lookup', async (_, change) => {
-    const { riak, blog, post } = await stage()
-    const { comment } = (await blog.comments.add(post.id, says('hello'), held))!
+    const { riak, blog, post } = await setUp()
+    const { comment } = (await blog.comments.add(post.id, guestComment('hello'), held))!
     let misses = 2
     const lateQuery = ({ field }: IndexQuery): IndexPage | undefined =>
       field === 'id_bin' && misses-- > 0 ? { entries: [], continuation: undefined } : undefined
@@ -171,8 +174,10 @@ test.each([
 ] as const)(
   'on a stale replica that already has that status, %s',
   async (_, status, unseen, pick, expected) => {
-    const { riak, blog, post } = await stage()
-    const { comment } = (await blog.comments.add(post.id, says('hello'), { verdict: status }))!
+    const { riak, blog, post } = await setUp()
+    const { comment } = (await blog.comments.add(post.id, guestComment('hello'), {
+      verdict: status,
+    }))!
     const at = { type: 'comments', bucket: blog.site, key: `${post.id}/${comment.id}` }
     const old = await riak.get(at)
     await blog.comments.moderate(comment.id, unseen, 'ann')
@@ -186,8 +191,8 @@ test.each([
 )
 
 test('a comment can be read and edited by post id while index queries fail', async () => {
-  const { riak, blog, post } = await stage()
-  const { comment } = (await blog.comments.add(post.id, says('hello'), approved))!
+  const { riak, blog, post } = await setUp()
+  const { comment } = (await blog.comments.add(post.id, guestComment('hello'), approved))!
   const beforeQuery = (): never => {
     throw lost()
   }
@@ -198,35 +203,35 @@ test('a comment can be read and edited by post id while index queries fail', asy
 
 describe('moderating comments', () => {
   test('a comment is public only while it is approved', async () => {
-    const { blog, post } = await stage()
-    const { comment } = (await blog.comments.add(post.id, says('hello'), held))!
-    const shown = async (): Promise<readonly string[]> =>
+    const { blog, post } = await setUp()
+    const { comment } = (await blog.comments.add(post.id, guestComment('hello'), held))!
+    const visibleIds = async (): Promise<readonly string[]> =>
       (await blog.comments.ofPost(post.id, { limit: 5 })).comments.map(({ id }) => id)
-    expect(await shown()).toEqual([])
+    expect(await visibleIds()).toEqual([])
     await blog.comments.moderate(comment.id, 'approved', 'ann')
-    expect(await shown()).toEqual([comment.id])
+    expect(await visibleIds()).toEqual([comment.id])
     expect(await blog.comments.counts([post.id])).toEqual(new Map([[post.id, 1]]))
     await blog.comments.moderate(comment.id, 'deleted', 'ann')
-    expect(await shown()).toEqual([])
+    expect(await visibleIds()).toEqual([])
     expect((await blog.comments.ofPost(post.id, { limit: 5, all: true })).comments).toEqual([])
     expect(await blog.comments.read(comment.id)).toMatchObject({ status: 'deleted' })
     expect(await blog.jobs.verify()).toEqual([])
   })
 
   test('the queue shows the current title and status of a post', async () => {
-    const { blog, post } = await stage()
-    await blog.comments.add(post.id, says('hello'), held)
-    const named = async () =>
+    const { blog, post } = await setUp()
+    await blog.comments.add(post.id, guestComment('hello'), held)
+    const queuedPost = async () =>
       (await blog.comments.queue({ status: 'pending', limit: 5 })).comments[0]?.post
-    expect(await named()).toMatchObject({ title: 'Talk', status: 'published' })
+    expect(await queuedPost()).toMatchObject({ title: 'Talk', status: 'published' })
     const change = { title: 'Chat', status: 'draft' } as const
     await blog.posts.save(post.id, change, { ifMatch: '*', mode: 'change', by: 'ann' })
-    expect(await named()).toMatchObject(change)
+    expect(await queuedPost()).toMatchObject(change)
   })
 
   test('an edit returns a comment to moderation unless the body is unchanged', async () => {
-    const { riak, blog, post } = await stage()
-    const { comment } = (await blog.comments.add(post.id, says('hello'), approved))!
+    const { riak, blog, post } = await setUp()
+    const { comment } = (await blog.comments.add(post.id, guestComment('hello'), approved))!
     const puts = riak.counts()['put']
     expect(await blog.comments.edit(comment.id, { body: 'hello' })).toMatchObject({
       status: 'approved',
@@ -238,32 +243,32 @@ describe('moderating comments', () => {
   })
 
   test('pagination interleaves approved and held comments in order', async () => {
-    const { clock, blog, post } = await stage()
+    const { clock, blog, post } = await setUp()
     const ids: string[] = []
     for (let n = 0; n < 25; n++) {
       clock.advance(1_000)
       const verdict = n % 3 === 0 ? held : approved
-      ids.push((await blog.comments.add(post.id, says(`c${n}`), verdict))!.comment.id)
+      ids.push((await blog.comments.add(post.id, guestComment(`c${n}`), verdict))!.comment.id)
     }
-    const met: string[] = []
+    const seenIds: string[] = []
     let cursor: string | null = null
     do {
       const page: Awaited<ReturnType<Blog['comments']['ofPost']>> = await blog.comments.ofPost(
         post.id,
         { limit: 4, all: true, ...(cursor === null ? {} : { cursor }) },
       )
-      met.push(...page.comments.map(({ id }) => id))
+      seenIds.push(...page.comments.map(({ id }) => id))
       expect(page.total).toBe(25)
       cursor = page.next
     } while (cursor !== null)
-    expect(met).toEqual(ids)
+    expect(seenIds).toEqual(ids)
   })
 
   test('a server that has never seen a comment finds it by id alone', async () => {
-    const { riak, blog, post, clock } = await stage()
+    const { riak, blog, post, clock } = await setUp()
     const { comment } = (await blog.comments.add(
       post.id,
-      { ...says('hello'), email: 'a@b.example' },
+      { ...guestComment('hello'), email: 'a@b.example' },
       held,
     ))!
     const other = await blogOn(riak, { clock })
@@ -275,29 +280,33 @@ describe('moderating comments', () => {
 
 describe('thread pagination', () => {
   test('starts at the cursor of any comment and supports newest-first order', async () => {
-    const { clock, blog, post } = await stage()
+    const { clock, blog, post } = await setUp()
     const ids: string[] = []
     for (let n = 0; n < 7; n++) {
-      const added = await blog.comments.add(post.id, says(`number ${n}`), n === 6 ? held : approved)
+      const added = await blog.comments.add(
+        post.id,
+        guestComment(`number ${n}`),
+        n === 6 ? held : approved,
+      )
       ids.push(added?.comment.id ?? '')
       clock.advance(1_000)
     }
     const third = (await blog.comments.read(ids[2] ?? ''))!
     const cursor = blog.comments.cursorAt(third)
-    const shown = async (page: Parameters<Blog['comments']['ofPost']>[1]): Promise<string[]> =>
+    const visibleIds = async (page: Parameters<Blog['comments']['ofPost']>[1]): Promise<string[]> =>
       (await blog.comments.ofPost(post.id, page)).comments.map(({ id }) => id)
-    expect(await shown({ limit: 2, cursor })).toEqual(ids.slice(2, 4))
+    expect(await visibleIds({ limit: 2, cursor })).toEqual(ids.slice(2, 4))
     const newest = await blog.comments.ofPost(post.id, { limit: 4, order: 'newest first' })
     expect(newest.comments.map(({ id }) => id)).toEqual(ids.slice(2, 6).reverse())
     const rest = { limit: 4, order: 'newest first', cursor: newest.next ?? '' } as const
-    expect(await shown(rest)).toEqual(ids.slice(0, 2).reverse())
+    expect(await visibleIds(rest)).toEqual(ids.slice(0, 2).reverse())
   })
 })
 
 describe('updatedAt of a comment', () => {
   test('follows creation, edits and decisions in both the comment and its thread entry', async () => {
-    const { clock, blog, post } = await stage()
-    const { comment } = (await blog.comments.add(post.id, says('first'), approved))!
+    const { clock, blog, post } = await setUp()
+    const { comment } = (await blog.comments.add(post.id, guestComment('first'), approved))!
     const inThread = async (): Promise<string | undefined> =>
       (await blog.comments.ofPost(post.id, { limit: 5 })).comments[0]?.updatedAt
     expect([comment.updatedAt, await inThread()]).toEqual([comment.createdAt, comment.createdAt])

@@ -4,7 +4,7 @@ import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
-const unknown = [
+const invalidCursors = [
   'zzz',
   '',
   '0',
@@ -17,7 +17,7 @@ const unknown = [
   `${'0'.repeat(63)}.${'0'.repeat(64)}`,
   'z'.repeat(2_000),
 ]
-const named = (cursor: string): string => JSON.stringify(cursor.slice(0, 100))
+const quote = (cursor: string): string => JSON.stringify(cursor.slice(0, 100))
 
 let blog: Blog
 let post: PostView
@@ -56,21 +56,21 @@ beforeAll(async () => {
 })
 
 describe('an invalid cursor', () => {
-  test.each(unknown)(
+  test.each(invalidCursors)(
     'is rejected by every listing with an error that quotes it: %j',
     async (cursor) => {
       const at = { limit: 2, cursor }
-      const asked = [
+      const queries = [
         () => blog.listings.page({ kind: 'all' }, at),
         () => blog.listings.page({ kind: 'tag', tag: 'none' }, at),
         () => blog.comments.ofPost(post.id, at),
         () => blog.comments.ofPost(post.id, { ...at, all: true }),
         () => blog.posts.revisions(post.id, at),
       ]
-      for (const ask of asked) {
-        const refused = expect(ask()).rejects
-        await refused.toMatchObject({ code: 'BLOG_BAD_REQUEST', outcome: 'definite' })
-        await expect(ask()).rejects.toThrow(named(cursor))
+      for (const query of queries) {
+        const rejection = expect(query()).rejects
+        await rejection.toMatchObject({ code: 'BLOG_BAD_REQUEST', outcome: 'definite' })
+        await expect(query()).rejects.toThrow(quote(cursor))
       }
     },
   )
@@ -82,20 +82,20 @@ describe('an invalid cursor', () => {
       `/api/posts/${post.id}/comments`,
       `/api/posts/${post.id}/revisions`,
     ]) {
-      const answer = await get(`${path}?cursor=zzz`)
-      expect([path, answer.status]).toEqual([path, 400])
-      expect(answer.headers.get('content-type')).toBe('application/problem+json')
-      const problem = (await answer.json()) as { code: string; detail: string }
+      const response = await get(`${path}?cursor=zzz`)
+      expect([path, response.status]).toEqual([path, 400])
+      expect(response.headers.get('content-type')).toBe('application/problem+json')
+      const problem = (await response.json()) as { code: string; detail: string }
       expect(problem.code).toBe('BLOG_BAD_REQUEST')
       expect(problem.detail).toContain('"zzz"')
     }
   })
 
   test('returns a 400 HTML page when paginating comments', async () => {
-    const answer = await get('/posts/post-4?comments=zzz')
-    expect(answer.status).toBe(400)
-    expect(answer.headers.get('content-type')).toContain('text/html')
-    expect(await answer.text()).toContain('This address is broken')
+    const response = await get('/posts/post-4?comments=zzz')
+    expect(response.status).toBe(400)
+    expect(response.headers.get('content-type')).toContain('text/html')
+    expect(await response.text()).toContain('This address is broken')
   })
 })
 
@@ -104,15 +104,15 @@ test.each([
   ['comments', (): string => `/api/posts/${post.id}/comments`, 'comments', 5],
   ['revisions', (): string => `/api/posts/${post.id}/revisions`, 'revisions', 6],
 ] as const)('every cursor returned by a page of %s is accepted', async (_, path, name, count) => {
-  const met = new Set<string>()
+  const seenIds = new Set<string>()
   let next: string | null = null
   do {
     const cursor: string = next === null ? '' : `&cursor=${encodeURIComponent(next)}`
-    const answer: Response = await get(`${path()}?limit=2${cursor}`)
-    expect(answer.status).toBe(200)
-    const page = (await answer.json()) as Record<string, unknown>
-    for (const { id } of page[name] as { id: string }[]) met.add(id)
+    const response: Response = await get(`${path()}?limit=2${cursor}`)
+    expect(response.status).toBe(200)
+    const page = (await response.json()) as Record<string, unknown>
+    for (const { id } of page[name] as { id: string }[]) seenIds.add(id)
     next = page['next'] as string | null
   } while (next !== null)
-  expect(met.size).toBe(count)
+  expect(seenIds.size).toBe(count)
 })

@@ -12,7 +12,7 @@ import { realClock } from '../../support/real-clock.ts'
 import { objectsWith } from '../../support/stored-bytes.ts'
 
 /** A store that reaps tombstones immediately, as Riak does after 3 s. */
-function riakOf(reaps = true, clock = realClock()): MemoryRiakKv {
+function createRiak(reaps = true, clock = realClock()): MemoryRiakKv {
   return new MemoryRiakKv({ clock, random: seededRandom(3), reaps })
 }
 
@@ -20,8 +20,8 @@ function riakOf(reaps = true, clock = realClock()): MemoryRiakKv {
 function riakWithOldDisk() {
   const real = realClock()
   let backMs = 0
-  const riak = riakOf(true, { ...real, nowMs: () => real.nowMs() - backMs })
-  const resurrect = async (old: Awaited<ReturnType<typeof objectsOf>>): Promise<void> => {
+  const riak = createRiak(true, { ...real, nowMs: () => real.nowMs() - backMs })
+  const resurrect = async (old: Awaited<ReturnType<typeof dumpObjects>>): Promise<void> => {
     backMs = 3_600_000
     for (const { at, content } of old) await riak.put(at, content)
     backMs = 0
@@ -29,11 +29,11 @@ function riakWithOldDisk() {
   return { riak, resurrect }
 }
 
-const filled = (): Promise<FilledBlog> => fillErasable(riakOf())
+const setUp = (): Promise<FilledBlog> => fillErasable(createRiak())
 
 describe('a long-running erasure', () => {
   test('returns early, reports progress and is listed when it finishes', async () => {
-    const { riak, blog, id } = await filled()
+    const { riak, blog, id } = await setUp()
     const put = riak.put.bind(riak)
     const writes: (() => void)[] = []
     vi.spyOn(riak, 'put').mockImplementation(async (...sent) => {
@@ -54,7 +54,7 @@ describe('a long-running erasure', () => {
   })
 
   test('retries after a transient overload', async () => {
-    const { riak, blog, id } = await filled()
+    const { riak, blog, id } = await setUp()
     const put = riak.put.bind(riak)
     const failedKeys: string[] = []
     vi.spyOn(riak, 'put').mockImplementation((...sent) => {
@@ -69,7 +69,7 @@ describe('a long-running erasure', () => {
   })
 
   test('stays marked as failed while in-flight comment writes finish', async () => {
-    const { riak, blog, id } = await filled()
+    const { riak, blog, id } = await setUp()
     const put = riak.put.bind(riak)
     const writes: { go: () => void; fail: (error: Error) => void }[] = []
     vi.spyOn(riak, 'put').mockImplementation(async (...sent) => {
@@ -89,7 +89,7 @@ describe('a long-running erasure', () => {
 
 describe('an erased post', () => {
   test('leaves no content in any key, value or index entry', async () => {
-    const { riak, blog, id, file } = await filled()
+    const { riak, blog, id, file } = await setUp()
     expect((await objectsWith(riak, word)).length).toBeGreaterThan(15)
     expect(await blog.erasures.look({ kind: 'post', id })).toMatchObject({
       title: `${word} again`,
@@ -106,7 +106,7 @@ describe('an erased post', () => {
   })
 
   test('disappears from every read without affecting other posts', async () => {
-    const { blog, id, other } = await filled()
+    const { blog, id, other } = await setUp()
     await blog.erasures.erase({ kind: 'post', id }, by)
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await blog.posts.revisions(id, { limit: 9 })).toBeUndefined()
@@ -125,15 +125,15 @@ describe('an erased post', () => {
   })
 
   test('rejects saves, autosaves and imports with an actionable error', async () => {
-    const { riak, blog, id } = await filled()
+    const { riak, blog, id } = await setUp()
     const before = await blog.posts.read(id)
     await blog.erasures.erase({ kind: 'post', id }, by)
-    const whole = { ...before, title: word, body: word, status: 'published' as const }
+    const fullInput = { ...before, title: word, body: word, status: 'published' as const }
     const seen = before?.revision.split('.') ?? []
     const saves = [
       () => blog.posts.save(id, { body: word }, { ifMatch: seen, mode: 'change', by }),
-      () => blog.posts.save(id, whole, { ifMatch: '*', mode: 'replace', by }),
-      () => blog.posts.create(whole, { id, by: 'import', isOneOfMany: true }),
+      () => blog.posts.save(id, fullInput, { ifMatch: '*', mode: 'replace', by }),
+      () => blog.posts.create(fullInput, { id, by: 'import', isOneOfMany: true }),
       () => blog.drafts.save(id, by, { fields: { body: word }, basedOn: seen, replaces: [] }),
     ]
     for (const save of saves) await expect(save()).rejects.toThrow(ErasedPostError)
@@ -145,15 +145,15 @@ describe('an erased post', () => {
   })
 
   test('is not restored by an older export, and is erased elsewhere by a newer one', async () => {
-    const { riak, blog, id } = await filled()
-    const older = await copiesOf(blog)
-    const restored = await blogOn(riakOf())
+    const { riak, blog, id } = await setUp()
+    const older = await exportRecords(blog)
+    const restored = await blogOn(createRiak())
     for (const copy of older) await restored.copies.bring(copy)
     await blog.erasures.erase({ kind: 'post', id }, by)
     for (const copy of older) await blog.copies.bring(copy)
     await blog.settle()
     expect(await objectsWith(riak, word)).toEqual([])
-    const newer = await copiesOf(blog)
+    const newer = await exportRecords(blog)
     expect(JSON.stringify(newer)).not.toContain(word)
     expect(await restored.posts.read(id)).toBeDefined()
     for (const copy of newer) await restored.copies.bring(copy)
@@ -162,16 +162,16 @@ describe('an erased post', () => {
   })
 
   test('stays erased despite concurrent saves on another server', async () => {
-    const { riak, blog, id } = await filled()
-    const rival = await blogOn(riak)
+    const { riak, blog, id } = await setUp()
+    const otherServer = await blogOn(riak)
     const saving = Array.from({ length: 5 }, (_, at) =>
-      rival.posts
+      otherServer.posts
         .save(id, { body: `${word} ${at}` }, { ifMatch: '*', mode: 'change', by })
         .catch((error: unknown) => expect(error).toBeInstanceOf(ErasedPostError)),
     )
     await Promise.all([...saving, blog.erasures.erase({ kind: 'post', id }, by)])
-    await Promise.all([blog.settle(), rival.settle()])
-    await rival.sweeper.sweepOnce(0)
+    await Promise.all([blog.settle(), otherServer.settle()])
+    await otherServer.sweeper.sweepOnce(0)
     await blog.erasures.again()
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await objectsWith(riak, word)).toEqual([])
@@ -180,7 +180,7 @@ describe('an erased post', () => {
   test('is erased again, with its files, after a stale node restores it', async () => {
     const { riak, resurrect } = riakWithOldDisk()
     const { blog, id, other } = await fillErasable(riak)
-    const old = await objectsOf(riak)
+    const old = await dumpObjects(riak)
     await blog.erasures.erase({ kind: 'post', id }, by)
     await resurrect(old)
     expect(await blog.posts.read(id)).toBeUndefined()
@@ -193,7 +193,7 @@ describe('an erased post', () => {
 })
 
 test('a file uploaded again after its erasure is preserved', async () => {
-  const { riak, blog, id, file } = await filled()
+  const { riak, blog, id, file } = await setUp()
   await blog.erasures.erase({ kind: 'post', id }, by)
   const bytes = Buffer.from(`a picture of a ${word}`)
   await blog.media.put({ bytes, name: 'new.txt', contentType: 'text/plain', by })
@@ -202,15 +202,15 @@ test('a file uploaded again after its erasure is preserved', async () => {
 })
 
 test('an unreaped Riak tombstone is not mistaken for resurrected data', async () => {
-  const { blog, id } = await fillErasable(riakOf(false))
+  const { blog, id } = await fillErasable(createRiak(false))
   await blog.erasures.erase({ kind: 'post', id }, by)
-  let told = 0
-  blog.erasures.onErased(() => (told += 1))
+  let notifications = 0
+  blog.erasures.onErased(() => (notifications += 1))
   expect(await blog.erasures.again()).toBe(0)
-  expect(told).toBe(0)
+  expect(notifications).toBe(0)
 })
 
-async function copiesOf(blog: Blog): Promise<readonly ExportRecord[]> {
+async function exportRecords(blog: Blog): Promise<readonly ExportRecord[]> {
   const copies: ExportRecord[] = []
   for await (const step of blog.copies.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type !== 'media') copies.push(step.copy)
@@ -218,7 +218,7 @@ async function copiesOf(blog: Blog): Promise<readonly ExportRecord[]> {
   return copies
 }
 
-async function objectsOf(riak: RiakKv) {
+async function dumpObjects(riak: RiakKv) {
   const all = []
   for (const { type, props } of bucketTypes) {
     if (props.datatype !== undefined) continue
@@ -232,7 +232,7 @@ async function objectsOf(riak: RiakKv) {
 
 describe('an erased comment', () => {
   test('leaves no content behind and does not affect its post or other comments', async () => {
-    const { riak, blog, other } = await filled()
+    const { riak, blog, other } = await setUp()
     const secret = 'axolotl'
     const write = (author: string, body: string) =>
       blog.comments.add(
@@ -240,10 +240,10 @@ describe('an erased comment', () => {
         { author, body, email: `${author}@example.org`, url: '' },
         { verdict: 'approved' },
       )
-    const made = await write(secret, `about an ${secret}`)
+    const created = await write(secret, `about an ${secret}`)
     await write('ben', 'hello')
     await blog.settle()
-    const id = made?.comment.id ?? ''
+    const id = created?.comment.id ?? ''
     expect(await blog.erasures.look({ kind: 'comment', id })).toMatchObject({
       title: `${secret}: about an ${secret}`,
       counts: { comments: 1, posts: 0 },
@@ -261,18 +261,18 @@ describe('an erased comment', () => {
 })
 
 describe('an erased person', () => {
-  const mail = 'Quokka@example.org'
+  const email = 'Quokka@example.org'
   async function withPerson(): Promise<FilledBlog> {
-    const all = await filled()
+    const all = await setUp()
     const { blog, other } = all
     const account = await blog.authors.add(
-      { name: 'quokka', role: 'author', password: 'twelve green bottles', email: mail },
+      { name: 'quokka', role: 'author', password: 'twelve green bottles', email },
       by,
     )
     await blog.sessions.start(account, { agent: 'quokka browser' })
     await blog.tokens.create({ name: 'quokka', scope: 'write' })
     for (const body of ['one', 'two']) {
-      const comment = { author: 'Q.', email: mail.toLowerCase(), url: '', body }
+      const comment = { author: 'Q.', email: email.toLowerCase(), url: '', body }
       await blog.comments.add(other, comment, { verdict: 'approved' })
     }
     await blog.drafts.save(other, 'quokka', {
@@ -291,7 +291,7 @@ describe('an erased person', () => {
   test('is previewed by email address or username, with counts of removed and remaining data', async () => {
     const { blog } = await withPerson()
     const found = { accounts: ['quokka'], postsLeft: 1, counts: { comments: 2, accounts: 1 } }
-    expect(await blog.erasures.look({ kind: 'person', id: ` ${mail} ` })).toMatchObject(found)
+    expect(await blog.erasures.look({ kind: 'person', id: ` ${email} ` })).toMatchObject(found)
     expect(await blog.erasures.look({ kind: 'person', id: 'quokka' })).toMatchObject(found)
     expect(
       await blog.erasures.look({ kind: 'person', id: 'quokka', withPosts: true }),
@@ -301,7 +301,7 @@ describe('an erased person', () => {
 
   test('leaves no name or email address behind when erased with their posts', async () => {
     const { riak, blog } = await withPerson()
-    await blog.erasures.erase({ kind: 'person', id: mail, withPosts: true }, by)
+    await blog.erasures.erase({ kind: 'person', id: email, withPosts: true }, by)
     await blog.settle()
     expect(await objectsWith(riak, 'quokka')).toEqual([])
     expect(await blog.authors.verify('quokka', 'twelve green bottles')).toBeUndefined()
@@ -310,7 +310,7 @@ describe('an erased person', () => {
 
   test('is erased again after an old disk restores the account', async () => {
     const { riak, blog } = await withPerson()
-    const old = await objectsOf(riak)
+    const old = await dumpObjects(riak)
     await blog.erasures.erase({ kind: 'person', id: 'quokka', withPosts: true }, by)
     for (const { at, content } of old) await riak.put(at, content)
     await blog.erasures.again()
@@ -320,7 +320,7 @@ describe('an erased person', () => {
   test('has no valid token after an old disk restores only the token', async () => {
     const { riak, blog } = await withPerson()
     const { token } = await blog.tokens.create({ name: 'quokka', scope: 'write' })
-    const old = await objectsOf(riak)
+    const old = await dumpObjects(riak)
     await blog.erasures.erase({ kind: 'person', id: 'quokka', withPosts: true }, by)
     for (const { at, content } of old) if (at.type === 'tokens') await riak.put(at, content)
     expect(await blog.tokens.authenticate(token)).toBeUndefined()

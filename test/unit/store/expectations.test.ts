@@ -9,21 +9,30 @@ import type { PostRow } from '../../../mapreduce/rows.ts'
 
 test('collectExpectations shares one entry object across all listings of a post', async () => {
   const sort = sortKey(1_000, 'p1')
-  const rowOf = (listing: string, version: string): PostRow => [listing, sort, 'p1', 5, version, 1]
+  const buildRow = (listing: string, version: string): PostRow => [
+    listing,
+    sort,
+    'p1',
+    5,
+    version,
+    1,
+  ]
   const names = ['all', 'tag/a', 'tag/b', 'month/1970-01']
   // Like real job output, the rows are equal but share no references.
-  const rows = JSON.parse(JSON.stringify(names.map((name) => rowOf(name, 'v1')))) as PostRow[]
+  const rows = JSON.parse(JSON.stringify(names.map((name) => buildRow(name, 'v1')))) as PostRow[]
   const reader = {
     site: 'blog',
     riak: {
       queryIndex: ({ type }: { readonly type: string }) =>
         Promise.resolve({ entries: type === 'posts' ? [{ key: 'p1' }] : [] }),
     },
-    rowJobs: { page: () => Promise.resolve({ rows: [...rows, rowOf('tag/c', 'v2')], unread: [] }) },
+    rowJobs: {
+      page: () => Promise.resolve({ rows: [...rows, buildRow('tag/c', 'v2')], unread: [] }),
+    },
   } as unknown as SourceReader
   const { listings } = await collectExpectations(reader, () => undefined)
-  const held = names.flatMap((name) => [...(listings.get(name)?.values() ?? [])])
-  expect(held).toHaveLength(4)
-  expect(new Set(held).size).toBe(1)
+  const entries = names.flatMap((name) => [...(listings.get(name)?.values() ?? [])])
+  expect(entries).toHaveLength(4)
+  expect(new Set(entries).size).toBe(1)
   expect([...(listings.get('tag/c')?.values() ?? [])]).toMatchObject([{ version: 'v2' }])
 })

@@ -4,7 +4,7 @@ import type { RevisionSummary } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 /** The author, changed fields, and conflicts opened and resolved. */
-const told = ({ by, changed, opened, settled }: RevisionSummary): unknown[] => [
+const summarise = ({ by, changed, opened, settled }: RevisionSummary): unknown[] => [
   by,
   changed.join(),
   opened,
@@ -17,9 +17,13 @@ test('the history lists the changed fields and the opened and resolved conflicts
     { title: 'One', body: 'The sky is blue.' },
     { by: 'ana' },
   )
-  const on = { ifMatch: [post.revision], mode: 'change' } as const
-  await blog.posts.save(post.id, { body: 'The sky is red.', tags: ['sky'] }, { ...on, by: 'ana' })
-  await blog.posts.save(post.id, { body: 'The sky is grey.' }, { ...on, by: 'ben' })
+  const options = { ifMatch: [post.revision], mode: 'change' } as const
+  await blog.posts.save(
+    post.id,
+    { body: 'The sky is red.', tags: ['sky'] },
+    { ...options, by: 'ana' },
+  )
+  await blog.posts.save(post.id, { body: 'The sky is grey.' }, { ...options, by: 'ben' })
   const now = (await blog.posts.read(post.id))!
   await blog.posts.save(
     post.id,
@@ -32,7 +36,7 @@ test('the history lists the changed fields and the opened and resolved conflicts
     },
   )
   const page = await blog.posts.revisions(post.id, { limit: 9 })
-  expect(page?.revisions.map(told)).toEqual([
+  expect(page?.revisions.map(summarise)).toEqual([
     ['cleo', '', 0, 1],
     ['merge', '', 1, 0],
     ['ben', 'body', 0, 0],

@@ -11,7 +11,7 @@ const site = 'blog'
 
 type Modules = 'registered' | 'none'
 
-async function filled(modules: Modules): Promise<{
+async function setUp(modules: Modules): Promise<{
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly ids: string[]
@@ -53,7 +53,7 @@ describe.each([
   ['with direct reads', 'none'],
 ] as const)('index verify and rebuild, %s', (_how, modules) => {
   test('verify ignores a post and a comment that the key listing misses', async () => {
-    const { riak } = await filled(modules)
+    const { riak } = await setUp(modules)
     const known = new Map<string, IndexPage>()
     for (const type of ['posts', 'comments']) {
       const all = { type, bucket: site, field: '$bucket', equals: site, maxResults: 100 }
@@ -67,7 +67,7 @@ describe.each([
   })
 
   test('objects derived on write need no repair', async () => {
-    const { riak, blog } = await filled(modules)
+    const { riak, blog } = await setUp(modules)
     const puts = riak.counts()['put']
     expect(await blog.jobs.verify()).toEqual([])
     expect(riak.counts()['put']).toBe(puts)
@@ -89,7 +89,7 @@ describe.each([
     ['listing', listings],
     ['catalog', catalogs],
   ])('verify reports each damaged %s, and rebuild repairs it', async (_what, broken) => {
-    const { riak, blog } = await filled(modules)
+    const { riak, blog } = await setUp(modules)
     for (const [key, text] of broken) await damage(riak, key, text)
     const differences = await blog.jobs.verify()
     for (const [key, text] of broken) {
@@ -110,7 +110,7 @@ describe.each([
   })
 
   test('verify reports a missing slug and thread, and rebuild repairs them', async () => {
-    const { riak, blog, ids } = await filled(modules)
+    const { riak, blog, ids } = await setUp(modules)
     for (const at of [
       { type: 'slugs', bucket: site, key: 'post-3' },
       { type: 'threads', bucket: site, key: ids[4]! },
@@ -128,7 +128,7 @@ describe.each([
   })
 
   test('verify reports an orphaned entry, and rebuild removes it', async () => {
-    const { riak, blog } = await filled(modules)
+    const { riak, blog } = await setUp(modules)
     // An entry for a post that never existed in this store.
     const ghost = await blogOn(memoryRiak())
     const { post } = await ghost.posts.create(
@@ -157,7 +157,7 @@ describe.each([
   })
 
   test('verify does not report entries as orphaned while nodes are down', async () => {
-    const { riak } = await filled(modules)
+    const { riak } = await setUp(modules)
     const known = new Map<string, IndexPage>()
     for (const type of ['posts', 'comments']) {
       const all = { type, bucket: site, field: '$bucket', equals: site, maxResults: 100 }
@@ -171,15 +171,15 @@ describe.each([
     const lateQuery = ({ type, field }: IndexQuery): IndexPage | undefined =>
       field === '$bucket' ? known.get(type) : undefined
     const late = interceptRiak(riak, { lateQuery })
-    const whole = await blogOn(late)
-    expect((await whole.jobs.verify()).map(({ kind }) => kind)).toContain('extra')
+    const healthy = await blogOn(late)
+    expect((await healthy.jobs.verify()).map(({ kind }) => kind)).toContain('extra')
     riak.setHealth(2, 3)
-    const half = await blogOn(late, { isSingleNode: false })
-    expect((await half.jobs.verify()).filter(({ kind }) => kind === 'extra')).toEqual([])
+    const degraded = await blogOn(late, { isSingleNode: false })
+    expect((await degraded.jobs.verify()).filter(({ kind }) => kind === 'extra')).toEqual([])
   })
 
   test('rebuild removes no entries while nodes are down', async () => {
-    const { riak, ids } = await filled(modules)
+    const { riak, ids } = await setUp(modules)
     const blog = await blogOn(riak, { isSingleNode: false })
     riak.setHealth(2, 3)
     // A primary that came back empty: one source is not found, at any quorum.
@@ -187,17 +187,17 @@ describe.each([
       { call: 'get', type: 'posts', key: ids[0]!, times: Infinity },
       { kind: 'not-found' },
     )
-    const half = await blogOn(riak, { isSingleNode: false })
-    await half.jobs.rebuild()
+    const degraded = await blogOn(riak, { isSingleNode: false })
+    await degraded.jobs.rebuild()
     found()
     riak.setHealth(3, 3)
-    const whole = await blogOn(riak)
-    expect((await whole.listings.page({ kind: 'all' }, { limit: 20 })).entries).toHaveLength(12)
+    const healthy = await blogOn(riak)
+    expect((await healthy.listings.page({ kind: 'all' }, { limit: 20 })).entries).toHaveLength(12)
     await blog.stop()
   })
 
   test('rebuild preserves posts that are written concurrently', async () => {
-    const { riak, blog } = await filled(modules)
+    const { riak, blog } = await setUp(modules)
     await damage(riak, 'all', undefined)
     const other = await blogOn(riak)
     const writing = (async () => {
@@ -215,7 +215,7 @@ describe.each([
   })
 
   test('an unreadable post is reported and keeps its listing entries', async () => {
-    const { riak, blog, ids } = await filled(modules)
+    const { riak, blog, ids } = await setUp(modules)
     const at = { type: 'posts', bucket: site, key: ids[0]! }
     const stored = (await riak.get(at))!
     const value = new TextEncoder().encode('{"schema":2}')
@@ -230,7 +230,7 @@ describe.each([
   })
 
   test('progress is reported per page with MapReduce and per object otherwise', async () => {
-    const { blog } = await filled(modules)
+    const { blog } = await setUp(modules)
     const seen: number[] = []
     await blog.jobs.verify((done) => seen.push(done))
     const oneByOne = Array.from({ length: 24 }, (_, n) => n + 1)
@@ -238,7 +238,7 @@ describe.each([
   })
 
   test('rebuild resolves the siblings of a listing', async () => {
-    const { riak, blog } = await filled(modules)
+    const { riak, blog } = await setUp(modules)
     const at = { type: 'indexes', bucket: site, key: 'tag/even' }
     const { siblings } = (await riak.get(at))!
     const value = JSON.parse(new TextDecoder().decode(siblings[0]!.value)) as {
@@ -254,7 +254,7 @@ describe.each([
   })
 
   test('rebuild resolves the siblings of a post', async () => {
-    const { riak, blog, ids } = await filled(modules)
+    const { riak, blog, ids } = await setUp(modules)
     const at = { type: 'posts', bucket: site, key: ids[3]! }
     const before = (await riak.get(at))!
     const post = await blog.posts.read(ids[3]!)
@@ -274,19 +274,19 @@ describe.each([
   })
 
   test('rebuild resolves a slug collision between two posts', async () => {
-    const { riak, blog } = await filled(modules)
-    const rival = await blogOn(
+    const { riak, blog } = await setUp(modules)
+    const otherServer = await blogOn(
       interceptRiak(riak, {
         beforePut: ({ type }) => {
           if (type === 'slugs') throw lost()
         },
       }),
     )
-    const { post } = await rival.posts.create(
+    const { post } = await otherServer.posts.create(
       { title: 'Post 3', status: 'published' },
       { by: 'bob' },
     )
-    await rival.settle()
+    await otherServer.settle()
     // The slug could not be claimed, so the response uses the id-based slug.
     expect(post.slug).toBe(post.id.toLowerCase())
     await blog.jobs.rebuild()
@@ -301,7 +301,7 @@ describe('MapReduce on a stale replica', () => {
   test.each(['posts', 'comments', 'slugs'])(
     'missing %s cause no differences and no writes',
     async (type) => {
-      const { riak, blog } = await filled('registered')
+      const { riak, blog } = await setUp('registered')
       riak.faults.inject(
         { call: 'mapReduce', type, key: () => true, times: Infinity },
         { kind: 'not-found' },
@@ -314,8 +314,8 @@ describe('MapReduce on a stale replica', () => {
   )
 
   test('outdated rows cause no differences and no writes', async () => {
-    const { riak, ids } = await filled('registered')
-    let isStale = 0
+    const { riak, ids } = await setUp('registered')
+    let staleRows = 0
     const stale = new Proxy(riak, {
       get(target, name) {
         if (name !== 'mapReduce') {
@@ -326,7 +326,7 @@ describe('MapReduce on a stale replica', () => {
           const rows = (await target.mapReduce(job)) as readonly JsonValue[][]
           return rows.flatMap((row) => {
             if (row[2] !== ids[5]) return [row]
-            isStale++
+            staleRows++
             // This replica missed a save that changed the tag and body.
             if (row[0] === 'tag/odd') return []
             return [row.length === 6 ? [...row.slice(0, 3), 1, 'f'.repeat(64), row[5]!] : row]
@@ -339,7 +339,7 @@ describe('MapReduce on a stale replica', () => {
     const puts = riak.counts()['put']
     expect(await blog.jobs.verify()).toEqual([])
     expect(await blog.jobs.rebuild()).toEqual({ posts: 12, written: 0 })
-    expect(isStale).toBeGreaterThan(4)
+    expect(staleRows).toBeGreaterThan(4)
     expect(riak.counts()['put']).toBe(puts)
     expect((await blog.listings.page({ kind: 'tag', tag: 'odd' }, { limit: 20 })).total).toBe(6)
   })

@@ -8,15 +8,15 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 test('timed-out listing writes leave siblings, which the next sweep resolves', async () => {
   const stored = memoryRiak()
-  let isAway = false
-  const silence = (type: string): void => {
-    if (!isAway || type !== 'indexes') return
+  let isUnreachable = false
+  const timeOut = (type: string): void => {
+    if (!isUnreachable || type !== 'indexes') return
     throw new OperationError('BLOG_TIMEOUT', 'its replicas are away', 'indefinite')
   }
   const blog = await blogOn(
     interceptRiak(stored, {
-      beforeGet: ({ type }) => silence(type),
-      afterPut: ({ type }) => silence(type),
+      beforeGet: ({ type }) => timeOut(type),
+      afterPut: ({ type }) => timeOut(type),
     }),
   )
   const write = async (title: string): Promise<void> => {
@@ -28,10 +28,10 @@ test('timed-out listing writes leave siblings, which the next sweep resolves', a
     return (await stored.get(at, {}))?.siblings.length
   }
   await write('Before')
-  isAway = true
+  isUnreachable = true
   for (let n = 1; n <= 10; n++) await write(`Boat ${n}`)
   expect(await siblings()).toBeGreaterThan(10)
-  isAway = false
+  isUnreachable = false
   await blog.sweeper.sweepOnce(0)
   expect(await siblings()).toBe(1)
   const { total } = await blog.listings.page({ kind: 'tag', tag: 'sea' }, { limit: 1 })

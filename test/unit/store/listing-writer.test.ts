@@ -13,14 +13,14 @@ import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 
-interface Program {
+interface Server {
   readonly writer: ListingWriter<PostRow>
   readonly reader: ListingReader<PostRow>
   readonly flushed: Directory<PostRow>[]
   readonly lost: Set<string>
 }
 
-function program(riak: RiakKv, clock: Clock = realClock()): Program {
+function openServer(riak: RiakKv, clock: Clock = realClock()): Server {
   const log = recordingLog()
   const cluster = new ClusterState({ riak, clock, isSingleNode: true })
   const objects = new Objects({ riak, site: 'blog', clock, log, cluster })
@@ -40,7 +40,7 @@ function program(riak: RiakKv, clock: Clock = realClock()): Program {
 
 const start = Date.parse('2020-01-01T00:00:00Z')
 
-function entryOf(n: number, clock = 1_000, present = true): Entry<PostRow> {
+function buildEntry(n: number, clock = 1_000, present = true): Entry<PostRow> {
   const id = `01HZ${String(n).padStart(22, '0')}`
   const time = new Date(start + n * 3_600_000).toISOString()
   const data: PostRow = {
@@ -63,16 +63,16 @@ function entryOf(n: number, clock = 1_000, present = true): Entry<PostRow> {
   }
 }
 
-async function idsIn(one: Program): Promise<readonly string[]> {
+async function idsIn(one: Server): Promise<readonly string[]> {
   return (await one.reader.all('all', 'edit')).map(({ id }) => id).sort()
 }
 
 describe('ListingWriter', () => {
   test('batches the entries of one event loop turn into one put', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
+    const one = openServer(riak)
     await Promise.all(
-      Array.from({ length: 50 }, (_, n) => one.writer.put('all', entryOf(n), 'fresh')),
+      Array.from({ length: 50 }, (_, n) => one.writer.put('all', buildEntry(n), 'fresh')),
     )
     expect(riak.counts()['put']).toBe(1)
     expect(await idsIn(one)).toHaveLength(50)
@@ -80,12 +80,12 @@ describe('ListingWriter', () => {
 
   test('skips entries that are already stored', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
-    await one.writer.put('all', entryOf(1), 'fresh')
+    const one = openServer(riak)
+    await one.writer.put('all', buildEntry(1), 'fresh')
     const before = riak.counts()['put']
-    for (const look of ['fresh', 'cached'] as const) {
-      expect(await one.writer.put('all', entryOf(1), look)).toEqual({ isWritten: false })
-      expect(await one.writer.put('all', entryOf(1, 999), look)).toEqual({ isWritten: false })
+    for (const mode of ['fresh', 'cached'] as const) {
+      expect(await one.writer.put('all', buildEntry(1), mode)).toEqual({ isWritten: false })
+      expect(await one.writer.put('all', buildEntry(1, 999), mode)).toEqual({ isWritten: false })
     }
     expect(riak.counts()['put']).toBe(before)
   })
@@ -94,15 +94,15 @@ describe('ListingWriter', () => {
     [2, 40],
     [30, 90],
     [4_000, 250],
-  ])('follows a %i ms write with a %i ms pause', async (tookMs, restMs) => {
+  ])('follows a %i ms write with a %i ms pause', async (tookMs, pauseMs) => {
     const real = realClock()
     let nowMs = 0
-    const rests: number[] = []
+    const pauses: number[] = []
     const clock: Clock = {
       ...real,
       monotonicMs: () => nowMs,
       after: (ms, run) => {
-        rests.push(ms)
+        pauses.push(ms)
         return real.after(0, run)
       },
     }
@@ -110,21 +110,21 @@ describe('ListingWriter', () => {
     const riak = interceptRiak(memoryRiak(), {
       beforePut: () => {
         nowMs += tookMs
-        second ??= one.writer.put('all', entryOf(2), 'fresh')
+        second ??= one.writer.put('all', buildEntry(2), 'fresh')
       },
     })
-    const one = program(riak, clock)
-    await one.writer.put('all', entryOf(1), 'fresh')
+    const one = openServer(riak, clock)
+    await one.writer.put('all', buildEntry(1), 'fresh')
     await second
-    expect(rests).toEqual([restMs])
+    expect(pauses).toEqual([pauseMs])
     expect(await idsIn(one)).toHaveLength(2)
   })
 
   test('defers batched entries until flush and writes them in one put', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
+    const one = openServer(riak)
     for (let n = 0; n < 50; n++) {
-      void one.writer.put('all', entryOf(n), 'batched')
+      void one.writer.put('all', buildEntry(n), 'batched')
       await one.writer.idle()
     }
     expect(riak.counts()['put']).toBe(0)
@@ -134,29 +134,29 @@ describe('ListingWriter', () => {
   })
 
   test('writes batched entries along with an immediate one', async () => {
-    const one = program(memoryRiak())
-    void one.writer.put('all', entryOf(1), 'batched')
-    await one.writer.put('all', entryOf(2), 'cached')
+    const one = openServer(memoryRiak())
+    void one.writer.put('all', buildEntry(1), 'batched')
+    await one.writer.put('all', buildEntry(2), 'cached')
     expect(await idsIn(one)).toHaveLength(2)
   })
 
   test('throws on a failed flush and writes the newest entries on the next', async () => {
     const riak = memoryRiak()
-    let isAway = true
-    const one = program(
+    let isUnreachable = true
+    const one = openServer(
       interceptRiak(riak, {
         beforePut: ({ key }) => {
-          if (isAway && key === 'all') throw lost()
+          if (isUnreachable && key === 'all') throw lost()
         },
       }),
     )
-    void one.writer.put('all', entryOf(1, 1_000), 'batched')
-    void one.writer.put('all', entryOf(2), 'batched')
-    void one.writer.put('tag/a', entryOf(1), 'batched')
+    void one.writer.put('all', buildEntry(1, 1_000), 'batched')
+    void one.writer.put('all', buildEntry(2), 'batched')
+    void one.writer.put('tag/a', buildEntry(1), 'batched')
     await expect(one.writer.flush()).rejects.toThrow('the process died here')
     expect(await one.reader.all('tag/a', 'edit')).toHaveLength(1)
-    void one.writer.put('all', entryOf(1, 2_000), 'batched')
-    isAway = false
+    void one.writer.put('all', buildEntry(1, 2_000), 'batched')
+    isUnreachable = false
     await one.writer.flush()
     const stored = await one.reader.all('all', 'edit')
     expect(stored.map(({ clock }) => clock)).toEqual([2_000, 1_000])
@@ -164,11 +164,11 @@ describe('ListingWriter', () => {
 
   test('splits 2,000 unordered entries into segments without losing or miscounting any', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
+    const one = openServer(riak)
     const order = Array.from({ length: 2_000 }, (_, n) => (n * 769) % 2_000)
     for (let at = 0; at < order.length; at += 250) {
       const batch = order.slice(at, at + 250)
-      await Promise.all(batch.map((n) => one.writer.put('all', entryOf(n), 'cached')))
+      await Promise.all(batch.map((n) => one.writer.put('all', buildEntry(n), 'cached')))
     }
     expect(new Set(await idsIn(one)).size).toBe(2_000)
     const directory = await one.reader.directory('all', 'edit')
@@ -176,7 +176,7 @@ describe('ListingWriter', () => {
     const { page } = await one.reader.page('all', { order: 'descending', limit: 20 })
     expect(page.total).toBe(2_000)
     expect(page.entries.map(({ id }) => id)).toEqual(
-      Array.from({ length: 20 }, (_, n) => entryOf(1_999 - n).id),
+      Array.from({ length: 20 }, (_, n) => buildEntry(1_999 - n).id),
     )
     for (const key of await riak.listKeys({ type: 'indexes', bucket: 'blog' })) {
       const found = await riak.get({ type: 'indexes', bucket: 'blog', key })
@@ -188,9 +188,9 @@ describe('ListingWriter', () => {
 
   test('stays within the object size limit when 10 MB of entries arrive together', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
+    const one = openServer(riak)
     const large = Array.from({ length: 320 }, (_, n) => {
-      const entry = entryOf(n)
+      const entry = buildEntry(n)
       return { ...entry, data: { ...entry.data!, summary: `${n}`.padEnd(32_000, 'x') } }
     })
     await Promise.all(large.map((entry) => one.writer.put('all', entry, 'cached')))
@@ -201,20 +201,20 @@ describe('ListingWriter', () => {
 
   test('loses no entries when two servers write and split a listing concurrently', async () => {
     const riak = memoryRiak()
-    const programs = [program(riak), program(riak)]
-    const writing = programs.map(async ({ writer }, side) => {
+    const servers = [openServer(riak), openServer(riak)]
+    const writing = servers.map(async ({ writer }, side) => {
       for (let at = 0; at < 600; at += 40) {
         await Promise.all(
           Array.from({ length: 40 }, (_, n) =>
-            writer.put('all', entryOf((at + n) * 2 + side), 'cached'),
+            writer.put('all', buildEntry((at + n) * 2 + side), 'cached'),
           ),
         )
       }
     })
     await Promise.all(writing)
     // The next write relocates any misplaced entries.
-    await programs[0]!.writer.put('all', entryOf(5_000), 'fresh')
-    expect(new Set(await idsIn(programs[1]!)).size).toBe(1_201)
+    await servers[0]!.writer.put('all', buildEntry(5_000), 'fresh')
+    expect(new Set(await idsIn(servers[1]!)).size).toBe(1_201)
     for (const key of await riak.listKeys({ type: 'indexes', bucket: 'blog' })) {
       const found = await riak.get({ type: 'indexes', bucket: 'blog', key })
       expect(found?.siblings.length).toBeLessThanOrEqual(10)
@@ -223,34 +223,34 @@ describe('ListingWriter', () => {
 
   test('preserves the entry of another server when writing from a stale cache', async () => {
     const riak = memoryRiak()
-    const [one, two] = [program(riak), program(riak)]
-    await one.writer.put('all', entryOf(1), 'cached')
-    await two.writer.put('all', entryOf(2), 'fresh')
-    await one.writer.put('all', entryOf(3), 'cached')
-    expect(await idsIn(one)).toEqual([1, 2, 3].map((n) => entryOf(n).id))
+    const [one, two] = [openServer(riak), openServer(riak)]
+    await one.writer.put('all', buildEntry(1), 'cached')
+    await two.writer.put('all', buildEntry(2), 'fresh')
+    await one.writer.put('all', buildEntry(3), 'cached')
+    expect(await idsIn(one)).toEqual([1, 2, 3].map((n) => buildEntry(n).id))
   })
 
   test('quarantines and replaces a corrupt directory, and marks it for rebuild', async () => {
     const riak = memoryRiak()
-    const one = program(riak)
+    const one = openServer(riak)
     const garbage = new TextEncoder().encode('{"schema":99,"kind":"directory"}')
     const at = { type: 'indexes', bucket: 'blog', key: 'all' }
     await riak.put(at, { value: garbage, contentType: 'application/json' })
     await expect(one.reader.directory('all', 'page')).rejects.toMatchObject({
       code: 'BLOG_UNREADABLE_VALUE',
     })
-    await one.writer.put('all', entryOf(1), 'fresh')
+    await one.writer.put('all', buildEntry(1), 'fresh')
     expect([...one.lost]).toEqual(['all'])
     expect(await idsIn(one)).toHaveLength(1)
-    const [kept] = await riak.listKeys({ type: 'quarantine', bucket: 'blog' })
-    const copy = await riak.get({ type: 'quarantine', bucket: 'blog', key: kept! })
+    const [quarantinedKey] = await riak.listKeys({ type: 'quarantine', bucket: 'blog' })
+    const copy = await riak.get({ type: 'quarantine', bucket: 'blog', key: quarantinedKey! })
     expect(new TextDecoder().decode(copy?.siblings[0]?.value)).toContain('"schema":99,"kind"')
   })
 })
 
 test('a tombstone removes an entry of the same version that an older server listed', async () => {
-  const { writer, reader } = program(memoryRiak())
-  await writer.put('all', entryOf(1), 'fresh')
-  await writer.put('all', entryOf(1, 1_000, false), 'fresh')
+  const { writer, reader } = openServer(memoryRiak())
+  await writer.put('all', buildEntry(1), 'fresh')
+  await writer.put('all', buildEntry(1, 1_000, false), 'fresh')
   expect(await reader.all('all', 'edit')).toEqual([])
 })

@@ -7,9 +7,9 @@ import { createVirtualClock } from '../../support/virtual-clock.ts'
 import { wholeFile } from '../../support/whole-file.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 
-const picture = (size: number, seed = 31): Uint8Array =>
+const imageBytes = (size: number, seed = 31): Uint8Array =>
   Uint8Array.from({ length: size }, (_, n) => (n * seed) % 251)
-const about = { name: 'a.png', contentType: 'image/png', by: 'ann' }
+const metadata = { name: 'a.png', contentType: 'image/png', by: 'ann' }
 
 /** Rewrites a file in a legacy format, without `field` or index entries. */
 async function storeWithout(field: string, riak: RiakKv, hash: string): Promise<void> {
@@ -25,8 +25,8 @@ describe('media files', () => {
     'a %i-byte file round-trips in full and by range',
     async (size) => {
       const blog = await blogOn(memoryRiak())
-      const bytes = picture(size)
-      const { file, isNew } = await blog.media.put({ ...about, bytes })
+      const bytes = imageBytes(size)
+      const { file, isNew } = await blog.media.put({ ...metadata, bytes })
       expect([file.hash.length, file.byteLength, file.name, isNew]).toEqual([
         64,
         size,
@@ -52,7 +52,7 @@ describe('media files', () => {
   test('a range read fetches only the chunks that it needs', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...about, bytes: picture(5_000_000) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(5_000_000) })
     const opened = (await blog.media.open(file.hash))!
     const before = riak.counts()['get'] ?? 0
     for await (const piece of opened.bytes(3_000_000, 3_000_010)) expect(piece.length).toBe(10)
@@ -63,23 +63,23 @@ describe('media files', () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     const puts = riak.counts()['put']
     clock.advance(60_000)
-    const again = await blog.media.put({ ...about, bytes: picture(10), by: 'bob' })
+    const again = await blog.media.put({ ...metadata, bytes: imageBytes(10), by: 'bob' })
     expect(again).toEqual({ file, isNew: false })
     expect(riak.counts()['put']).toBe(puts)
-    await blog.media.put({ ...about, bytes: picture(10), name: 'b.png' })
+    await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'b.png' })
     expect(riak.counts()['put']).toBe(puts! + 1)
   })
 
   test('reads distinguish a missing chunk, a corrupt chunk and an unknown hash', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { hash } = (await blog.media.put({ ...about, bytes: picture(10) })).file
+    const { hash } = (await blog.media.put({ ...metadata, bytes: imageBytes(10) })).file
     const at = { type: 'media', bucket: 'blog', key: `${hash}/0` }
     const { context } = (await riak.get(at))!
-    const bytes = { value: picture(11).subarray(1), contentType: 'application/octet-stream' }
+    const bytes = { value: imageBytes(11).subarray(1), contentType: 'application/octet-stream' }
     await riak.put(at, bytes, { context })
     await expect(wholeFile(blog.media, hash)).rejects.toMatchObject({
       code: 'BLOG_UNREADABLE_VALUE',
@@ -93,17 +93,17 @@ describe('media files', () => {
   test('a corrupt chunk fails the stream before its end', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { hash } = (await blog.media.put({ ...about, bytes: picture(2_000_000) })).file
+    const { hash } = (await blog.media.put({ ...metadata, bytes: imageBytes(2_000_000) })).file
     const at = { type: 'media', bucket: 'blog', key: `${hash}/1` }
     const { context } = (await riak.get(at))!
     const bytes = { value: new Uint8Array(983_040), contentType: 'application/octet-stream' }
     await riak.put(at, bytes, { context })
-    let got = 0
+    let received = 0
     const read = async (): Promise<void> => {
-      for await (const piece of (await blog.media.open(hash))!.bytes()) got += piece.length
+      for await (const piece of (await blog.media.open(hash))!.bytes()) received += piece.length
     }
     await expect(read()).rejects.toMatchObject({ code: 'BLOG_UNREADABLE_VALUE' })
-    expect(got).toBeLessThan(2_000_000)
+    expect(received).toBeLessThan(2_000_000)
   })
 })
 
@@ -112,12 +112,12 @@ describe('a short media URL', () => {
 
   test('resolves to its file and is cached after the first read', async () => {
     const riak = memoryRiak()
-    const { file } = await (await blogOn(riak)).media.put({ ...about, bytes: picture(10) })
+    const { file } = await (await blogOn(riak)).media.put({ ...metadata, bytes: imageBytes(10) })
     expect(file.shortName).toMatch(/^a-[0-9a-v]{12}\.png$/)
     const blog = await blogOn(riak)
     const reads = async (): Promise<number> => {
       const before = riak.counts()['get'] ?? 0
-      expect(await wholeFile(blog.media, digits(file))).toEqual(Buffer.from(picture(10)))
+      expect(await wholeFile(blog.media, digits(file))).toEqual(Buffer.from(imageBytes(10)))
       return (riak.counts()['get'] ?? 0) - before
     }
     expect([await reads(), await reads()]).toEqual([3, 2])
@@ -127,11 +127,11 @@ describe('a short media URL', () => {
   test('is assigned to a legacy file when it is uploaded again', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     await storeWithout('shortName', riak, file.hash)
     await riak.delete({ type: 'media', bucket: 'blog', key: `short/${digits(file)}` })
     expect((await blog.media.open(file.hash))?.shortName).toBeUndefined()
-    const again = await blog.media.put({ ...about, bytes: picture(10), name: 'b.png' })
+    const again = await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'b.png' })
     expect(again.file.shortName).toBe(`b-${digits(file)}.png`)
     expect((await (await blogOn(riak)).media.open(digits(file)))?.hash).toBe(file.hash)
   })
@@ -139,9 +139,12 @@ describe('a short media URL', () => {
   test('is not assigned if another file owns the hash prefix', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
-    const hash = (await blog.media.put({ ...about, bytes: picture(11) })).file.hash
-    await blog.erasures.erase({ kind: 'post', id: await showing(blog, `/media/${hash}/a`) }, 'ann')
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
+    const hash = (await blog.media.put({ ...metadata, bytes: imageBytes(11) })).file.hash
+    await blog.erasures.erase(
+      { kind: 'post', id: await createPostWithImage(blog, `/media/${hash}/a`) },
+      'ann',
+    )
     const key = `short/${digits({ shortName: `${digitsOf(hash)}.png` })}`
     await blogOn(riak)
     const value = new TextEncoder().encode(JSON.stringify({ schema: 1, hashes: [file.hash] }))
@@ -149,18 +152,18 @@ describe('a short media URL', () => {
       { type: 'media', bucket: 'blog', key },
       { value, contentType: 'application/json' },
     )
-    const again = (await blog.media.put({ ...about, bytes: picture(11) })).file
+    const again = (await blog.media.put({ ...metadata, bytes: imageBytes(11) })).file
     expect([again.hash, again.shortName]).toEqual([hash, undefined])
   })
 
   test('is equivalent to the long URL when an erasure checks for references', async () => {
     const blog = await blogOn(memoryRiak())
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
-    const one = await showing(blog, `/media/${file.shortName!}`)
-    const other = await showing(blog, `/media/${file.hash}/a.png`)
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
+    const one = await createPostWithImage(blog, `/media/${file.shortName!}`)
+    const other = await createPostWithImage(blog, `/media/${file.hash}/a.png`)
     await blog.erasures.erase({ kind: 'post', id: one }, 'ann')
     expect(await blog.media.open(file.hash)).toBeDefined()
-    const last = await showing(blog, `/media/${file.shortName!}`)
+    const last = await createPostWithImage(blog, `/media/${file.shortName!}`)
     await blog.erasures.erase({ kind: 'post', id: other }, 'ann')
     expect(await blog.media.open(file.hash)).toBeDefined()
     await blog.erasures.erase({ kind: 'post', id: last }, 'ann')
@@ -168,7 +171,7 @@ describe('a short media URL', () => {
     expect(await blog.media.open(digits(file))).toBeUndefined()
   })
 
-  async function showing(blog: Blog, path: string): Promise<string> {
+  async function createPostWithImage(blog: Blog, path: string): Promise<string> {
     const { post } = await blog.posts.create({ title: 'A', body: `![A](${path})` }, { by: 'ann' })
     return post.id
   }
@@ -178,23 +181,23 @@ describe('a resized image', () => {
   test('is erased with its original', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     const body = `![A](/media/${file.hash}/a.png)`
     const { post } = await blog.posts.create({ title: 'A', body }, { by: 'ann' })
-    await blog.media.keepSmaller(file.hash, 480, picture(5))
-    await blog.media.keepSmaller(file.hash, 480, picture(5))
-    expect(await blog.media.smaller(file.hash, 480)).toEqual(picture(5))
+    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
+    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
+    expect(await blog.media.smaller(file.hash, 480)).toEqual(imageBytes(5))
     await blog.erasures.erase({ kind: 'post', id: post.id }, 'ann')
     expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
     // Simulates another server resizing the image during the erasure.
-    await blog.media.keepSmaller(file.hash, 480, picture(5))
+    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
     expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
   })
 
   test('is ignored by the media library and index verification', async () => {
     const blog = await blogOn(memoryRiak())
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
-    await blog.media.keepSmaller(file.hash, 480, picture(5))
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
+    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
     expect((await blog.media.page({ limit: 10 })).files).toEqual([file])
     expect(await blog.jobs.verify()).toEqual([])
   })
@@ -208,7 +211,7 @@ describe('the media library', () => {
     const clock = createVirtualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     for (let n = 0; n < 5; n++) {
-      await blog.media.put({ ...about, bytes: picture(9, n + 2), name: `${n}.png` })
+      await blog.media.put({ ...metadata, bytes: imageBytes(9, n + 2), name: `${n}.png` })
       clock.advance(1_000)
     }
     const first = await blog.media.page({ limit: 3 })
@@ -224,8 +227,8 @@ describe('the media library', () => {
 
   test('searches file names, ignoring case and accents', async () => {
     const blog = await blogOn(memoryRiak())
-    await blog.media.put({ ...about, bytes: picture(1), name: 'Zoë am See.png' })
-    await blog.media.put({ ...about, bytes: picture(2), name: 'river.png' })
+    await blog.media.put({ ...metadata, bytes: imageBytes(1), name: 'Zoë am See.png' })
+    await blog.media.put({ ...metadata, bytes: imageBytes(2), name: 'river.png' })
     expect(await names(blog, { find: 'zoe SEE' })).toEqual(['Zoë am See.png'])
     expect(await names(blog, { find: 'zoe river' })).toEqual([])
   })
@@ -234,7 +237,7 @@ describe('the media library', () => {
     const clock = createVirtualClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     const at = { type: 'media', bucket: 'blog', key: file.hash }
     const [stored] = (await riak.get(at))!.siblings
     const value = JSON.parse(new TextDecoder().decode(stored!.value)) as { added: { atMs: number } }
@@ -251,7 +254,7 @@ describe('the media library', () => {
   test('has unindexed legacy files reported by verify and added by rebuild', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...about, bytes: picture(10) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     await storeWithout('added', riak, file.hash)
     expect(await names(blog)).toEqual([])
     expect(await blog.jobs.verify()).toMatchObject([{ kind: 'missing', id: file.hash }])

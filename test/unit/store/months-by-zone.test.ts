@@ -25,8 +25,8 @@ const beganMs = Date.parse('2029-10-30T00:07:00Z')
 const everyMs = 97 * 60_000
 const count = 700
 /** The number of posts already published when they are written. The rest are scheduled. */
-const outAtFirst = 580
-const writtenMs = beganMs + outAtFirst * everyMs
+const initiallyPublished = 580
+const writtenMs = beganMs + initiallyPublished * everyMs
 const times = Array.from({ length: count }, (_, n) => beganMs + n * everyMs)
 
 let riak: MemoryRiakKv

@@ -57,12 +57,12 @@ describe('the site registry', () => {
   ])('rejects %s and names the field', async (_what, site, field) => {
     const blog = await blogOn(memoryRiak())
     await blog.others.add(garden, 'ann')
-    const refused = await blog.others.add(site, 'ann', 'http://first.example:3000').then(
+    const rejection = await blog.others.add(site, 'ann', 'http://first.example:3000').then(
       () => undefined,
       (error: unknown) => error,
     )
     expect(
-      refused instanceof InvalidInputError && refused.issues.map((each) => each.field),
+      rejection instanceof InvalidInputError && rejection.issues.map((each) => each.field),
     ).toEqual([field])
     expect(await blog.others.list()).toEqual([garden])
   })

@@ -11,7 +11,7 @@ describe('paced work', () => {
   test.each([
     [200, 200],
     [5 * limits.sweepRestMsMax, limits.sweepRestMsMax],
-  ])('follows a %d ms task with a %d ms pause', async (workMs, restMs) => {
+  ])('follows a %d ms task with a %d ms pause', async (workMs, pauseMs) => {
     const clock = fakeClock()
     const { pace } = restingPace(clock)
     let isOver = false
@@ -23,7 +23,7 @@ describe('paced work', () => {
     })
     clock.advance(workMs)
     await settle()
-    clock.advance(restMs - 1)
+    clock.advance(pauseMs - 1)
     await settle()
     expect(isOver).toBe(false)
     clock.advance(1)
@@ -32,16 +32,16 @@ describe('paced work', () => {
 
   test('skips the pause if no request arrived during the task', async () => {
     const clock = fakeClock()
-    let asked = 7
-    const { pace } = restingPace(clock, () => asked)
-    const piece = (isDisturbed: boolean) => async (): Promise<string> => {
+    let requestCount = 7
+    const { pace } = restingPace(clock, () => requestCount)
+    const task = (hasRequest: boolean) => async (): Promise<string> => {
       clock.advance(100)
-      if (isDisturbed) asked += 1
+      if (hasRequest) requestCount += 1
       return 'done'
     }
-    expect(await pace(piece(false))).toBe('done')
+    expect(await pace(task(false))).toBe('done')
     expect(clock.pending).toBe(0)
-    const disturbed = pace(piece(true))
+    const disturbed = pace(task(true))
     await settle()
     expect(clock.pending).toBe(1)
     clock.advance(100)

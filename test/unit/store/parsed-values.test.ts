@@ -5,7 +5,7 @@ import { causalContext } from '../../../src/riak/client/requests.ts'
 import type { Fetched, Sibling } from '../../../src/riak/riak-kv.ts'
 import {
   isParsedFrom,
-  ParsedValues,
+  ParsedValueCache,
   type MergedObject,
 } from '../../../src/store/objects/merged-object.ts'
 
@@ -38,7 +38,7 @@ function read(clock: string, vtag: string, byteLength = 10) {
   return { fetched, found, only }
 }
 
-function keep(values: ParsedValues, key: string, byteLength = 10): MergedObject<unknown> {
+function addToCache(values: ParsedValueCache, key: string, byteLength = 10): MergedObject<unknown> {
   const { found, only } = read(key, key, byteLength)
   values.set(key, { bucket, vtag: only.vtag, found, readAtMs: 0 })
   return found
@@ -46,36 +46,36 @@ function keep(values: ParsedValues, key: string, byteLength = 10): MergedObject<
 
 describe('ParsedValueCache', () => {
   test('hits only for the same key, vector clock, vtag and codec', () => {
-    const values = new ParsedValues(1_000)
+    const values = new ParsedValueCache(1_000)
     const first = read('clock', 'tag')
     values.set('a', { bucket, vtag: 'tag', found: first.found, readAtMs: 0 })
-    const given = (of: Bucket<unknown>, key: string, clock: string, vtag: string) => {
-      const known = values.get(of, key)
+    const lookUp = (codec: Bucket<unknown>, key: string, clock: string, vtag: string) => {
+      const known = values.get(codec, key)
       return known && isParsedFrom(known, read(clock, vtag).fetched) ? known.found : undefined
     }
-    expect(given(bucket, 'a', 'clock', 'tag')).toBe(first.found)
-    expect(given(bucket, 'a', 'clock', 'other tag')).toBeUndefined()
-    expect(given(bucket, 'a', 'later clock', 'tag')).toBeUndefined()
-    expect(given(bucket, 'b', 'clock', 'tag')).toBeUndefined()
-    expect(given(other, 'a', 'clock', 'tag')).toBeUndefined()
+    expect(lookUp(bucket, 'a', 'clock', 'tag')).toBe(first.found)
+    expect(lookUp(bucket, 'a', 'clock', 'other tag')).toBeUndefined()
+    expect(lookUp(bucket, 'a', 'later clock', 'tag')).toBeUndefined()
+    expect(lookUp(bucket, 'b', 'clock', 'tag')).toBeUndefined()
+    expect(lookUp(other, 'a', 'clock', 'tag')).toBeUndefined()
     expect(values.get(other, 'a')).toBeUndefined()
   })
 
   test('evicts the least recently used value at its byte limit', () => {
-    const values = new ParsedValues(100)
-    const first = keep(values, 'k0')
-    for (let n = 1; n < 10; n++) keep(values, `k${n}`)
+    const values = new ParsedValueCache(100)
+    const first = addToCache(values, 'k0')
+    for (let n = 1; n < 10; n++) addToCache(values, `k${n}`)
     expect(values.get(bucket, 'k0')?.found).toBe(first)
-    const last = keep(values, 'k10')
+    const last = addToCache(values, 'k10')
     expect(values.get(bucket, 'k1')).toBeUndefined()
     expect(values.get(bucket, 'k0')?.found).toBe(first)
     expect(values.get(bucket, 'k10')?.found).toBe(last)
   })
 
   test('does not let one large value evict the others', () => {
-    const values = new ParsedValues(100)
-    const small = keep(values, 'small')
-    keep(values, 'large', 50)
+    const values = new ParsedValueCache(100)
+    const small = addToCache(values, 'small')
+    addToCache(values, 'large', 50)
     expect(values.get(bucket, 'large')).toBeUndefined()
     expect(values.get(bucket, 'small')?.found).toBe(small)
   })

@@ -11,14 +11,21 @@ import { createVirtualClock } from '../../support/virtual-clock.ts'
 
 const by = { by: 'ann' }
 
-async function made(blog: Blog, input: PostInput, options: CreateOptions = by): Promise<PostView> {
+async function createPost(
+  blog: Blog,
+  input: PostInput,
+  options: CreateOptions = by,
+): Promise<PostView> {
   return (await blog.posts.create(input, options)).post
 }
 
 describe('creating a post', () => {
   test('defaults to a draft by its creator, with a slug from the title', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, { title: '  Ünïcode & Friends  ', tags: ['B C', 'a', 'b c'] })
+    const post = await createPost(blog, {
+      title: '  Ünïcode & Friends  ',
+      tags: ['B C', 'a', 'b c'],
+    })
     expect(post).toMatchObject({
       title: 'Ünïcode & Friends',
       slug: 'unicode-friends',
@@ -36,7 +43,7 @@ describe('creating a post', () => {
 
   test('uses the id as the slug if the title has no letters', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, { title: '?!' })
+    const post = await createPost(blog, { title: '?!' })
     expect(post.slug).toBe(post.id.toLowerCase())
   })
 
@@ -47,9 +54,9 @@ describe('creating a post', () => {
     const input = { title: 'Once', status: 'published' } as const
     const first = await blog.posts.create(input, keyed)
     clock.advance(60_000)
-    const again = await blog.posts.create(input, keyed)
-    expect(again.changed).toBe(false)
-    expect(again.post).toEqual(first.post)
+    const retry = await blog.posts.create(input, keyed)
+    expect(retry.changed).toBe(false)
+    expect(retry.post).toEqual(first.post)
     await expect(blog.posts.create({ title: 'Other' }, keyed)).rejects.toMatchObject({
       code: 'BLOG_KEY_REUSED',
     })
@@ -65,8 +72,8 @@ describe('creating a post', () => {
     await expect(blog.posts.create({ title: 'Lost' }, keyed)).rejects.toMatchObject({
       outcome: 'indefinite',
     })
-    const again = await blog.posts.create({ title: 'Lost' }, keyed)
-    expect(again.post.slug).toBe('lost')
+    const retry = await blog.posts.create({ title: 'Lost' }, keyed)
+    expect(retry.post.slug).toBe('lost')
     expect(await riak.listKeys({ type: 'posts', bucket: 'blog' })).toHaveLength(1)
   })
 
@@ -86,7 +93,7 @@ describe('creating a post', () => {
 describe('saving and reading posts', () => {
   test('PUT resets omitted fields except slug, aliases, byline and date, whereas PATCH keeps them', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, {
+    const post = await createPost(blog, {
       title: 'A',
       slug: 'kept',
       body: 'b',
@@ -121,7 +128,7 @@ describe('saving and reading posts', () => {
   test('a save that changes nothing writes nothing', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const post = await made(blog, { title: 'Same', body: 'x' })
+    const post = await createPost(blog, { title: 'Same', body: 'x' })
     const puts = riak.counts()['put']
     const saved = await blog.posts.save(
       post.id,
@@ -135,7 +142,7 @@ describe('saving and reading posts', () => {
   test('a head is stored in the revisions bucket before it is replaced', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const post = await made(blog, { title: 'Kept', body: 'one' })
+    const post = await createPost(blog, { title: 'Kept', body: 'one' })
     // The first revision is missing from `revisions`, and the next server has never written it.
     await riak.delete({ type: 'revisions', bucket: 'blog', key: `${post.id}/${post.revision}` })
     const other = await blogOn(riak)
@@ -156,7 +163,7 @@ describe('saving and reading posts', () => {
   test('a save fails and leaves the post unchanged if the old head cannot be stored', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const post = await made(blog, { title: 'Kept', body: 'one' })
+    const post = await createPost(blog, { title: 'Kept', body: 'one' })
     const other = await blogOn(riak)
     riak.setHealth(1, 1)
     riak.faults.inject({ call: 'put', type: 'revisions', times: 99 }, { kind: 'lose-answer' })
@@ -169,20 +176,20 @@ describe('saving and reading posts', () => {
   test('two conflicting 600 KB bodies fit in one object by storing heads as references', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const words = (seed: string): string =>
+    const longBody = (seed: string): string =>
       Array.from({ length: 12_000 }, (_, n) => `${seed} ${n} ${'x'.repeat(40)}`).join('\n')
-    const post = await made(blog, { title: 'Large', body: words('base') })
+    const post = await createPost(blog, { title: 'Large', body: longBody('base') })
     // A server that cannot read the base keeps both heads.
-    const hidden = riak.faults.inject(
+    const clearFault = riak.faults.inject(
       { call: 'get', type: 'revisions', key: `${post.id}/${post.revision}`, times: Infinity },
       { kind: 'lose-answer' },
     )
     const options = { ifMatch: [post.revision], by: 'bob', mode: 'change' } as const
-    await blog.posts.save(post.id, { body: words('one') }, options)
+    await blog.posts.save(post.id, { body: longBody('one') }, options)
     const other = await blogOn(riak)
-    const saved = await other.posts.save(post.id, { body: words('two') }, options)
+    const saved = await other.posts.save(post.id, { body: longBody('two') }, options)
     expect(saved?.merge).toBe('pending')
-    hidden()
+    clearFault()
     for (const key of await riak.listKeys({ type: 'posts', bucket: 'blog' })) {
       const found = await riak.get({ type: 'posts', bucket: 'blog', key })
       for (const { value } of found!.siblings) expect(value.length).toBeLessThan(1_048_576)
@@ -197,7 +204,7 @@ describe('saving and reading posts', () => {
     const blog = await blogOn(riak)
     expect(await blog.posts.read('01HZ0000000000000000000000')).toBeUndefined()
     expect(await blog.posts.read('nonsense')).toBeUndefined()
-    const post = await made(blog, { title: 'There' })
+    const post = await createPost(blog, { title: 'There' })
     riak.faults.inject({ call: 'get', type: 'posts', times: 2 }, { kind: 'not-found' })
     await expect(blog.posts.read(post.id)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
     riak.faults.inject({ call: 'get', type: 'posts', times: 2 }, { kind: 'not-found' })
@@ -219,7 +226,7 @@ describe('saving and reading posts', () => {
   test('a post with a newer schema is reported as unreadable and not overwritten', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const post = await made(blog, { title: 'Newer' })
+    const post = await createPost(blog, { title: 'Newer' })
     const at = { type: 'posts', bucket: 'blog', key: post.id }
     const { context } = (await riak.get(at))!
     const newer = new TextEncoder().encode(JSON.stringify({ schema: 2, id: post.id }))
@@ -236,15 +243,15 @@ describe('post visibility', () => {
   test('a deleted post is gone, a scheduled post is hidden until its date, and a page is never listed', async () => {
     const clock = createVirtualClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
-    const gone = await made(blog, { title: 'Gone', status: 'published' })
+    const gone = await createPost(blog, { title: 'Gone', status: 'published' })
     await blog.posts.save(
       gone.id,
       { status: 'deleted' },
       { ifMatch: '*', by: 'ann', mode: 'change' },
     )
     const tomorrow = new Date(clock.nowMs() + 86_400_000).toISOString()
-    await made(blog, { title: 'Later', status: 'published', publishedAt: tomorrow })
-    await made(blog, { title: 'About', status: 'published', kind: 'page' })
+    await createPost(blog, { title: 'Later', status: 'published', publishedAt: tomorrow })
+    await createPost(blog, { title: 'About', status: 'published', kind: 'page' })
     expect(await blog.posts.bySlug('gone')).toEqual({ kind: 'gone' })
     expect(await blog.posts.bySlug('later')).toEqual({ kind: 'hidden' })
     expect(await blog.posts.bySlug('about')).toMatchObject({ kind: 'post', post: { kind: 'page' } })
@@ -260,20 +267,20 @@ describe('post visibility', () => {
 
   test('the slug of a deleted post can be reused', async () => {
     const blog = await blogOn(memoryRiak())
-    const first = await made(blog, { title: 'Again', status: 'published' })
+    const first = await createPost(blog, { title: 'Again', status: 'published' })
     await blog.posts.save(
       first.id,
       { status: 'deleted' },
       { ifMatch: '*', by: 'ann', mode: 'change' },
     )
-    const second = await made(blog, { title: 'Again', status: 'published' })
+    const second = await createPost(blog, { title: 'Again', status: 'published' })
     expect(second.slug).toBe('again')
     expect(await blog.posts.bySlug('again')).toMatchObject({ post: { id: second.id } })
   })
 
   test('changing the date moves a post to the new month', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, {
+    const post = await createPost(blog, {
       title: 'Moved',
       status: 'published',
       publishedAt: '2015-03-31T12:00:00Z',
@@ -292,7 +299,7 @@ describe('post visibility', () => {
 
   test('a local write emits an event with every affected slug and listing', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, { title: 'First', status: 'published', tags: ['a'] })
+    const post = await createPost(blog, { title: 'First', status: 'published', tags: ['a'] })
     const changes: StoreChange[] = []
     const stop = blog.onChange((change) => changes.push(change))
     await blog.posts.save(
@@ -342,7 +349,7 @@ describe('post validation', () => {
 
   test('normalises times to UTC and slugs to lower-case NFC', async () => {
     const blog = await blogOn(memoryRiak())
-    const post = await made(blog, {
+    const post = await createPost(blog, {
       title: 'x',
       slug: 'Cafe\u0301-V1.2',
       publishedAt: '2015-03-04T23:30:00-05:00',

@@ -14,7 +14,7 @@ interface Call {
 }
 
 /** Records every Riak get and put. `fail` selects the calls that fail (1-based). */
-function recorded(fail: (call: Call, n: number) => Error | undefined = () => undefined): {
+function setUp(fail: (call: Call, n: number) => Error | undefined = () => undefined): {
   readonly objects: Objects
   readonly cluster: ClusterState
   readonly calls: Call[]
@@ -65,14 +65,14 @@ describe('quorums', () => {
   const everyVnode = { r: 1, notFoundOk: false, timeoutMs: 500, everywhere: true }
   const all = { r: 'all', notFoundOk: true, timeoutMs: 500, everywhere: true }
   /** The options after a recent vnode timeout. */
-  const soon = (options: { readonly timeoutMs: number }) => ({
+  const shortened = (options: { readonly timeoutMs: number }) => ({
     ...options,
     timeoutMs: Math.min(options.timeoutMs, 400),
   })
-  const silent = new OperationError('BLOG_TIMEOUT', 'no answer in time')
+  const timeout = new OperationError('BLOG_TIMEOUT', 'no answer in time')
 
   test('a page read uses r=1 and confirms "not found" with all vnodes', async () => {
-    const { objects, calls, riak } = recorded()
+    const { objects, calls, riak } = setUp()
     await objects.read(tokens, 'k', 'page')
     const first = { r: 1, notFoundOk: false, basicQuorum: true }
     expect(calls.map(({ options }) => options)).toEqual([first, everyVnode])
@@ -83,13 +83,13 @@ describe('quorums', () => {
   })
 
   test('an edit read uses a quorum and confirms "not found" with all vnodes', async () => {
-    const { objects, calls } = recorded()
+    const { objects, calls } = setUp()
     await objects.read(tokens, 'k', 'edit')
     expect(calls.map(({ options }) => options)).toEqual([quorum, everyVnode])
   })
 
   test('mergeInto accepts "not found" from a quorum', async () => {
-    const { objects, calls } = recorded()
+    const { objects, calls } = setUp()
     await objects.mergeInto(tokens, 'k', value)
     expect(calls.map(({ name }) => name)).toEqual(['get', 'put'])
   })
@@ -99,37 +99,35 @@ describe('quorums', () => {
       ['page', 100],
       ['edit', 500],
     ] as const) {
-      const { objects, calls, cluster } = recorded()
-      cluster.noteIncompleteNodes(true)
+      const { objects, calls, cluster } = setUp()
+      cluster.setIncompleteNodes(true)
       await objects.read(tokens, 'k', use)
-      cluster.noteIncompleteNodes(false)
-      cluster.noteTrouble()
+      cluster.setIncompleteNodes(false)
+      cluster.recordFailure()
       await objects.read(tokens, 'k', use)
-      const asked = { ...all, timeoutMs }
-      expect(calls.map(({ options }) => options)).toEqual([asked, asked])
+      const sentOptions = { ...all, timeoutMs }
+      expect(calls.map(({ options }) => options)).toEqual([sentOptions, sentOptions])
     }
   })
 
   test('page reads skip r=all for ten seconds after it times out, but edit reads do not', async () => {
-    const { objects, calls, cluster, clock } = recorded((_call, n) =>
-      n === 1 ? silent : undefined,
-    )
-    cluster.noteTrouble()
+    const { objects, calls, cluster, clock } = setUp((_call, n) => (n === 1 ? timeout : undefined))
+    cluster.recordFailure()
     await objects.read(tokens, 'k', 'page')
     await objects.read(tokens, 'k', 'page')
     await objects.read(tokens, 'k', 'edit')
     clock.advance(10_000)
     await objects.read(tokens, 'k', 'page')
-    const asked = calls.map(({ options }) => options)
-    const page = [soon({ ...quorum, timeoutMs: 300 }), soon(everyVnode)]
-    expect(asked).toEqual([asked[0], ...page, ...page, all, asked[0]])
+    const sentOptions = calls.map(({ options }) => options)
+    const page = [shortened({ ...quorum, timeoutMs: 300 }), shortened(everyVnode)]
+    expect(sentOptions).toEqual([sentOptions[0], ...page, ...page, all, sentOptions[0]])
   })
 
   test('page reads skip the quorum attempt for ten seconds after it times out', async () => {
-    const { objects, calls, cluster, clock } = recorded(({ options }) =>
-      options['r'] === 1 ? undefined : silent,
+    const { objects, calls, cluster, clock } = setUp(({ options }) =>
+      options['r'] === 1 ? undefined : timeout,
     )
-    cluster.noteTrouble()
+    cluster.recordFailure()
     await objects.read(tokens, 'k', 'page')
     calls.length = 0
     await objects.read(tokens, 'k', 'page')
@@ -142,7 +140,7 @@ describe('quorums', () => {
 
   test('a vnode timeout returns "not found" and unsettles the cluster for ten seconds', async () => {
     for (const use of ['page', 'edit'] as const) {
-      const { objects, cluster, clock } = recorded((_call, n) => (n === 2 ? silent : undefined))
+      const { objects, cluster, clock } = setUp((_call, n) => (n === 2 ? timeout : undefined))
       await expect(objects.read(tokens, 'k', use)).resolves.toBeUndefined()
       expect(cluster.isSettled()).toBe(false)
       clock.advance(10_000)
@@ -151,9 +149,9 @@ describe('quorums', () => {
   })
 
   test('expectAbsent uses basic_quorum unless replicas may be stale', async () => {
-    const { objects, calls, cluster } = recorded((_call, n) => (n === 2 ? silent : undefined))
+    const { objects, calls, cluster } = setUp((_call, n) => (n === 2 ? timeout : undefined))
     await objects.read(tokens, 'k', 'expectAbsent')
-    cluster.noteTrouble()
+    cluster.recordFailure()
     await objects.read(tokens, 'k', 'expectAbsent')
     await objects.read(tokens, 'k', 'expectAbsent')
     expect(calls.map(({ options }) => options['basicQuorum'])).toEqual([
@@ -165,16 +163,16 @@ describe('quorums', () => {
   })
 
   test('a read falls back to any vnode if the quorum is not met', async () => {
-    const { objects, calls } = recorded((_call, n) =>
+    const { objects, calls } = setUp((_call, n) =>
       n === 1 ? new QuorumUnmetError({ operation: 'read', required: 2, answered: 1 }) : undefined,
     )
     await objects.read(tokens, 'k', 'edit')
     const last = { r: 1, notFoundOk: true, everywhere: true }
-    expect(calls.map(({ options }) => options)).toEqual([quorum, soon(everyVnode), last])
+    expect(calls.map(({ options }) => options)).toEqual([quorum, shortened(everyVnode), last])
   })
 
   test('an edit read makes a final attempt if confirming "not found" times out', async () => {
-    const { objects, calls, riak } = recorded((_call, n) => (n === 2 ? silent : undefined))
+    const { objects, calls, riak } = setUp((_call, n) => (n === 2 ? timeout : undefined))
     const read = objects.read(tokens, 'k', 'edit')
     // The object was only on the other side of a partition.
     await riak.put({ type: tokens.type, bucket: 'blog', key: 'k' }, content(value))
@@ -183,7 +181,7 @@ describe('quorums', () => {
   })
 
   test('a write proceeds even if every read attempt times out', async () => {
-    const { objects, cluster } = recorded(({ name }) => (name === 'get' ? silent : undefined))
+    const { objects, cluster } = setUp(({ name }) => (name === 'get' ? timeout : undefined))
     await expect(objects.read(tokens, 'k', 'edit')).resolves.toBeUndefined()
     expect(cluster.isSettled()).toBe(false)
     expect((await objects.mergeInto(tokens, 'k', value)).value).toEqual(value)
@@ -192,19 +190,19 @@ describe('quorums', () => {
   test('every type of read throws if no node is available', async () => {
     for (const use of ['page', 'expectAbsent', 'edit'] as const) {
       const gone = new OperationError('BLOG_UNAVAILABLE', 'no node')
-      const { objects } = recorded(() => gone)
+      const { objects } = setUp(() => gone)
       await expect(objects.read(tokens, 'k', use)).rejects.toBe(gone)
     }
   })
 
   test('an explicit ?r= is used as given, without a fallback', async () => {
-    const { objects, calls } = recorded(() => unmet)
+    const { objects, calls } = setUp(() => unmet)
     await expect(objects.read(tokens, 'k', 'edit', { r: 3 })).rejects.toBe(unmet)
     expect(calls.map(({ options }) => options)).toEqual([{ r: 3, notFoundOk: true }])
   })
 
   test('a write that misses its quorum is sent again, byte for byte, with w=dw=1 and the same context', async () => {
-    const { objects, calls } = recorded(({ name }, n) =>
+    const { objects, calls } = setUp(({ name }, n) =>
       name === 'put' && n === 4 ? unmet : undefined,
     )
     const first = await objects.put(tokens, 'k', value, undefined)
@@ -220,7 +218,7 @@ describe('quorums', () => {
   })
 
   test('write retries are logged once a minute with their count', async () => {
-    const { objects, clock, log } = recorded(({ options }) =>
+    const { objects, clock, log } = setUp(({ options }) =>
       options['w'] === 'quorum' ? unmet : undefined,
     )
     for (const key of ['a', 'b', 'c']) await objects.put(tokens, key, value, undefined)
@@ -231,16 +229,16 @@ describe('quorums', () => {
 
   test('the final write attempt keeps its long timeout after earlier timeouts', async () => {
     const late = new OperationError('BLOG_TIMEOUT', 'no answer in time', 'indefinite')
-    const { objects, calls } = recorded((_call, n) => (n < 3 ? late : undefined))
+    const { objects, calls } = setUp((_call, n) => (n < 3 ? late : undefined))
     await objects.put(tokens, 'k', value, undefined)
     expect(calls.map(({ options }) => options['timeoutMs'])).toEqual([1_000, 400, 15_000])
   })
 
   test('read and write retries avoid the node that failed', async () => {
-    const away = new OperationError('BLOG_UNAVAILABLE', 'it broke', 'indefinite', {
+    const failure = new OperationError('BLOG_UNAVAILABLE', 'it broke', 'indefinite', {
       node: 'riak1:8087',
     })
-    const { objects, calls } = recorded((_call, n) => (n === 1 || n === 4 ? away : undefined))
+    const { objects, calls } = setUp((_call, n) => (n === 1 || n === 4 ? failure : undefined))
     const found = await objects.read(tokens, 'k', 'edit')
     await objects.put(tokens, 'k', value, found)
     expect(calls.map(({ name, options }) => [name, options['avoid']])).toEqual([
@@ -260,17 +258,17 @@ describe('quorums', () => {
       node: 'riak1:8087',
     })
     const gone = new OperationError('BLOG_UNAVAILABLE', 'no node', 'definite')
-    const { objects } = recorded((_call, n) => (n === 1 ? late : gone))
+    const { objects } = setUp((_call, n) => (n === 1 ? late : gone))
     await expect(objects.put(tokens, 'k', value, undefined)).rejects.toMatchObject({
       code: 'BLOG_UNAVAILABLE',
       outcome: 'indefinite',
     })
-    const { objects: others } = recorded(() => gone)
+    const { objects: others } = setUp(() => gone)
     await expect(others.put(tokens, 'k', value, undefined)).rejects.toBe(gone)
   })
 
   test('a retry after a lost response leaves equal siblings, which the next put resolves', async () => {
-    const { objects, riak } = recorded()
+    const { objects, riak } = setUp()
     riak.faults.inject({ call: 'put' }, { kind: 'lose-answer' })
     const stored = await objects.put(tokens, 'k', value, undefined)
     expect(stored.siblings).toBe(2)
@@ -281,7 +279,7 @@ describe('quorums', () => {
   })
 
   test('an explicit ?w= is used as given, without a retry', async () => {
-    const { objects, calls } = recorded(() => unmet)
+    const { objects, calls } = setUp(() => unmet)
     await expect(objects.put(tokens, 'k', value, undefined, { w: 3 })).rejects.toBe(unmet)
     expect(calls.map(({ options }) => options)).toEqual([
       { w: 3, returnBody: true, isRepeatable: true },
@@ -289,15 +287,15 @@ describe('quorums', () => {
   })
 
   test('a non-retryable error is thrown immediately', async () => {
-    const refused = new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')
-    const { objects, calls } = recorded(() => refused)
-    await expect(objects.put(tokens, 'k', value, undefined)).rejects.toBe(refused)
-    await expect(objects.read(tokens, 'k', 'edit')).rejects.toBe(refused)
+    const rejection = new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')
+    const { objects, calls } = setUp(() => rejection)
+    await expect(objects.put(tokens, 'k', value, undefined)).rejects.toBe(rejection)
+    await expect(objects.read(tokens, 'k', 'edit')).rejects.toBe(rejection)
     expect(calls).toHaveLength(2)
   })
 
   test('an unparsable sibling is quarantined before a put replaces it', async () => {
-    const { objects, riak, calls } = recorded()
+    const { objects, riak, calls } = setUp()
     const at = { type: 'tokens', bucket: 'blog', key: 'k' }
     await objects.put(tokens, 'k', value, undefined)
     await riak.put(at, { value: new TextEncoder().encode('{oops'), contentType: 'text/plain' })
@@ -314,13 +312,13 @@ describe('quorums', () => {
   })
 
   test('a put fails without replacing anything if quarantining fails', async () => {
-    const { objects, riak } = recorded()
+    const { objects, riak } = setUp()
     const at = { type: 'tokens', bucket: 'blog', key: 'k' }
     await riak.put(at, { value: new TextEncoder().encode('{oops'), contentType: 'text/plain' })
     const found = await objects.read(tokens, 'k', 'edit')
-    const away = new OperationError('BLOG_REFUSED_BY_RIAK', 'no')
-    riak.faults.inject({ call: 'put', type: 'quarantine' }, { kind: 'fail', error: away })
-    await expect(objects.put(tokens, 'k', value, found)).rejects.toBe(away)
+    const failure = new OperationError('BLOG_REFUSED_BY_RIAK', 'no')
+    riak.faults.inject({ call: 'put', type: 'quarantine' }, { kind: 'fail', error: failure })
+    await expect(objects.put(tokens, 'k', value, found)).rejects.toBe(failure)
     expect((await riak.get(at))?.siblings).toHaveLength(1)
   })
 })
@@ -333,9 +331,9 @@ test('a post can be saved while every Riak request takes three seconds', async (
   await blog.settle()
   riak.faults.inject({ times: Infinity }, { kind: 'delay', delayMs: 3_000 })
   let saved: string | undefined
-  const how = { by: 'ana', ifMatch: '*', mode: 'change' } as const
-  const saving = blog.posts.save(post.id, { body: 'Two.' }, how).then((answer) => {
-    saved = answer?.post.body
+  const options = { by: 'ana', ifMatch: '*', mode: 'change' } as const
+  const saving = blog.posts.save(post.id, { body: 'Two.' }, options).then((result) => {
+    saved = result?.post.body
   })
   for (let gone = 0; gone < 20_000 && saved === undefined; gone += 100) {
     clock.advance(100)
@@ -375,8 +373,8 @@ describe('ClusterState', () => {
 
   test('settles after a node leaves the ring, even if RIAK_NODES still lists it', () => {
     const { clock, riak, cluster } = open(false)
-    cluster.watchedBy(() => Promise.resolve(true))
-    cluster.noteRing(false)
+    cluster.attachMonitor(() => Promise.resolve(true))
+    cluster.recordProbe(false)
     clock.advance(1_000)
     riak.setHealth(2, 3)
     expect(cluster.isSettled()).toBe(false)
@@ -389,7 +387,7 @@ describe('ClusterState', () => {
 
   test('is unsettled for five minutes after an unmet quorum', () => {
     const { clock, cluster } = open(false)
-    cluster.noteTrouble()
+    cluster.recordFailure()
     expect(cluster.isSettled()).toBe(false)
     clock.advance(300_000)
     expect(cluster.isSettled()).toBe(true)

@@ -74,7 +74,7 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   test('following the cursors returns every post once', async () => {
     const { blog } = filled[1]!
     const seen = new Set<string>()
-    let met = 0
+    let returned = 0
     let cursor: string | null = null
     do {
       const page: Awaited<ReturnType<Blog['listings']['page']>> = await blog.listings.page(
@@ -82,10 +82,10 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
         { limit: 100, ...(cursor === null ? {} : { cursor }) },
       )
       for (const { id } of page.entries) seen.add(id)
-      met += page.entries.length
+      returned += page.entries.length
       cursor = page.next
     } while (cursor !== null)
-    expect(met).toBe(large)
+    expect(returned).toBe(large)
     expect(seen.size).toBe(large)
   })
 

@@ -12,7 +12,7 @@ const write = async (blog: Blog, title: string, input: PostInput = {}): Promise<
 const change = async (blog: Blog, { id }: PostView, input: PostInput): Promise<PostView> =>
   (await blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'ann' }))!.post
 
-async function whoMentions(blog: Blog, post: PostView): Promise<readonly string[]> {
+async function incomingRelations(blog: Blog, post: PostView): Promise<readonly string[]> {
   await blog.settle()
   const { others } = await blog.relations.to(await blog.relations.namesOf(post), 10)
   return others.map(
@@ -32,9 +32,9 @@ describe('incoming relations', () => {
     await write(blog, 'Late', { body: '[New](/posts/another)' })
     await write(blog, 'Hidden', { body: '[New](/posts/another)', status: 'draft' })
     const all = ['Late: mentions', 'By id: answers', 'Early: mentions']
-    expect((await whoMentions(blog, renamed)).toSorted()).toEqual(all.toSorted())
+    expect((await incomingRelations(blog, renamed)).toSorted()).toEqual(all.toSorted())
     await change(blog, early, { body: 'Never mind.' })
-    expect(await whoMentions(blog, renamed)).not.toContain('Early: mentions')
+    expect(await incomingRelations(blog, renamed)).not.toContain('Early: mentions')
     expect(await blog.jobs.verify()).toEqual([])
   })
 
@@ -44,7 +44,7 @@ describe('incoming relations', () => {
     const second = await write(blog, 'Hello')
     await write(blog, 'Note', { body: '[first](/posts/hello)' })
     expect(second.slug).toBe('hello-2')
-    expect(await whoMentions(blog, second)).toEqual([])
+    expect(await incomingRelations(blog, second)).toEqual([])
   })
 
   test('cost a constant number of reads', async () => {

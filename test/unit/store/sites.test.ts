@@ -6,7 +6,7 @@ import { parseSetting, settingNames, formatSetting } from '../../../src/store/bl
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
-async function issuesOf(work: Promise<unknown>): Promise<readonly string[]> {
+async function invalidFields(work: Promise<unknown>): Promise<readonly string[]> {
   const error = await work.then(
     () => undefined,
     (caught: unknown) => caught,
@@ -33,13 +33,13 @@ describe('site settings', () => {
   test('a change is visible on every server and leaves other fields unchanged', async () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
-    const told: StoreChange[] = []
-    one.onChange((change) => told.push(change))
+    const events: StoreChange[] = []
+    one.onChange((change) => events.push(change))
     const after = await one.changeSettings({ title: ' Ours ', spamSince: 2004 }, 'ann')
     expect(after).toMatchObject({ title: 'Ours', spamSince: 2004, tagline: 'a blog that stays up' })
     expect(await one.settings()).toEqual(after)
     expect(await two.settings()).toEqual(after)
-    expect(told).toEqual([{ kind: 'settings' }])
+    expect(events).toEqual([{ kind: 'settings' }])
   })
 
   test('the field order of a content type is preserved across servers', async () => {
@@ -110,11 +110,11 @@ describe('site settings', () => {
     const blog = await blogOn(riak)
     await blog.changeSettings({ title: 'Ours' }, 'ann')
     const puts = riak.counts()['put']
-    let told = 0
-    blog.onChange(() => told++)
+    let events = 0
+    blog.onChange(() => events++)
     await blog.changeSettings({ title: 'Ours', stuff: [], spamSince: null }, 'bob')
     expect(riak.counts()['put']).toBe(puts)
-    expect(told).toBe(0)
+    expect(events).toBe(0)
   })
 
   test.each<[string, Partial<SiteSettings>]>([
@@ -137,7 +137,7 @@ describe('site settings', () => {
   ])('an invalid %s is rejected without writing (%j)', async (field, change) => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    expect(await issuesOf(blog.changeSettings({ ...change, colophon: 'x' }, 'ann'))).toEqual([
+    expect(await invalidFields(blog.changeSettings({ ...change, colophon: 'x' }, 'ann'))).toEqual([
       field,
     ])
     expect(riak.counts()['put'] ?? 0).toBe(0)

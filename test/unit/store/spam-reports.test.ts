@@ -11,14 +11,14 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 
-interface Stage {
+interface Fixture {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly postId: string
 }
 
-async function stage(): Promise<Stage> {
+async function setUp(): Promise<Fixture> {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock })
@@ -26,7 +26,7 @@ async function stage(): Promise<Stage> {
   return { clock, riak, blog, postId: post.id }
 }
 
-async function addHeld({ blog, clock, postId }: Stage, body = 'hello'): Promise<string> {
+async function addHeld({ blog, clock, postId }: Fixture, body = 'hello'): Promise<string> {
   const added = await blog.comments.add(
     postId,
     { author: 'guest', email: 'g@example.org', body },
@@ -35,23 +35,23 @@ async function addHeld({ blog, clock, postId }: Stage, body = 'hello'): Promise<
   return added!.comment.id
 }
 
-const killed = async (blog: Blog): Promise<number | undefined> => {
+const spamCount = async (blog: Blog): Promise<number | undefined> => {
   await blog.settle()
   return (await blog.spamReport())?.killed
 }
 
 describe('Akismet reports', () => {
   test('are queued with the decision and contain the data that Akismet needs', async () => {
-    const on = await stage()
-    const id = await addHeld(on)
-    expect(await on.blog.reports.waiting()).toEqual({ due: [], count: 0, isMore: false })
-    let told = 0
-    on.blog.reports.onDue(() => told++)
-    await on.blog.comments.moderate(id, 'spam', 'mo')
-    expect(told).toBe(1)
-    const { due } = await on.blog.reports.waiting()
-    expect(due).toEqual([`${on.postId}/${id}`])
-    expect(await on.blog.reports.claim(due[0]!)).toMatchObject({
+    const fixture = await setUp()
+    const id = await addHeld(fixture)
+    expect(await fixture.blog.reports.waiting()).toEqual({ due: [], count: 0, isMore: false })
+    let notifications = 0
+    fixture.blog.reports.onDue(() => notifications++)
+    await fixture.blog.comments.moderate(id, 'spam', 'mo')
+    expect(notifications).toBe(1)
+    const { due } = await fixture.blog.reports.waiting()
+    expect(due).toEqual([`${fixture.postId}/${id}`])
+    expect(await fixture.blog.reports.claim(due[0]!)).toMatchObject({
       want: 'spam',
       comment: { author: 'guest', email: 'g@example.org', url: '', body: 'hello' },
       permalink: 'https://blog.example/posts/talk',
@@ -60,10 +60,10 @@ describe('Akismet reports', () => {
   })
 
   test('become due again with exponential backoff after a claim', async () => {
-    const on = await stage()
-    const { clock, blog } = on
-    await blog.comments.moderate(await addHeld(on), 'approved', 'mo')
-    const other = await blogOn(on.riak, { clock })
+    const fixture = await setUp()
+    const { clock, blog } = fixture
+    await blog.comments.moderate(await addHeld(fixture), 'approved', 'mo')
+    const other = await blogOn(fixture.riak, { clock })
     const [key] = (await blog.reports.waiting()).due
     const pauses: number[] = []
     for (let n = 0; n < 3; n++) {
@@ -81,9 +81,9 @@ describe('Akismet reports', () => {
   })
 
   test('are removed for all servers once accepted', async () => {
-    const on = await stage()
-    const { blog, clock, riak } = on
-    await blog.comments.moderate(await addHeld(on), 'spam', 'mo')
+    const fixture = await setUp()
+    const { blog, clock, riak } = fixture
+    await blog.comments.moderate(await addHeld(fixture), 'spam', 'mo')
     const [key] = (await blog.reports.waiting()).due
     const report = await blog.reports.claim(key!)
     await blog.reports.accepted(report!)
@@ -94,9 +94,9 @@ describe('Akismet reports', () => {
   })
 
   test('are queued again if the decision changes while one is in flight', async () => {
-    const on = await stage()
-    const { blog, clock } = on
-    const id = await addHeld(on)
+    const fixture = await setUp()
+    const { blog, clock } = fixture
+    const id = await addHeld(fixture)
     await blog.comments.moderate(id, 'spam', 'mo')
     const [key] = (await blog.reports.waiting()).due
     const report = await blog.reports.claim(key!)
@@ -108,9 +108,9 @@ describe('Akismet reports', () => {
   })
 
   test('are dropped if the comment was edited since the decision', async () => {
-    const on = await stage()
-    const { blog } = on
-    const id = await addHeld(on)
+    const fixture = await setUp()
+    const { blog } = fixture
+    const id = await addHeld(fixture)
     await blog.comments.moderate(id, 'spam', 'mo')
     await blog.comments.edit(id, { body: 'something else' })
     const [key] = (await blog.reports.waiting()).due
@@ -119,11 +119,11 @@ describe('Akismet reports', () => {
   })
 
   test('are abandoned when visitor data is deleted after 30 days', async () => {
-    const on = await stage()
-    const { blog, clock, postId, riak } = on
-    const id = await addHeld(on)
+    const fixture = await setUp()
+    const { blog, clock, postId, riak } = fixture
+    const id = await addHeld(fixture)
     clock.advance(86_400_000)
-    const young = await addHeld(on, 'later')
+    const young = await addHeld(fixture, 'later')
     await blog.comments.moderate(id, 'spam', 'mo')
     clock.advance(29 * 86_400_000)
     expect(await blog.reports.forget()).toBe(1)
@@ -147,63 +147,65 @@ describe('a comment edit', () => {
   const good = { verdict: 'approved' } as const
 
   test('is published if it passes the spam check, and held if it is unchecked', async () => {
-    const on = await stage()
-    const id = await addHeld(on)
-    const edited = await on.blog.comments.edit(id, { body: 'better' }, good)
+    const fixture = await setUp()
+    const id = await addHeld(fixture)
+    const edited = await fixture.blog.comments.edit(id, { body: 'better' }, good)
     expect(edited).toMatchObject({ status: 'approved', body: 'better' })
-    expect(await on.blog.comments.edit(id, { body: 'again' })).toMatchObject({ status: 'pending' })
+    expect(await fixture.blog.comments.edit(id, { body: 'again' })).toMatchObject({
+      status: 'pending',
+    })
   })
 
   test.each(['spam', 'deleted', 'pending'] as const)(
     'does not republish a comment that a moderator marked as %s',
     async (status) => {
-      const on = await stage()
-      const id = await addHeld(on)
-      await on.blog.comments.moderate(id, 'approved', 'mo')
-      await on.blog.comments.moderate(id, status, 'mo')
-      const edited = await on.blog.comments.edit(id, { body: 'better' }, good)
+      const fixture = await setUp()
+      const id = await addHeld(fixture)
+      await fixture.blog.comments.moderate(id, 'approved', 'mo')
+      await fixture.blog.comments.moderate(id, status, 'mo')
+      const edited = await fixture.blog.comments.edit(id, { body: 'better' }, good)
       expect(edited?.status).toBe('pending')
     },
   )
 
   test('classified as spam hides the comment and increments the counter', async () => {
-    const on = await stage()
-    const id = await addHeld(on)
-    await on.blog.comments.moderate(id, 'approved', 'mo')
-    const edited = await on.blog.comments.edit(id, { body: 'buy' }, { verdict: 'spam' })
+    const fixture = await setUp()
+    const id = await addHeld(fixture)
+    await fixture.blog.comments.moderate(id, 'approved', 'mo')
+    const edited = await fixture.blog.comments.edit(id, { body: 'buy' }, { verdict: 'spam' })
     expect(edited?.status).toBe('spam')
-    expect((await on.blog.comments.ofPost(on.postId, { limit: 5 })).comments).toEqual([])
-    expect(await killed(on.blog)).toBe(1)
+    expect((await fixture.blog.comments.ofPost(fixture.postId, { limit: 5 })).comments).toEqual([])
+    expect(await spamCount(fixture.blog)).toBe(1)
   })
 })
 
 describe('the spam counter', () => {
   test('counts each detected, marked or discarded spam comment once', async () => {
-    const on = await stage()
-    const { blog, postId } = on
-    expect(await killed(blog)).toBe(0)
+    const fixture = await setUp()
+    const { blog, postId } = fixture
+    expect(await spamCount(blog)).toBe(0)
     const spam = { verdict: 'spam' } as const
     const add = (): Promise<unknown> =>
       blog.comments.add(postId, { author: 'a', body: 'buy' }, spam)
     await add()
     await add()
-    expect(await killed(blog)).toBe(1)
-    const id = await addHeld(on)
+    expect(await spamCount(blog)).toBe(1)
+    const id = await addHeld(fixture)
     await blog.comments.moderate(id, 'spam', 'mo')
     await blog.comments.moderate(id, 'spam', 'mo')
-    expect(await killed(blog)).toBe(2)
+    expect(await spamCount(blog)).toBe(2)
     await blog.comments.moderate(id, 'deleted', 'mo')
-    expect(await killed(blog)).toBe(2)
+    expect(await spamCount(blog)).toBe(2)
     await blog.comments.moderate(id, 'spam', 'mo')
     await blog.comments.moderate(id, 'approved', 'mo')
-    expect(await killed(blog)).toBe(1)
+    expect(await spamCount(blog)).toBe(1)
     blog.comments.discard()
-    expect(await killed(blog)).toBe(2)
+    expect(await spamCount(blog)).toBe(2)
   })
 
   test('does not fail a comment when unavailable, and reads as undefined', async () => {
-    const on = await stage()
-    const { blog, riak, postId } = on
+    const fixture = await setUp()
+    const { blog, riak, postId } = fixture
     const error = new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
     for (const call of ['updateCounter', 'fetchCounter'] as const) {
       riak.faults.inject({ call, times: Infinity }, { kind: 'fail', error })
@@ -221,8 +223,8 @@ describe('the spam counter', () => {
     const blog = await blogOn(riak, { clock })
     riak.faults.inject({ call: 'fetchCounter' }, { kind: 'delay', delayMs: 3_000 })
     let report: unknown = 'none yet'
-    const reading = blog.spamReport().then((answer) => {
-      report = answer
+    const reading = blog.spamReport().then((result) => {
+      report = result
     })
     clock.advance(500)
     await reading

@@ -13,18 +13,18 @@ async function failing(
   type: string,
   failure: () => Error,
 ): Promise<{ readonly blog: Blog; readonly fail: (times: number) => void }> {
-  let left = 0
+  let remaining = 0
   const blog = await blogOn(
     interceptRiak(riak, {
       afterPut: (at) => {
-        if (at.type === type && left-- > 0) throw failure()
+        if (at.type === type && remaining-- > 0) throw failure()
       },
     }),
   )
   return {
     blog,
     fail: (times) => {
-      left = times
+      remaining = times
     },
   }
 }
@@ -80,17 +80,17 @@ describe.each(failures)('a write that was stored although %s', (_, failure) => {
       const { blog, fail } = await failing(riak, 'comments', failure)
       const { post } = await blog.posts.create({ title: 'Talk', status: 'published' }, by)
       await blog.settle()
-      const says = { author: 'bob', body: 'hello' }
+      const input = { author: 'bob', body: 'hello' }
       const options = {
         verdict: 'approved' as const,
         ...(idempotencyKey === undefined ? {} : { idempotencyKey }),
       }
       fail(3)
-      await expect(blog.comments.add(post.id, says, options)).rejects.toMatchObject({
+      await expect(blog.comments.add(post.id, input, options)).rejects.toMatchObject({
         outcome: 'indefinite',
       })
       const other = await blogOn(riak)
-      await other.comments.add(post.id, says, options)
+      await other.comments.add(post.id, input, options)
       await other.settle()
       await other.sweeper.sweepOnce(0)
       expect(await other.comments.ofPost(post.id, { limit: 9 })).toMatchObject({ total: 1 })

@@ -20,7 +20,7 @@ async function turns(count = 200): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise((next) => setImmediate(next))
 }
 
-async function pass(clock: VirtualClock, ms: number): Promise<void> {
+async function advance(clock: VirtualClock, ms: number): Promise<void> {
   for (let at = 0; at < ms; at += 1_000) {
     clock.advance(1_000)
     await turns(4)
@@ -28,7 +28,7 @@ async function pass(clock: VirtualClock, ms: number): Promise<void> {
   await turns()
 }
 
-interface Stage {
+interface Fixture {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
   /** A server that crashes before writing any derived object. */
@@ -36,7 +36,7 @@ interface Stage {
   readonly open: () => Promise<Blog>
 }
 
-function stage(): Promise<Stage> {
+function setUp(): Promise<Fixture> {
   const clock = createVirtualClock()
   const riak = memoryRiak(clock)
   const crashing = interceptRiak(riak, {
@@ -48,14 +48,14 @@ function stage(): Promise<Stage> {
     const blog = await blogOn(riak, { clock })
     stops.push(async () => {
       blog.sweeper.stop().catch(() => undefined)
-      await pass(clock, 5_000)
+      await advance(clock, 5_000)
     })
     return blog
   }
   return blogOn(crashing, { clock }).then((dying) => ({ clock, riak, dying, open }))
 }
 
-async function leaveBehind({ dying }: Stage): Promise<string> {
+async function writeAndCrash({ dying }: Fixture): Promise<string> {
   const { post } = await dying.posts.create(
     { title: 'Left behind', status: 'published', tags: ['x'] },
     { by: 'ann' },
@@ -67,8 +67,8 @@ async function leaveBehind({ dying }: Stage): Promise<string> {
 async function isFullyDerived(blog: Blog, id: string): Promise<boolean> {
   const tags = await blog.listings.tags()
   const thread = await blog.comments.ofPost(id, { limit: 5 })
-  const answer = await blog.posts.bySlug('left-behind')
-  return tags.length === 1 && thread.total === 1 && answer.kind === 'post'
+  const result = await blog.posts.bySlug('left-behind')
+  return tags.length === 1 && thread.total === 1 && result.kind === 'post'
 }
 
 interface StoredListing {
@@ -78,85 +78,85 @@ interface StoredListing {
 
 describe('the sweeper', () => {
   test('completes the writes of a crashed process within a minute of startup', async () => {
-    const on = await stage()
-    const id = await leaveBehind(on)
-    const blog = await on.open()
+    const fixture = await setUp()
+    const id = await writeAndCrash(fixture)
+    const blog = await fixture.open()
     expect(await isFullyDerived(blog, id)).toBe(false)
     blog.sweeper.start()
-    await pass(on.clock, 60_000)
+    await advance(fixture.clock, 60_000)
     expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
   test('does not read the threads of an erased post', async () => {
-    const on = await stage()
-    const id = await leaveBehind(on)
-    const erased = (await on.open()).erasures.erase({ kind: 'post', id }, 'ann')
-    await pass(on.clock, 5_000)
+    const fixture = await setUp()
+    const id = await writeAndCrash(fixture)
+    const erased = (await fixture.open()).erasures.erase({ kind: 'post', id }, 'ann')
+    await advance(fixture.clock, 5_000)
     await erased
     const read: string[] = []
-    const riak = interceptRiak(on.riak, { beforeGet: ({ type }) => void read.push(type) })
-    const { sweeper } = await blogOn(riak, { clock: on.clock })
+    const riak = interceptRiak(fixture.riak, { beforeGet: ({ type }) => void read.push(type) })
+    const { sweeper } = await blogOn(riak, { clock: fixture.clock })
     const swept = sweeper.sweepOnce(0)
-    await pass(on.clock, 5_000)
+    await advance(fixture.clock, 5_000)
     await swept
     expect(read).toContain('comments')
     expect(read).not.toContain('threads')
   })
 
   test('resumes from the watermark after long downtime', async () => {
-    const on = await stage()
-    const before = await on.open()
+    const fixture = await setUp()
+    const before = await fixture.open()
     before.sweeper.start()
     await before.posts.create({ title: 'Earlier', status: 'published' }, { by: 'ann' })
-    await pass(on.clock, 120_000)
-    const id = await leaveBehind(on)
+    await advance(fixture.clock, 120_000)
+    const id = await writeAndCrash(fixture)
     await before.sweeper.stop()
-    await pass(on.clock, 1_000)
-    on.clock.advance(30 * 86_400_000)
-    const blog = await on.open()
+    await advance(fixture.clock, 1_000)
+    fixture.clock.advance(30 * 86_400_000)
+    const blog = await fixture.open()
     blog.sweeper.start()
-    await pass(on.clock, 60_000)
+    await advance(fixture.clock, 60_000)
     expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
   test('stops immediately during a slow index query', async () => {
-    const on = await stage()
-    await leaveBehind(on)
-    const asked: string[] = []
-    const slow = interceptRiak(on.riak, {
+    const fixture = await setUp()
+    await writeAndCrash(fixture)
+    const queries: string[] = []
+    const slow = interceptRiak(fixture.riak, {
       beforeQuery: async (field) => {
         if (field === '$bucket') return
-        asked.push(field)
+        queries.push(field)
         await new Promise(() => undefined)
       },
     })
-    const { sweeper } = await blogOn(slow, { clock: on.clock })
+    const { sweeper } = await blogOn(slow, { clock: fixture.clock })
     sweeper.start()
-    await pass(on.clock, 5_000)
-    expect(asked).toHaveLength(1)
+    await advance(fixture.clock, 5_000)
+    expect(queries).toHaveLength(1)
     const stopped = sweeper.stop().then(() => 'stopped')
     await turns()
     expect(await Promise.race([stopped, Promise.resolve('still waits')])).toBe('stopped')
   })
 
   test('stops after the current batch', async () => {
-    const on = await stage()
+    const fixture = await setUp()
     const count = 3 * limits.sweepBatch
     for (let n = 0; n < count; n++) {
-      await on.dying.posts.create({ title: `Post ${n}`, status: 'published' }, { by: 'ann' })
+      await fixture.dying.posts.create({ title: `Post ${n}`, status: 'published' }, { by: 'ann' })
     }
     const read = new Set<string>()
     let stopped: Promise<void> | undefined
-    const riak = interceptRiak(on.riak, {
+    const riak = interceptRiak(fixture.riak, {
       beforeGet: ({ type, key }) => {
         if (type !== 'posts') return
         read.add(key)
         stopped ??= sweeper.stop()
       },
     })
-    const { sweeper } = await blogOn(riak, { clock: on.clock })
+    const { sweeper } = await blogOn(riak, { clock: fixture.clock })
     const swept = sweeper.sweepOnce(0)
-    await pass(on.clock, 30_000)
+    await advance(fixture.clock, 30_000)
     await Promise.all([swept, stopped])
     expect(read.size).toBe(limits.sweepBatch)
   })
@@ -165,39 +165,39 @@ describe('the sweeper', () => {
     ['no posts after an exclusive import into an empty store', true, false, 0],
     ['all imported posts after a non-exclusive import', false, false, 20],
     ['all posts after an exclusive import that followed a crash', true, true, 21],
-  ])('at startup rechecks %s', async (_, isAlone, isLeft, looked) => {
-    const on = await stage()
-    if (isLeft) await leaveBehind(on)
-    const importer = await blogOn(on.riak, { clock: on.clock, isAlone })
+  ])('at startup rechecks %s', async (_, isAlone, hasCrashed, expectedReads) => {
+    const fixture = await setUp()
+    if (hasCrashed) await writeAndCrash(fixture)
+    const importer = await blogOn(fixture.riak, { clock: fixture.clock, isAlone })
     await importer.importRuns.begin()
     for (let n = 0; n < 20; n++) {
       const options = { by: 'import', isOneOfMany: true }
       await importer.posts.create({ title: `Post ${n}`, status: 'published' }, options)
     }
     // A save's clock is slightly ahead of the wall time.
-    on.clock.advance(5)
+    fixture.clock.advance(5)
     await importer.importRuns.end()
-    on.clock.advance(60_000)
+    fixture.clock.advance(60_000)
     const read = new Set<string>()
     const server = await blogOn(
-      interceptRiak(on.riak, {
+      interceptRiak(fixture.riak, {
         beforeGet: ({ type, key }) => {
           if (type === 'posts') read.add(key)
         },
       }),
-      { clock: on.clock },
+      { clock: fixture.clock },
     )
     server.sweeper.start()
-    await pass(on.clock, 10_000)
-    expect(read.size).toBe(looked)
+    await advance(fixture.clock, 10_000)
+    expect(read.size).toBe(expectedReads)
     const { total } = await server.listings.page({ kind: 'all' }, { limit: 1 })
-    expect(total).toBe(isLeft ? 21 : 20)
+    expect(total).toBe(hasCrashed ? 21 : 20)
     server.sweeper.stop().catch(() => undefined)
-    await pass(on.clock, 5_000)
+    await advance(fixture.clock, 5_000)
   })
 
   test('backfills the admin post list index at startup', async () => {
-    const { riak, clock, open } = await stage()
+    const { riak, clock, open } = await setUp()
     const before = await open()
     const { post } = await before.posts.create({ title: 'Old' }, { by: 'ann' })
     await forgetIndex(riak, { type: 'posts', bucket: 'blog', key: post.id }, 'desk_bin')
@@ -205,42 +205,42 @@ describe('the sweeper', () => {
     const blog = await open()
     expect((await blog.desk.page({ shelf: 'draft', limit: 5 })).posts).toEqual([])
     blog.sweeper.start()
-    await pass(clock, 10_000)
+    await advance(clock, 10_000)
     expect((await blog.desk.page({ shelf: 'draft', limit: 5 })).posts).toHaveLength(1)
   })
 
   test('completes the writes of another, crashed server within two minutes', async () => {
-    const on = await stage()
-    const blog = await on.open()
+    const fixture = await setUp()
+    const blog = await fixture.open()
     blog.sweeper.start()
-    await pass(on.clock, 30_000)
-    const id = await leaveBehind(on)
-    await pass(on.clock, 120_000)
+    await advance(fixture.clock, 30_000)
+    const id = await writeAndCrash(fixture)
+    await advance(fixture.clock, 120_000)
     expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
   test('runs while a node is down, even without a tag catalog', async () => {
-    const on = await stage()
-    const id = await leaveBehind(on)
-    const blog = await blogOn(on.riak, { clock: on.clock, isSingleNode: false })
-    on.riak.setHealth(1, 2)
+    const fixture = await setUp()
+    const id = await writeAndCrash(fixture)
+    const blog = await blogOn(fixture.riak, { clock: fixture.clock, isSingleNode: false })
+    fixture.riak.setHealth(1, 2)
     blog.sweeper.start()
-    await pass(on.clock, 60_000)
+    await advance(fixture.clock, 60_000)
     await blog.sweeper.stop()
     expect(await isFullyDerived(blog, id)).toBe(true)
   })
 
   test('writes nothing and reads little on an idle store', async () => {
-    const on = await stage()
-    const blog = await on.open()
+    const fixture = await setUp()
+    const blog = await fixture.open()
     for (let n = 0; n < 20; n++) {
       await blog.posts.create({ title: `Post ${n}`, status: 'published' }, { by: 'ann' })
     }
     blog.sweeper.start()
-    await pass(on.clock, 180_000)
-    const before = on.riak.counts()
-    await pass(on.clock, 600_000)
-    const after = on.riak.counts()
+    await advance(fixture.clock, 180_000)
+    const before = fixture.riak.counts()
+    await advance(fixture.clock, 600_000)
+    const after = fixture.riak.counts()
     expect(after['put']).toBe(before['put'])
     // About ten sweeps of two index queries each, without rereading derived sources.
     expect(after['get']! - before['get']!).toBeLessThan(20)
@@ -296,9 +296,9 @@ describe('the sweeper', () => {
     // The other side of a partition: it wrote without having seen this side's last save.
     const at = { type: 'posts', bucket: 'blog', key: post.id }
     const old = (await riak.get(at))!
-    const apart = memoryRiak(realClock(), 2)
-    const other = await blogOn(apart)
-    await apart.put(at, { ...old.siblings[0]!, contentType: 'application/json' })
+    const otherSide = memoryRiak(realClock(), 2)
+    const other = await blogOn(otherSide)
+    await otherSide.put(at, { ...old.siblings[0]!, contentType: 'application/json' })
     await other.posts.save(
       post.id,
       { body: 'a\n\nb2\n', tags: ['base', 'other'] },
@@ -309,10 +309,10 @@ describe('the sweeper', () => {
       { body: 'a1\n\nb\n' },
       { ifMatch: [post.revision], by: 'ann', mode: 'change' },
     )
-    const theirs = (await apart.get(at))!.siblings[0]!
+    const theirs = (await otherSide.get(at))!.siblings[0]!
     await riak.put(at, { ...theirs })
-    for (const key of await apart.listKeys({ type: 'revisions', bucket: 'blog' })) {
-      const copy = (await apart.get({ type: 'revisions', bucket: 'blog', key }))!.siblings[0]!
+    for (const key of await otherSide.listKeys({ type: 'revisions', bucket: 'blog' })) {
+      const copy = (await otherSide.get({ type: 'revisions', bucket: 'blog', key }))!.siblings[0]!
       await riak.put({ type: 'revisions', bucket: 'blog', key }, { ...copy })
     }
     expect((await riak.get(at))?.siblings).toHaveLength(2)
@@ -331,48 +331,48 @@ describe('the sweeper', () => {
     const here = await blogOn(riak, { clock, isSingleNode: false })
     const input = { title: 'Old', status: 'published', tags: ['sea'] } as const
     const { post } = await here.posts.create(input, { by: 'ann' })
-    await pass(clock, 5_000)
+    await advance(clock, 5_000)
     let handOver = (): void => undefined
     const handoff = new Promise<void>((resolve) => (handOver = resolve))
     const there = await blogOn(interceptRiak(riak, { beforePut: () => handoff }), { clock })
     const save = { ifMatch: [post.revision], by: 'ann', mode: 'change' } as const
     riak.setHealth(1, 2)
     const older = there.posts.save(post.id, { body: 'From there.' }, save)
-    await pass(clock, 1_000)
+    await advance(clock, 1_000)
     await here.posts.save(post.id, { title: 'From here' }, save)
-    await pass(clock, 1_000)
-    const told: string[] = []
-    here.walk.onSeen((news) => told.push(`${news.post.title}: ${news.post.body}`))
+    await advance(clock, 1_000)
+    const updates: string[] = []
+    here.walk.onSeen((update) => updates.push(`${update.post.title}: ${update.post.body}`))
     here.sweeper.start()
-    await pass(clock, 120_000)
-    expect(told).toEqual([])
+    await advance(clock, 120_000)
+    expect(updates).toEqual([])
 
     riak.setHealth(2, 2)
     handOver()
     await older
     await there.sweeper.sweepOnce(0)
-    await pass(clock, 90_000)
+    await advance(clock, 90_000)
     await here.sweeper.stop()
-    expect(told.at(-1)).toBe('From here: From there.')
+    expect(updates.at(-1)).toBe('From here: From there.')
   })
 
   test('continues past an unreadable source without advancing the watermark', async () => {
-    const on = await stage()
-    const id = await leaveBehind(on)
+    const fixture = await setUp()
+    const id = await writeAndCrash(fixture)
     const log = recordingLog()
     const at = { type: 'posts', bucket: 'blog', key: '01HZ0000000000000000000000' }
-    const indexes = [{ field: 'changed_int', value: String(on.clock.nowMs()) }]
+    const indexes = [{ field: 'changed_int', value: String(fixture.clock.nowMs()) }]
     const value = new TextEncoder().encode('garbage')
-    await on.riak.put(at, { value, contentType: 'application/json', indexes })
-    const blog = await blogOn(on.riak, { clock: on.clock, log })
+    await fixture.riak.put(at, { value, contentType: 'application/json', indexes })
+    const blog = await blogOn(fixture.riak, { clock: fixture.clock, log })
     blog.sweeper.start()
-    await pass(on.clock, 60_000)
+    await advance(fixture.clock, 60_000)
     expect(await isFullyDerived(blog, id)).toBe(true)
     expect(log.lines.map(({ event }) => event)).toContain('failed to rederive a post or comment')
     const stopping = blog.sweeper.stop()
-    await pass(on.clock, 2_000)
+    await advance(fixture.clock, 2_000)
     await stopping
     const mark = { type: 'indexes', bucket: 'blog', key: 'sweep/mark' }
-    expect(await on.riak.get(mark)).toBeUndefined()
+    expect(await fixture.riak.get(mark)).toBeUndefined()
   })
 })

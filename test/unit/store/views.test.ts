@@ -27,17 +27,17 @@ describe('daily view tallies', () => {
   )
 })
 
-const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 30_000 })
+const eventually = <T>(getValue: () => T) => expect.poll(getValue, { timeout: 30_000 })
 
 let clock: VirtualClock
 let riak: RiakKv
 /** `rejected`: nothing is stored. `unacknowledged`: the put is stored but times out. */
-let fate: 'acknowledged' | 'rejected' | 'unacknowledged'
+let putOutcome: 'acknowledged' | 'rejected' | 'unacknowledged'
 let puts: number
 let largestPut: number
 beforeEach(() => {
   clock = createVirtualClock()
-  fate = 'acknowledged'
+  putOutcome = 'acknowledged'
   puts = 0
   largestPut = 0
   riak = memoryRiak()
@@ -45,8 +45,8 @@ beforeEach(() => {
   riak.put = async (at, content, options) => {
     puts += 1
     largestPut = Math.max(largestPut, content.value.length)
-    const stored = fate === 'rejected' ? undefined : await put(at, content, options)
-    if (fate === 'acknowledged') return stored
+    const stored = putOutcome === 'rejected' ? undefined : await put(at, content, options)
+    if (putOutcome === 'acknowledged') return stored
     throw new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
   }
 })
@@ -56,15 +56,15 @@ const stored = async (days = 1, zone = 'UTC') => (await server()).views.report(z
 const totals = async (days = 1, zone = 'UTC') =>
   (await stored(days, zone)).days.map(({ views }) => views)
 
-function read(blog: Blog, times: number, postId?: string, referrer?: string): void {
+function countViews(blog: Blog, times: number, postId?: string, referrer?: string): void {
   for (let view = 0; view < times; view++) blog.views.count('UTC', postId, referrer)
 }
 
 test('views from two servers are summed within ten seconds, and idle servers write nothing', async () => {
   const [one, other] = [await server(), await server()]
-  read(one, 3, 'boats', 'a.example')
-  read(other, 2, 'boats', 'b.example')
-  read(other, 1, 'tea')
+  countViews(one, 3, 'boats', 'a.example')
+  countViews(other, 2, 'boats', 'b.example')
+  countViews(other, 1, 'tea')
   clock.advance(10_000)
   await eventually(totals).toEqual([6])
   expect(await stored()).toMatchObject({
@@ -84,20 +84,20 @@ test('views from two servers are summed within ten seconds, and idle servers wri
 
 test.each(['rejected', 'unacknowledged'] as const)(
   'a put that is %s neither loses nor duplicates views',
-  async (trouble) => {
+  async (failure) => {
     const blog = await server()
-    fate = trouble
-    read(blog, 5)
+    putOutcome = failure
+    countViews(blog, 5)
     clock.advance(10_000)
     await eventually(() => puts).toBe(3)
-    fate = 'acknowledged'
-    const afterAnotherTry = () => {
+    putOutcome = 'acknowledged'
+    const putsAfterRetry = () => {
       clock.advance(10_000)
       return puts
     }
-    await eventually(afterAnotherTry).toBeGreaterThan(3)
+    await eventually(putsAfterRetry).toBeGreaterThan(3)
     await eventually(totals).toEqual([5])
-    read(blog, 2)
+    countViews(blog, 2)
     await blog.stop()
     expect(await totals()).toEqual([7])
   },
@@ -112,7 +112,7 @@ describe('the view journal', () => {
     return remove
   })
   /** Each server has a separate clock. Not advancing it simulates a crash. */
-  async function keeping(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
+  async function openWithJournal(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
     const own = createVirtualClock()
     const blog = await blogOn(riak, { clock: own })
     blog.views.keepIn(journalsIn(path, log))
@@ -120,20 +120,20 @@ describe('the view journal', () => {
   }
 
   test('recovers each view exactly once after a crash', async () => {
-    const first = await keeping(folder)
-    read(first.blog, 3, 'boats', 'a.example')
+    const first = await openWithJournal(folder)
+    countViews(first.blog, 3, 'boats', 'a.example')
     first.own.advance(10_000)
     await eventually(() => readdirSync(folder)).toEqual([])
-    read(first.blog, 2, 'tea')
-    read(first.blog, 1, undefined, 'b.example')
+    countViews(first.blog, 2, 'tea')
+    countViews(first.blog, 1, undefined, 'b.example')
     appendFileSync(join(folder, readdirSync(folder)[0]!), 'half a li')
     writeFileSync(join(folder, 'empty'), '')
-    fate = 'unacknowledged'
-    const second = await keeping(folder)
-    read(second.blog, 1, 'tea')
+    putOutcome = 'unacknowledged'
+    const second = await openWithJournal(folder)
+    countViews(second.blog, 1, 'tea')
     await second.blog.stop()
-    fate = 'acknowledged'
-    await (await keeping(folder)).blog.stop()
+    putOutcome = 'acknowledged'
+    await (await openWithJournal(folder)).blog.stop()
     expect(await stored()).toMatchObject({
       days: [{ views: 7 }],
       posts: [
@@ -149,18 +149,18 @@ describe('the view journal', () => {
   })
 
   test('loses at most the last 10 ms of views under load', async () => {
-    const { blog, own } = await keeping(folder)
-    read(blog, 5_000)
+    const { blog, own } = await openWithJournal(folder)
+    countViews(blog, 5_000)
     own.advance(10)
-    await (await keeping(folder)).blog.stop()
+    await (await openWithJournal(folder)).blog.stop()
     expect(await totals()).toEqual([5_000])
   })
 
   test('logs a disk failure once while counting continues', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')
-    const { blog } = await keeping(file)
-    read(blog, 3)
+    const { blog } = await openWithJournal(file)
+    countViews(blog, 3)
     await blog.stop()
     expect([await totals(), log.write.mock.calls.length]).toEqual([[3], 1])
   })
@@ -168,16 +168,16 @@ describe('the view journal', () => {
 
 test('each site has its own views', async () => {
   const garden = await blogOn(riak, { clock, site: 'garden' })
-  read(garden, 2)
+  countViews(garden, 2)
   await garden.stop()
-  const awake = await blogOn(riak, { clock, site: 'garden' })
-  expect((await awake.views.report('UTC', 1)).days).toMatchObject([{ views: 2 }])
+  const reopened = await blogOn(riak, { clock, site: 'garden' })
+  expect((await reopened.views.report('UTC', 1)).days).toMatchObject([{ views: 2 }])
   expect(await totals()).toEqual([0])
 })
 
 test('counted views are discarded if counting is disabled', async () => {
   const blog = await server()
-  read(blog, 3)
+  countViews(blog, 3)
   await (await server()).changeSettings({ views: 'off' }, 'ana')
   await blog.stop()
   expect(await totals()).toEqual([0])
@@ -199,8 +199,8 @@ test('fake referrers neither evict real ones nor grow a day without bound across
   for (let start = 0; start < 40; start++) {
     const blog = await server()
     for (let spam = 0; spam < 1_000; spam++) {
-      read(blog, 1, undefined, `${'x'.repeat(80)}${spam}.example`)
-      if (spam > 500 && spam % 100 === 0) read(blog, 2, undefined, 'real.example')
+      countViews(blog, 1, undefined, `${'x'.repeat(80)}${spam}.example`)
+      if (spam > 500 && spam % 100 === 0) countViews(blog, 2, undefined, 'real.example')
     }
     await blog.stop()
   }

@@ -16,21 +16,21 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
  */
 let anna: Blog
 let ben: Blog
-let away: (revision: string) => boolean
-let late: Fetched | undefined
+let isUnreachable: (revision: string) => boolean
+let stale: Fetched | undefined
 let riak: MemoryRiakKv
 
 beforeEach(async () => {
-  away = () => false
-  late = undefined
+  isUnreachable = () => false
+  stale = undefined
   riak = memoryRiak()
   anna = await blogOn(riak, { isSingleNode: false })
   ben = await blogOn(
     interceptRiak(riak, {
       beforeGet: ({ type, key }) => {
-        if (type === 'revisions' && away(key.split('/')[1] ?? '')) throw lost()
+        if (type === 'revisions' && isUnreachable(key.split('/')[1] ?? '')) throw lost()
       },
-      lateGet: ({ type }) => (type === 'posts' ? late : undefined),
+      lateGet: ({ type }) => (type === 'posts' ? stale : undefined),
     }),
     { isSingleNode: false },
   )
@@ -47,11 +47,11 @@ async function start(): Promise<PostView> {
 async function save(
   blog: Blog,
   by: string,
-  on: PostView | '*',
+  base: PostView | '*',
   input: PostInput,
-  id = on === '*' ? '' : on.id,
+  id = base === '*' ? '' : base.id,
 ): Promise<SaveResult> {
-  const ifMatch = on === '*' ? on : on.revision.split('.')
+  const ifMatch = base === '*' ? base : base.revision.split('.')
   const saved = await blog.posts.save(id, input, { by, ifMatch, mode: 'change' })
   if (saved === undefined) throw new Error('expected the post to exist')
   return saved
@@ -60,24 +60,24 @@ async function save(
 describe('a concurrent save whose merge base is unavailable', () => {
   let first: PostView
   let annas: PostView
-  let answer: SaveResult
+  let result: SaveResult
 
   beforeEach(async () => {
     first = await start()
     annas = (await save(anna, 'anna', first, { body: lines('from Anna', 'one', 'two', 'three') }))
       .post
     await anna.settle()
-    away = (revision) => revision === first.revision
-    answer = await save(ben, 'ben', first, { body: lines('one', 'two', 'three', 'from Ben') })
+    isUnreachable = (revision) => revision === first.revision
+    result = await save(ben, 'ben', first, { body: lines('one', 'two', 'three', 'from Ben') })
   })
 
   test('returns only its own content and revision', async () => {
-    expect(answer.merge).toBe('pending')
-    expect(answer.post.body).not.toContain('from Anna')
-    expect(answer.post.revision).toBe(answer.own.join('.'))
+    expect(result.merge).toBe('pending')
+    expect(result.post.body).not.toContain('from Anna')
+    expect(result.post.revision).toBe(result.own.join('.'))
     expect(await ben.posts.read(first.id)).toMatchObject({
-      body: answer.post.body,
-      revision: answer.post.revision,
+      body: result.post.body,
+      revision: result.post.revision,
       isPending: true,
     })
   })
@@ -85,10 +85,10 @@ describe('a concurrent save whose merge base is unavailable', () => {
   test.each(['while the base is unavailable', 'after the base recovers'])(
     'preserves both edits when saved again %s',
     async (when) => {
-      if (when === 'after the base recovers') away = () => false
-      const body = answer.post.body.replace('two', 'two, changed')
-      await save(ben, 'ben', answer.post, { body })
-      away = () => false
+      if (when === 'after the base recovers') isUnreachable = () => false
+      const body = result.post.body.replace('two', 'two, changed')
+      await save(ben, 'ben', result.post, { body })
+      isUnreachable = () => false
       const now = (await ben.posts.read(first.id))!
       expect(now.body).toBe(lines('from Anna', 'one', 'two, changed', 'three', 'from Ben'))
       expect(now.conflicts).toEqual([])
@@ -98,7 +98,7 @@ describe('a concurrent save whose merge base is unavailable', () => {
 
   test('preserves both edits after an If-Match: * save of another field', async () => {
     await save(ben, 'ben', '*', { summary: 'In short.' }, first.id)
-    away = () => false
+    isUnreachable = () => false
     expect(await anna.posts.read(first.id)).toMatchObject({
       body: lines('from Anna', 'one', 'two', 'three', 'from Ben'),
       summary: 'In short.',
@@ -108,7 +108,7 @@ describe('a concurrent save whose merge base is unavailable', () => {
 
   test('preserves both edits after a partial save based on the hidden head', async () => {
     await save(ben, 'anna', annas, { title: 'Better' })
-    away = () => false
+    isUnreachable = () => false
     expect(await anna.posts.read(first.id)).toMatchObject({
       title: 'Better',
       body: lines('from Anna', 'one', 'two', 'three', 'from Ben'),
@@ -119,14 +119,14 @@ describe('a concurrent save whose merge base is unavailable', () => {
 
 test('a partial save preserves the body of a base revision that is completely unreachable', async () => {
   const first = await start()
-  late = await riak.get({ type: 'posts', bucket: 'blog', key: first.id })
+  stale = await riak.get({ type: 'posts', bucket: 'blog', key: first.id })
   const body = lines('from Anna', 'one', 'two', 'three')
   const { post } = await save(anna, 'anna', first, { body })
   await anna.settle()
-  away = (revision) => revision === post.revision
+  isUnreachable = (revision) => revision === post.revision
   await save(ben, 'anna', post, { title: 'Better' })
-  late = undefined
-  away = () => false
+  stale = undefined
+  isUnreachable = () => false
   expect(await ben.posts.read(first.id)).toMatchObject({ title: 'Better', body, conflicts: [] })
 })
 

@@ -9,23 +9,23 @@ import { checkSettings } from '../../../src/store/site/site-input.ts'
 import { commentAuthor } from '../../../src/import/html/post-html.ts'
 
 /** The URL as each entry point stores it, or undefined if it is rejected or dropped. */
-function kept(url: string): readonly (string | undefined)[] {
-  const unlessRefused = (take: () => string | undefined): string | undefined => {
+function normaliseEverywhere(url: string): readonly (string | undefined)[] {
+  const unlessRejected = (validate: () => string | undefined): string | undefined => {
     try {
-      return take()
+      return validate()
     } catch {
       return undefined
     }
   }
   return [
-    unlessRefused(() => checkCommentInput({ author: 'Mara', body: 'x', url }).url),
-    unlessRefused(() => {
+    unlessRejected(() => checkCommentInput({ author: 'Mara', body: 'x', url }).url),
+    unlessRejected(() => {
       const issues = new Issues()
       const profile = checkProfile(issues, { url })
       issues.throwIfAny()
       return profile.url
     }),
-    unlessRefused(() => checkSettings({ stuff: [{ name: 'Mara', url }] }, 0).stuff?.[0]?.url),
+    unlessRejected(() => checkSettings({ stuff: [{ name: 'Mara', url }] }, 0).stuff?.[0]?.url),
     commentAuthor('Mara', '', url).url || undefined,
   ]
 }
@@ -35,18 +35,18 @@ test.each([
   ['\thttp://mara.example.org/a\r\n', 'http://mara.example.org/a'],
   ['javascript:alert(1)', undefined],
   ['mara at example', undefined],
-])('the website %j is %j in comments, accounts, settings and imports', (typed, website) => {
-  expect(kept(typed)).toEqual(Array.from({ length: 4 }, () => website))
+])('the website %j is %j in comments, accounts, settings and imports', (input, website) => {
+  expect(normaliseEverywhere(input)).toEqual(Array.from({ length: 4 }, () => website))
 })
 
 test.each([
   [' Mara\n  Winter\u0007 ', 'Mara Winter'],
   ['\ud83dMara', 'Mara'],
-])('the name %j is %j in comments, accounts, settings and imports', (typed, name) => {
+])('the name %j is %j in comments, accounts, settings and imports', (input, name) => {
   const issues = new Issues()
-  expect(checkCommentInput({ author: typed, body: 'x' }).author).toBe(name)
-  expect(checkProfile(issues, { displayName: typed }).displayName).toBe(name)
-  expect(checkSettings({ title: typed }, 0).title).toBe(name)
-  expect(commentAuthor(typed, '', '').author).toBe(name)
+  expect(checkCommentInput({ author: input, body: 'x' }).author).toBe(name)
+  expect(checkProfile(issues, { displayName: input }).displayName).toBe(name)
+  expect(checkSettings({ title: input }, 0).title).toBe(name)
+  expect(commentAuthor(input, '', '').author).toBe(name)
   issues.throwIfAny()
 })

@@ -8,16 +8,16 @@
 import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Directory } from '../../../buckets/listing-schema.ts'
 import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
-import type { ReadUse } from './quorums.ts'
+import type { ReadPurpose } from './quorums.ts'
 import type { Objects } from './read-merge-write.ts'
 
 /** Key of the last restore time. Restored posts keep their timestamps, so change queries miss them. */
-export const restoredMark = 'import/restored'
+export const restoredAtKey = 'import/restored'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 
 /** Several named watermarks in one object. */
-export class HighMarks {
+export class Watermarks {
   readonly #objects: Objects
   readonly #key: string
 
@@ -28,7 +28,7 @@ export class HighMarks {
   }
 
   /** @throws StoreError */
-  async read(use: ReadUse = 'edit'): Promise<ReadonlyMap<string, number>> {
+  async read(use: ReadPurpose = 'edit'): Promise<ReadonlyMap<string, number>> {
     const found = await this.#objects.read(catalogs, this.#key, use)
     return new Map((found?.value?.entries ?? []).map(({ id, clock }) => [id, clock]))
   }
@@ -47,15 +47,15 @@ export class HighMarks {
 }
 
 /** A single watermark in epoch ms. */
-export class HighMark {
-  readonly #marks: HighMarks
+export class Watermark {
+  readonly #marks: Watermarks
 
   constructor(objects: Objects, key: string) {
-    this.#marks = new HighMarks(objects, key)
+    this.#marks = new Watermarks(objects, key)
   }
 
   /** @throws StoreError */
-  async read(use?: ReadUse): Promise<number> {
+  async read(use?: ReadPurpose): Promise<number> {
     return (await this.#marks.read(use)).get('mark') ?? 0
   }
 

@@ -56,14 +56,14 @@ beforeEach(async () => {
 afterEach(() => Promise.all([left.blog.stop(), right.blog.stop()]))
 
 /** Syncs each window twice, so that every window receives all updates. */
-async function meet(...pairs: readonly (readonly [SharedWindow, Side])[]): Promise<void> {
+async function sync(...pairs: readonly (readonly [SharedWindow, Side])[]): Promise<void> {
   for (const [window, { blog }] of [...pairs, ...pairs]) {
     aheadMs += 2_000
     await window.exchange(blog)
   }
 }
 
-const keysOf = ({ riak }: Side, type: string): Promise<readonly string[]> =>
+const listKeys = ({ riak }: Side, type: string): Promise<readonly string[]> =>
   type === 'posts'
     ? Promise.resolve([id])
     : keysUnder({ riak, site: 'blog' }, type, type === 'sites' ? `together/${id}` : id)
@@ -74,7 +74,7 @@ async function heal(...types: readonly string[]): Promise<void> {
     [right, left],
   ] as const) {
     for (const type of types) {
-      for (const key of await keysOf(from, type)) {
+      for (const key of await listKeys(from, type)) {
         const at = { type, bucket: 'blog', key }
         for (const { value, contentType } of (await from.riak.get(at, {}))?.siblings ?? []) {
           await to.riak.put(at, { value, contentType }, {})
@@ -92,56 +92,56 @@ async function storedUpdate({ riak }: Side, part = ''): Promise<unknown> {
 
 const edit = ({ blog }: Side, change: (text: string) => string) =>
   blog.posts.read(id).then((now) => {
-    const how = { ifMatch: '*', mode: 'change', by: 'a program' } as const
-    return blog.posts.save(id, { body: change(now?.body ?? '') }, how)
+    const options = { ifMatch: '*', mode: 'change', by: 'a program' } as const
+    return blog.posts.save(id, { body: change(now?.body ?? '') }, options)
   })
 
 describe('a working copy', () => {
   test('converges after a partition and contains a save applied on both sides once', async () => {
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     ann.typeBehind('blue', ' and wide')
     ben.typeBehind('Grass is', ' very')
     for (const side of [left, right])
       await edit(side, (text) => text.replace('.\n\nS', ' here.\n\nS'))
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     await heal('revisions', 'posts', 'sites')
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     const all = 'The sky is blue and wide.\n\nGrass is very green here.\n\nSnow is white.\n'
     expect([ann.text.toJSON(), ben.text.toJSON()]).toEqual([all, all])
   })
 
   test('does not duplicate text when a save replicates before its updates', async () => {
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     ann.typeBehind('blue', ' and wide')
-    await meet([ann, left])
+    await sync([ann, left])
     await ann.save(left.blog)
     ben.typeBehind('white', '!')
     await heal('revisions', 'posts')
-    await meet([ben, right])
+    await sync([ben, right])
     await heal('sites')
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     const all = body.replace('blue', 'blue and wide').replace('white', 'white!')
     expect([ann.text.toJSON(), ben.text.toJSON()]).toEqual([all, all])
   })
 
   test('keeps both sides of a save conflict, even after an API edit', async () => {
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     ann.typeBehind('blue', ' today')
     ben.typeBehind('blue', ' tonight')
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     await Promise.all([ann.save(left.blog), ben.save(right.blog)])
     await heal('revisions', 'posts', 'sites')
     await edit(left, (text) => text.replace('white', 'grey'))
-    await meet([ann, left], [ben, left])
+    await sync([ann, left], [ben, left])
     expect(ann.text.toJSON()).toMatch(/blue( today tonight| tonight today)\.[^]*is grey\.\n$/)
     expect(await ben.save(left.blog)).toMatchObject({ body: ann.text.toJSON(), conflicts: [] })
   })
 
   test('does not duplicate text after a conflict is resolved with both sides', async () => {
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     ann.typeBehind('blue', ' today')
     ben.typeBehind('blue', ' tonight')
-    await meet([ann, left], [ben, right])
+    await sync([ann, left], [ben, right])
     await Promise.all([ann.save(left.blog), ben.save(right.blog)])
     await heal('revisions', 'posts', 'sites')
     const resolves = (await left.blog.posts.read(id))?.conflicts.map((each) => each.id) ?? []
@@ -151,28 +151,28 @@ describe('a working copy', () => {
       { body: both },
       { ifMatch: '*', mode: 'change', by: 'cho', resolves },
     )
-    await meet([ann, left])
+    await sync([ann, left])
     expect(ann.text.toJSON()).toBe(both)
   })
 
   test('never shares unstored updates, and stores them when writes recover', async () => {
-    await meet([ann, left], [ben, left])
+    await sync([ann, left], [ben, left])
     left.hooks.beforePut = () => Promise.reject(lost())
     ann.typeBehind('blue', '!')
     await expect(ann.exchange(left.blog)).rejects.toThrow('died')
     await expect(ben.exchange(left.blog)).rejects.toThrow('died')
     left.hooks.beforePut = undefined
-    await meet([ann, left])
+    await sync([ann, left])
     await ben.exchange(await blogOn(left.riak, { clock }))
     expect(ben.text.toJSON()).toContain('blue!')
   })
 
   test('is dropped when saved and idle, and a returning window neither loses nor duplicates text', async () => {
-    await meet([ann, left], [ben, left])
+    await sync([ann, left], [ben, left])
     ben.typeBehind('blue', ' and wide')
-    await meet([ben, left], [ann, left])
+    await sync([ben, left], [ann, left])
     ann.typeBehind('green', ' and tall')
-    await meet([ann, left])
+    await sync([ann, left])
     await ann.save(left.blog)
     const { revisions = [] } = (await left.blog.posts.revisions(id, { limit: 1 })) ?? {}
     expect(revisions).toMatchObject([{ by: 'ann', with: ['ben'] }])
@@ -180,7 +180,7 @@ describe('a working copy', () => {
     await expect.poll(() => storedUpdate(left)).toBe(noUpdate)
 
     ben.typeBehind('white', ' and cold')
-    await meet([ben, left])
+    await sync([ben, left])
     expect(await ben.save(left.blog)).toMatchObject({
       body: 'The sky is blue and wide.\n\nGrass is green and tall.\n\nSnow is white and cold.\n',
       conflicts: [],
@@ -188,11 +188,11 @@ describe('a working copy', () => {
   })
 
   test('writes only recent updates, and loses none while the older object is missing', async () => {
-    await meet([ann, left], [ben, left])
+    await sync([ann, left], [ben, left])
     ann.typeBehind('blue', 'e'.repeat(20_000))
-    await meet([ann, left])
+    await sync([ann, left])
     ann.typeBehind('eee', '!')
-    await meet([ann, left])
+    await sync([ann, left])
     expect(await storedUpdate(left)).toMatch(/^.{1,99}$/)
 
     const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}` }
@@ -200,7 +200,7 @@ describe('a working copy', () => {
     if (latest)
       await right.riak.put(at, { value: latest.value, contentType: latest.contentType }, {})
     ben.typeBehind('white', '?')
-    await meet([ben, right])
+    await sync([ben, right])
     const older = { ...at, key: `${at.key}-older` }
     for (const { value, contentType } of (await left.riak.get(older, {}))?.siblings ?? []) {
       await right.riak.put(older, { value, contentType }, {})
@@ -216,19 +216,19 @@ describe('a working copy', () => {
   })
 
   test('reports isFull and stops storing at its size limit', async () => {
-    await meet([ann, left])
+    await sync([ann, left])
     ann.typeBehind('blue', 'e'.repeat(workingCopyBytesMax))
     expect((await ann.exchange(left.blog))?.shared).toMatchObject({ isFull: true })
     expect(await storedUpdate(left)).toBeUndefined()
   })
 
   test('is erased with its post', async () => {
-    await meet([ann, left])
+    await sync([ann, left])
     ann.typeBehind('blue', '!')
-    await meet([ann, left])
+    await sync([ann, left])
     await left.blog.erasures.erase({ kind: 'post', id }, 'ann')
     expect(await ann.exchange(left.blog)).toBeUndefined()
-    for (const key of await keysOf(left, 'sites')) {
+    for (const key of await listKeys(left, 'sites')) {
       const found = await left.riak.get({ type: 'sites', bucket: 'blog', key }, {})
       expect(found?.siblings.filter(({ isTombstone }) => !isTombstone) ?? []).toEqual([])
     }

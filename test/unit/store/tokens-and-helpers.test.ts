@@ -161,19 +161,19 @@ describe('concurrency helpers', () => {
 
   test('waitAtMost returns the result in time, stops waiting at the deadline and reports errors', async () => {
     const clock = createVirtualClock()
-    const told: unknown[] = []
-    const tell = (error: unknown): void => {
-      told.push(error)
+    const errors: unknown[] = []
+    const onError = (error: unknown): void => {
+      errors.push(error)
     }
-    expect(await waitAtMost(clock, 300, Promise.resolve(1), tell)).toEqual({
+    expect(await waitAtMost(clock, 300, Promise.resolve(1), onError)).toEqual({
       kind: 'done',
       value: 1,
     })
-    const never = waitAtMost(clock, 300, new Promise(() => undefined), tell)
+    const never = waitAtMost(clock, 300, new Promise(() => undefined), onError)
     clock.advance(300)
     expect(await never).toEqual({ kind: 'trailing' })
     const failing = Promise.reject(new Error('x'))
-    expect(await waitAtMost(clock, 300, failing, tell)).toEqual({ kind: 'trailing' })
-    expect(told).toHaveLength(1)
+    expect(await waitAtMost(clock, 300, failing, onError)).toEqual({ kind: 'trailing' })
+    expect(errors).toHaveLength(1)
   })
 })

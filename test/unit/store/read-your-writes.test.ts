@@ -5,7 +5,7 @@ import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-interface Late {
+interface StaleFixture {
   readonly writer: Blog
   /** Reads posts from replicas that lack every save since `miss` was called. */
   readonly reader: Blog
@@ -13,15 +13,15 @@ interface Late {
   readonly catchUp: () => void
 }
 
-async function openLate(): Promise<Late> {
+async function setUp(): Promise<StaleFixture> {
   const riak = memoryRiak()
   let old: Fetched | undefined
-  const late = interceptRiak(riak, {
+  const stale = interceptRiak(riak, {
     lateGet: ({ type }) => (type === 'posts' ? old : undefined),
   })
   return {
     writer: await blogOn(riak),
-    reader: await blogOn(late),
+    reader: await blogOn(stale),
     miss: async (post) => {
       old = await riak.get({ type: 'posts', bucket: 'blog', key: post.id })
     },
@@ -32,7 +32,7 @@ async function openLate(): Promise<Late> {
 }
 
 test('an author reads their own save from a stale replica, marked isSpreading', async () => {
-  const { writer, reader, miss, catchUp } = await openLate()
+  const { writer, reader, miss, catchUp } = await setUp()
   const { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
   await miss(post)
   const saved = (await writer.posts.save(
@@ -54,7 +54,7 @@ test('an author reads their own save from a stale replica, marked isSpreading', 
 })
 
 test('a read ignores unknown revisions in seen', async () => {
-  const { writer } = await openLate()
+  const { writer } = await setUp()
   const { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
   const seen = { seen: ['f'.repeat(64), 'nonsense'] }
   expect(await writer.posts.read(post.id, seen)).toEqual(post)

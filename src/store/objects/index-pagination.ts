@@ -18,7 +18,7 @@ import type { ClusterState } from './cluster-state.ts'
 import { unknownCursor } from './keys.ts'
 import { eachBounded } from '../../kernel/async.ts'
 
-const countsKept = 100
+const countCacheSize = 100
 /** Counting stops here, and the page shows "more than". */
 export const queueCountMax = 500
 export const queueCountMs = 3_000
@@ -32,11 +32,11 @@ export interface IndexPosition {
 
 type Index = Pick<IndexQuery, 'type' | 'bucket' | 'field'>
 
-export interface PlaceWalk<T> {
+export interface IndexPageQuery<T> {
   readonly riak: RiakKv
   readonly clock: Clock
   readonly index: Index
-  readonly shelf: string
+  readonly prefix: string
   /** Start after this term. */
   readonly from?: string | undefined
   /** Stop at objects older than this. Requires a newest-first index. */
@@ -46,10 +46,10 @@ export interface PlaceWalk<T> {
   /** Most objects will not match, so read larger batches and return a short page after a time limit. */
   readonly isSearch: boolean
   /** @returns `nothing` if the object does not belong on the page, or `unread` if it is unavailable. */
-  readonly read: (place: IndexPosition) => Promise<T | 'nothing' | 'unread'>
+  readonly read: (position: IndexPosition) => Promise<T | 'nothing' | 'unread'>
 }
 
-export interface WalkedPage<T> {
+export interface IndexedPage<T> {
   readonly found: readonly T[]
   /** Null at the end. */
   readonly next: string | null
@@ -63,33 +63,33 @@ export interface WalkedPage<T> {
  * @returns each object once, although siblings may have several index entries.
  * @throws OperationError `BLOG_BAD_REQUEST` for a cursor outside the prefix.
  */
-export async function walkPlaces<T>(walk: PlaceWalk<T>): Promise<WalkedPage<T>> {
-  const { clock, shelf, limit, cursor } = walk
-  if (cursor !== undefined && !isPlaceOf(shelf, cursor)) throw unknownCursor(cursor)
+export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<IndexedPage<T>> {
+  const { clock, prefix, limit, cursor } = query
+  if (cursor !== undefined && !isPlaceOf(prefix, cursor)) throw unknownCursor(cursor)
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
   const found = new Map<string, T>()
   const unread: string[] = []
-  let at = cursor ?? walk.from
+  let at = cursor ?? query.from
   let searched = 0
-  const page = (next: string | null): WalkedPage<T> => {
+  const page = (next: string | null): IndexedPage<T> => {
     return { found: [...found.values()], next, searched, unread }
   }
   for (;;) {
-    const batch = walk.isSearch ? queueSearchBatch : limit - found.size
-    const places = await placesAfter(walk, at, batch + 1)
-    const here = places.slice(0, batch)
-    const read = await eachBounded(here, limits.storeConcurrency, walk.read)
-    for (const [index, place] of here.entries()) {
+    const batch = query.isSearch ? queueSearchBatch : limit - found.size
+    const positions = await positionsAfter(query, at, batch + 1)
+    const batchPositions = positions.slice(0, batch)
+    const read = await eachBounded(batchPositions, limits.storeConcurrency, query.read)
+    for (const [index, position] of batchPositions.entries()) {
       const item = read[index]
-      at = place.term
+      at = position.term
       searched++
-      if (item === 'unread') unread.push(place.key)
-      else if (item !== undefined && item !== 'nothing') found.set(place.key, item)
-      if (found.size === limit) return page(index + 1 === places.length ? null : at)
+      if (item === 'unread') unread.push(position.key)
+      else if (item !== undefined && item !== 'nothing') found.set(position.key, item)
+      if (found.size === limit) return page(index + 1 === positions.length ? null : at)
     }
-    if (places.length <= batch) return page(null)
-    const isEnough = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
-    if (isEnough) return page(at ?? null)
+    if (positions.length <= batch) return page(null)
+    const isOverBudget = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
+    if (isOverBudget) return page(at ?? null)
   }
 }
 
@@ -97,7 +97,7 @@ export async function walkPlaces<T>(walk: PlaceWalk<T>): Promise<WalkedPage<T>> 
  * Reads an indexed object without letting one failure hide the others. A missing object counts as deleted only if the
  * cluster is settled.
  */
-export async function readPlaced<T>(
+export async function readIndexedObject<T>(
   cluster: ClusterState,
   read: () => Promise<T | undefined>,
 ): Promise<T | 'nothing' | 'unread'> {
@@ -109,15 +109,15 @@ export async function readPlaced<T>(
   }
 }
 
-async function placesAfter(
-  { riak, index, shelf, sinceMs }: PlaceWalk<unknown>,
+async function positionsAfter(
+  { riak, index, prefix, sinceMs }: IndexPageQuery<unknown>,
   after: string | undefined,
   countMax: number,
 ): Promise<readonly IndexPosition[]> {
   const { entries } = await riak.queryIndex({
     ...index,
-    ...rangeOf(shelf, after),
-    ...(sinceMs === undefined ? {} : { to: lastSince(shelf, sinceMs) }),
+    ...rangeOf(prefix, after),
+    ...(sinceMs === undefined ? {} : { to: lastSince(prefix, sinceMs) }),
     returnTerms: true,
     maxResults: countMax,
   })
@@ -125,20 +125,20 @@ async function placesAfter(
 }
 
 /** Counts are cached because every admin page shows them. */
-export function keptCounts(clock: Clock): KeptAnswers<BoundedCount> {
-  return new KeptAnswers(clock, { max: countsKept, ms: queueCountMs })
+export function createCountCache(clock: Clock): KeptAnswers<BoundedCount> {
+  return new KeptAnswers(clock, { max: countCacheSize, ms: queueCountMs })
 }
 
 /** Counts the objects under an index prefix, up to `queueCountMax`. */
-export async function countPlaces(
+export async function countByIndex(
   riak: RiakKv,
   index: Index,
-  shelf: string,
+  prefix: string,
   from?: string,
 ): Promise<BoundedCount> {
   const { entries } = await riak.queryIndex({
     ...index,
-    ...rangeOf(shelf, from),
+    ...rangeOf(prefix, from),
     maxResults: queueCountMax + 1,
   })
   const keys = new Set(entries.map(({ key }) => key))

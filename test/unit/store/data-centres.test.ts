@@ -15,7 +15,7 @@ const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 
 /** One data centre's replica of the heartbeats. */
-function storedMarks() {
+function heartbeatStore() {
   const stored = new Map<string, number>()
   return {
     stored,
@@ -31,10 +31,10 @@ function storedMarks() {
 function openWorld(aheadMs = 0) {
   const clock = fakeClock()
   const northClock: FakeClock = { ...clock, nowMs: () => clock.nowMs() + aheadMs }
-  const [ofNorth, ofSouth] = [storedMarks(), storedMarks()]
+  const [northStore, southStore] = [heartbeatStore(), heartbeatStore()]
   const log = recordingLog()
-  const north = new DataCentres({ own: 'north', clock: northClock, log, marks: ofNorth })
-  const south = new DataCentres({ own: 'south', clock, log, marks: ofSouth })
+  const north = new DataCentres({ own: 'north', clock: northClock, log, marks: northStore })
+  const south = new DataCentres({ own: 'south', clock, log, marks: southStore })
   const world = {
     clock,
     south,
@@ -45,8 +45,8 @@ function openWorld(aheadMs = 0) {
         clock.advance(minuteMs)
         await Promise.all([north.exchange(), south.exchange()])
         if (world.isPartitioned) continue
-        await ofSouth.raise(ofNorth.stored)
-        await ofNorth.raise(ofSouth.stored)
+        await southStore.raise(northStore.stored)
+        await northStore.raise(southStore.stored)
       }
     },
   }
@@ -60,7 +60,7 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
     const { clock, south, log } = world
     await world.pass(10 * minuteMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: false }])
-    const cutMs = clock.nowMs() + aheadMs
+    const partitionedAtMs = clock.nowMs() + aheadMs
     world.isPartitioned = true
     await world.pass(6 * hourMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: true }])
@@ -68,7 +68,7 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
     world.isPartitioned = false
     await world.pass(2 * minuteMs)
     expect(south.others()).toMatchObject([{ name: 'north', isSilent: false }])
-    expect(south.lateSinceMs()).toBeLessThan(cutMs)
+    expect(south.lateSinceMs()).toBeLessThan(partitionedAtMs)
     await world.pass(replicationCatchUpMs)
     expect(south.lateSinceMs()).toBeUndefined()
     expect(log.lines.slice(-4).map(({ event }) => event)).toEqual([
@@ -83,7 +83,7 @@ test.each([0, -3 * hourMs, 3 * hourMs])(
 
 test('a process without a data centre name reports a stalled data centre and ignores a decommissioned one', async () => {
   const clock = fakeClock()
-  const marks = storedMarks()
+  const marks = heartbeatStore()
   const now = clock.nowMs()
   marks.stored.set('north', now - hourMs).set('old', now - decommissionedAfterMs)
   const south = new DataCentres({ own: undefined, clock, log: recordingLog(), marks })
@@ -97,7 +97,7 @@ test('a process without a data centre name reports a stalled data centre and ign
 
 test('a remote post written during a 30-hour partition is listed within minutes of replicating', async () => {
   const clock = createVirtualClock()
-  const pass = async (ms: number, stepMs = minuteMs / 2): Promise<void> => {
+  const advance = async (ms: number, stepMs = minuteMs / 2): Promise<void> => {
     for (let at = 0; at < ms; at += stepMs) {
       clock.advance(stepMs)
       for (let turn = 0; turn < 30; turn++) await new Promise((next) => setImmediate(next))
@@ -117,29 +117,29 @@ test('a remote post written during a 30-hour partition is listed within minutes 
   south.sweeper.start()
   // North's heartbeats arrive while it is running.
   const north = await start('north')
-  await pass(5 * minuteMs)
+  await advance(5 * minuteMs)
   north.ring.stop()
 
-  const apart = memoryRiak(clock, 2)
-  const alone = interceptRiak(apart, {
+  const remote = memoryRiak(clock, 2)
+  const crashing = interceptRiak(remote, {
     beforePut: ({ type }) => {
       if (['slugs', 'indexes', 'threads'].includes(type)) throw lost()
     },
   })
-  const writing = (await blogOn(alone, { clock })).posts.create(
+  const writing = (await blogOn(crashing, { clock })).posts.create(
     { title: 'Late', status: 'published' },
     { by: 'ann' },
   )
-  await pass(30 * hourMs, 10 * minuteMs)
+  await advance(30 * hourMs, 10 * minuteMs)
   const { post } = await writing
   for (const type of ['revisions', 'posts']) {
-    for (const key of await apart.listKeys({ type, bucket: 'blog' })) {
+    for (const key of await remote.listKeys({ type, bucket: 'blog' })) {
       const at = { type, bucket: 'blog', key }
-      await riak.put(at, (await apart.get(at))!.siblings[0]!)
+      await riak.put(at, (await remote.get(at))!.siblings[0]!)
     }
   }
   void north.ring.start()
-  await pass(5 * minuteMs)
+  await advance(5 * minuteMs)
   const { entries } = await south.listings.page({ kind: 'all' }, { limit: 5 })
   expect(entries).toMatchObject([{ id: post.id }])
 })

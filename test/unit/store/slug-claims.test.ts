@@ -11,17 +11,17 @@ const publish = async (blog: Blog, title = 'Low tide'): Promise<PostView> =>
   (await blog.posts.create({ title, status: 'published' }, { by: 'ann' })).post
 
 /** Resolves a slug to a post id, following redirects. */
-async function whoLivesAt(blog: Blog, slug: string): Promise<string | undefined> {
-  const answer = await blog.posts.bySlug(slug)
-  if (answer.kind === 'moved') return whoLivesAt(blog, answer.slug)
-  return answer.kind === 'post' ? answer.post.id : undefined
+async function resolveSlug(blog: Blog, slug: string): Promise<string | undefined> {
+  const result = await blog.posts.bySlug(slug)
+  if (result.kind === 'moved') return resolveSlug(blog, result.slug)
+  return result.kind === 'post' ? result.post.id : undefined
 }
 
-async function expectTrue(blog: Blog, answers: readonly PostView[]): Promise<void> {
+async function expectSlugsResolve(blog: Blog, created: readonly PostView[]): Promise<void> {
   await blog.settle()
   await blog.sweeper.sweepOnce(0)
   await blog.settle()
-  for (const { id, slug } of answers) expect(await whoLivesAt(blog, slug), slug).toBe(id)
+  for (const { id, slug } of created) expect(await resolveSlug(blog, slug), slug).toBe(id)
 }
 
 describe('the slug returned by a save', () => {
@@ -29,19 +29,19 @@ describe('the slug returned by a save', () => {
     const clock = { ...realClock(), nowMs: () => Date.parse('2026-02-03T04:05:06Z') }
     const riak = memoryRiak(clock)
     const [one, two] = await Promise.all([blogOn(riak, { clock }), blogOn(riak, { clock })])
-    const answers = await Promise.all(
+    const created = await Promise.all(
       Array.from({ length: 20 }, (_, n) => publish(n % 2 ? one : two)),
     )
-    expect(new Set(answers.map(({ slug }) => slug)).size).toBe(20)
-    await expectTrue(one, answers)
+    expect(new Set(created.map(({ slug }) => slug)).size).toBe(20)
+    await expectSlugsResolve(one, created)
   })
 
   test('is not lost to an older post whose claim arrives later', async () => {
     const riak = memoryRiak()
     let isHeld = true
-    let letGo = (): void => undefined
+    let release = (): void => undefined
     const held = new Promise<void>((resolve) => {
-      letGo = resolve
+      release = resolve
     })
     const slow = await blogOn(
       interceptRiak(riak, {
@@ -57,10 +57,10 @@ describe('the slug returned by a save', () => {
       .toBe(1)
     const second = await publish(quick)
     isHeld = false
-    letGo()
-    const answers = [await first, second]
+    release()
+    const created = [await first, second]
     expect(second.slug).toBe('low-tide')
-    await expectTrue(quick, answers)
+    await expectSlugsResolve(quick, created)
   })
 
   test('is the final one even if slug writes are slow', async () => {
@@ -70,25 +70,25 @@ describe('the slug returned by a save', () => {
     riak.faults.inject({ call: 'put', type: 'slugs', times: 3 }, { kind: 'delay', delayMs: 400 })
     const second = await publish(blog)
     expect(second.slug).toBe('low-tide-2')
-    await expectTrue(blog, [first, second])
+    await expectSlugsResolve(blog, [first, second])
   })
 
   test('falls back to the post id while slug writes fail', async () => {
     const riak = memoryRiak()
-    const isAway = { slugs: false }
-    const refuse = ({ type }: { readonly type: string }): void => {
-      if (type === 'slugs' && isAway.slugs) throw lost()
+    const isUnreachable = { slugs: false }
+    const fail = ({ type }: { readonly type: string }): void => {
+      if (type === 'slugs' && isUnreachable.slugs) throw lost()
     }
-    const blog = await blogOn(interceptRiak(riak, { beforePut: refuse, beforeGet: refuse }))
+    const blog = await blogOn(interceptRiak(riak, { beforePut: fail, beforeGet: fail }))
     const first = await publish(blog)
-    isAway.slugs = true
+    isUnreachable.slugs = true
     const second = await publish(blog)
-    isAway.slugs = false
-    await expectTrue(blog, [first, second])
+    isUnreachable.slugs = false
+    await expectSlugsResolve(blog, [first, second])
     // Echoing the fallback slug does not rename the post.
     const { title, body, slug } = second
-    const how = { by: 'ann', ifMatch: '*', mode: 'change' } as const
-    const saved = await blog.posts.save(second.id, { title, body, slug }, how)
+    const options = { by: 'ann', ifMatch: '*', mode: 'change' } as const
+    const saved = await blog.posts.save(second.id, { title, body, slug }, options)
     expect(saved?.post.slug).toBe('low-tide-2')
   })
 })

@@ -27,7 +27,7 @@ async function turns(count: number): Promise<void> {
 }
 
 /** Advances the clock in 30-second steps, running the work that each triggers. */
-async function pass(clock: VirtualClock, ms: number): Promise<void> {
+async function advance(clock: VirtualClock, ms: number): Promise<void> {
   for (let at = 0; at < ms; at += 30_000) {
     clock.advance(Math.min(30_000, ms - at))
     await turns(3)
@@ -51,7 +51,7 @@ interface Server {
   readonly events: () => readonly string[]
 }
 
-interface Stage {
+interface Fixture {
   readonly clock: VirtualClock
   readonly riak: MemoryRiakKv
   readonly open: (options?: {
@@ -61,10 +61,10 @@ interface Stage {
 }
 
 /** A blog with three posts at noon. By default, its listings were verified an hour earlier. */
-async function stage(isVerified = true): Promise<Stage> {
+async function setUp(isVerified = true): Promise<Fixture> {
   const clock = createVirtualClock(Date.parse('2026-11-23T11:00:00Z'))
   const riak = memoryRiak(clock)
-  const open: Stage['open'] = async (options = {}) => {
+  const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()
     const isSingleNode = options.isSingleNode ?? true
     const blog = await blogOn(options.riak ?? riak, { clock, log, isSingleNode })
@@ -78,11 +78,11 @@ async function stage(isVerified = true): Promise<Stage> {
     await blog.posts.create({ title: `Post ${n}`, status: 'published', tags: ['x'] }, { by: 'ann' })
   }
   const settling = blog.settle()
-  await pass(clock, 30_000)
+  await advance(clock, 30_000)
   await settling
   if (isVerified) {
     blog.keeper.start()
-    await pass(clock, firstVerifyDelayMs)
+    await advance(clock, firstVerifyDelayMs)
     await finish(clock, () => count() === 1)
     await blog.keeper.stop()
   }
@@ -101,7 +101,7 @@ async function tagged(blog: Blog): Promise<number> {
 }
 
 /** A server that never finds the lease. */
-function blind(riak: MemoryRiakKv): RiakKv {
+function withoutLease(riak: MemoryRiakKv): RiakKv {
   return new Proxy(riak, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name, target)
@@ -119,31 +119,31 @@ const throughNightMs = 16.5 * hourMs
 
 describe('the index scheduler', () => {
   test('verifies once a night between 02:00 and 04:00 and reports the result', async () => {
-    const { clock, open } = await stage()
+    const { clock, open } = await setUp()
     const { blog, count } = await open()
     blog.keeper.start()
-    await pass(clock, 13.9 * hourMs)
+    await advance(clock, 13.9 * hourMs)
     expect(count()).toBe(0)
-    await pass(clock, 2.6 * hourMs)
+    await advance(clock, 2.6 * hourMs)
     expect(count()).toBe(1)
     const state = blog.keeper.state()
     expect(state).toMatchObject({ isRunning: false, differences: 0, healed: 0 })
     const at = new Date(state.verifiedAtMs!).toISOString()
     expect(at > '2026-11-24T02:00' && at < '2026-11-24T04:30').toBe(true)
-    await pass(clock, 20 * hourMs)
+    await advance(clock, 20 * hourMs)
     expect(count()).toBe(1)
-    await pass(clock, 4 * hourMs)
+    await advance(clock, 4 * hourMs)
     expect(count()).toBe(2)
   })
 
   test('runs every night on one of two servers, regardless of jitter', async () => {
     for (let draw = 0; draw < rounds(2, 8); draw++) {
-      const { clock, open } = await stage()
+      const { clock, open } = await setUp()
       const servers = [await open(), await open()]
       for (const { blog } of servers) blog.keeper.start()
       const days: string[] = []
       for (let night = 0; night < 4; night++) {
-        await pass(clock, 24 * hourMs)
+        await advance(clock, 24 * hourMs)
         const atMs = await servers[0]!.blog.keeper.verifiedAtMs()
         days.push(new Date(atMs!).toISOString().slice(8, 10))
       }
@@ -152,12 +152,12 @@ describe('the index scheduler', () => {
   })
 
   test('repairs a damaged listing overnight', async () => {
-    const { clock, riak, open } = await stage()
+    const { clock, riak, open } = await setUp()
     const { blog, events } = await open()
     blog.keeper.start()
     await breakTag(riak)
     expect(await tagged(blog)).toBe(0)
-    await pass(clock, throughNightMs)
+    await advance(clock, throughNightMs)
     expect(await tagged(blog)).toBe(3)
     expect(blog.keeper.state()).toMatchObject({ differences: 4 })
     expect(blog.keeper.state().healed).toBeGreaterThan(0)
@@ -165,43 +165,43 @@ describe('the index scheduler', () => {
   })
 
   test('runs once after a node failure, when the cluster has settled', async () => {
-    const { clock, riak, open } = await stage()
+    const { clock, riak, open } = await setUp()
     const { blog, count } = await open({ isSingleNode: false })
     blog.keeper.start()
-    await pass(clock, 2 * 60_000)
+    await advance(clock, 2 * 60_000)
     riak.setHealth(2, 3)
-    await pass(clock, 10 * 60_000)
+    await advance(clock, 10 * 60_000)
     riak.setHealth(3, 3)
-    await pass(clock, limits.unsettledMs - 60_000)
+    await advance(clock, limits.unsettledMs - 60_000)
     expect(count()).toBe(0)
-    await pass(clock, 4 * 60_000)
+    await advance(clock, 4 * 60_000)
     expect(count()).toBe(1)
-    await pass(clock, 3 * hourMs)
+    await advance(clock, 3 * hourMs)
     expect(count()).toBe(1)
   })
 
   test('runs ten minutes after startup if two nights were missed', async () => {
-    const { clock, open } = await stage(false)
+    const { clock, open } = await setUp(false)
     const { blog, count } = await open()
     blog.keeper.start()
-    await pass(clock, firstVerifyDelayMs - 60_000)
+    await advance(clock, firstVerifyDelayMs - 60_000)
     expect(count()).toBe(0)
-    await pass(clock, 4 * 60_000)
+    await advance(clock, 4 * 60_000)
     expect(count()).toBe(1)
   })
 
   test('runs on only one of several servers, and all report the same time', async () => {
-    const { clock, open } = await stage()
+    const { clock, open } = await setUp()
     const servers = await Promise.all([open(), open(), open()])
     for (const { blog } of servers) blog.keeper.start()
-    await pass(clock, throughNightMs)
+    await advance(clock, throughNightMs)
     expect(servers.reduce((sum, { count }) => sum + count(), 0)).toBe(1)
     const times = new Set(servers.map(({ blog }) => blog.keeper.state().verifiedAtMs))
     expect(times.size).toBe(1)
   })
 
   test('takes over from a crashed server when its lease expires', async () => {
-    const { clock, riak, open } = await stage(false)
+    const { clock, riak, open } = await setUp(false)
     // This server acquires the lease and then hangs.
     const dying = interceptRiak(riak, {
       beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
@@ -209,21 +209,24 @@ describe('the index scheduler', () => {
     const first = await open({ riak: dying })
     const second = await open()
     first.blog.keeper.start()
-    await pass(clock, firstVerifyDelayMs)
+    await advance(clock, firstVerifyDelayMs)
     await finish(clock, () => first.blog.keeper.state().isRunning)
     second.blog.keeper.start()
-    await pass(clock, limits.leaseMs - 120_000)
+    await advance(clock, limits.leaseMs - 120_000)
     expect([first.count(), second.count()]).toEqual([0, 0])
-    await pass(clock, 6 * 60_000)
+    await advance(clock, 6 * 60_000)
     expect([first.count(), second.count()]).toEqual([0, 1])
   })
 
   test('repairs correctly when two servers run without seeing the lease', async () => {
-    const { clock, riak, open } = await stage(false)
-    const servers = await Promise.all([open({ riak: blind(riak) }), open({ riak: blind(riak) })])
+    const { clock, riak, open } = await setUp(false)
+    const servers = await Promise.all([
+      open({ riak: withoutLease(riak) }),
+      open({ riak: withoutLease(riak) }),
+    ])
     await breakTag(riak)
     for (const { blog } of servers) blog.keeper.start()
-    await pass(clock, firstVerifyDelayMs)
+    await advance(clock, firstVerifyDelayMs)
     await finish(clock, () => servers.every(({ count }) => count() === 1))
     const [{ blog }] = servers
     expect(await tagged(blog)).toBe(3)
@@ -231,29 +234,29 @@ describe('the index scheduler', () => {
   })
 
   test('retries after the store times out', async () => {
-    const { clock, riak, open } = await stage()
+    const { clock, riak, open } = await setUp()
     const { blog, count, events } = await open()
     blog.keeper.start()
-    const answer = riak.faults.inject(
+    const clearFault = riak.faults.inject(
       { call: 'queryIndex', times: Infinity },
       { kind: 'fail', error: new OperationError('BLOG_TIMEOUT', 'no answer') },
     )
-    await pass(clock, throughNightMs)
+    await advance(clock, throughNightMs)
     expect(count()).toBe(0)
     expect(events()).toContain('index verification failed and will be retried')
-    answer()
-    await pass(clock, verifyRetryMs + 5 * 60_000)
+    clearFault()
+    await advance(clock, verifyRetryMs + 5 * 60_000)
     expect(count()).toBe(1)
   })
 
   test('stops immediately during a hung read and records no verification', async () => {
-    const { clock, riak, open } = await stage(false)
+    const { clock, riak, open } = await setUp(false)
     const hung = interceptRiak(riak, {
       beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
     })
     const { blog, count } = await open({ riak: hung })
     blog.keeper.start()
-    await pass(clock, firstVerifyDelayMs + 3 * 60_000)
+    await advance(clock, firstVerifyDelayMs + 3 * 60_000)
     expect(blog.keeper.state().isRunning).toBe(true)
     await blog.keeper.stop()
     expect(blog.keeper.state().isRunning).toBe(false)
@@ -262,13 +265,13 @@ describe('the index scheduler', () => {
   })
 
   test('sends at most two requests during an idle day', async () => {
-    const { clock, riak, open } = await stage()
+    const { clock, riak, open } = await setUp()
     const { blog } = await open()
     blog.keeper.start()
     const total = (): number => Object.values(riak.counts()).reduce((sum, n) => sum + n, 0)
-    await pass(clock, firstVerifyDelayMs + 60_000)
+    await advance(clock, firstVerifyDelayMs + 60_000)
     const before = total()
-    await pass(clock, 10 * hourMs)
+    await advance(clock, 10 * hourMs)
     expect(total() - before).toBeLessThanOrEqual(2)
   })
 })

@@ -22,7 +22,7 @@ async function turns(count = 30): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise((next) => setImmediate(next))
 }
 
-interface Stage {
+interface Fixture {
   readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly ring: FakeRing
@@ -42,12 +42,12 @@ interface Server {
   readonly isSettled: () => boolean
 }
 
-function stage(nodes: readonly string[] = ['n1', 'n2', 'n3']): Stage {
+function setUp(nodes: readonly string[] = ['n1', 'n2', 'n3']): Fixture {
   const clock = fakeClock()
   const riak = memoryRiak(clock)
   const ring = fakeRing(64, nodes)
   const probed: string[] = []
-  const open: Stage['open'] = async (options = {}) => {
+  const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()
     const skewed: Clock = { ...clock, nowMs: () => clock.nowMs() + (options.skewMs ?? 0) }
     const blog = await blogOn(options.riak ?? onRing(riak, ring, probed), {
@@ -78,14 +78,14 @@ const unsettledError = expect.objectContaining({ code: 'BLOG_UNSETTLED' }) as un
 
 describe('RingMonitor connected to one node of a cluster', () => {
   test('is settled after a first probe without fallbacks', async () => {
-    const { open } = stage()
+    const { open } = setUp()
     const { blog } = await open()
     expect(blog.ring.state()).toEqual({ isSettled: true, nodes: ['n1', 'n2', 'n3'], fallbacks: 0 })
     await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
   })
 
   test('detects the failure of another node and stays unsettled until five minutes after recovery', async () => {
-    const { ring, open, advance } = stage()
+    const { ring, open, advance } = setUp()
     const { blog, isSettled, events } = await open()
     await advance(minuteMs)
     ring.down.add('n3')
@@ -106,7 +106,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
   })
 
   test('confirms "not found" with a probe that starts after the read', async () => {
-    const { clock, ring, open, probed } = stage()
+    const { clock, ring, open, probed } = setUp()
     const { blog, isSettled } = await open()
     clock.advance(1)
     await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
@@ -127,7 +127,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
   })
 
   test('stays unsettled while a node times out but is not yet marked down', async () => {
-    const { ring, open, advance } = stage()
+    const { ring, open, advance } = setUp()
     const { isSettled, blog } = await open()
     ring.silent.add('n2')
     await advance(minuteMs)
@@ -139,19 +139,19 @@ describe('RingMonitor connected to one node of a cluster', () => {
   })
 
   test('does not trust "not found" if the probe times out', async () => {
-    const { clock, riak, open } = stage()
+    const { clock, riak, open } = setUp()
     const { blog, isSettled } = await open()
     clock.advance(1)
     riak.faults.inject({ call: 'preflist', times: Infinity }, { kind: 'delay', delayMs: 3_000 })
-    const answer = unknownSlug(blog).catch((error: unknown) => error)
+    const result = unknownSlug(blog).catch((error: unknown) => error)
     await turns()
     clock.advance(ringWaitMs)
-    await expect(answer).resolves.toEqual(unsettledError)
+    await expect(result).resolves.toEqual(unsettledError)
     expect(isSettled()).toBe(true)
   })
 
   test('is unsettled for five minutes after a partition changes owner', async () => {
-    const { ring, open, advance } = stage()
+    const { ring, open, advance } = setUp()
     const { isSettled } = await open()
     await advance(minuteMs)
     for (let partition = 0; partition < 64; partition += 4) ring.owners[partition] = 'n4'
@@ -162,21 +162,21 @@ describe('RingMonitor connected to one node of a cluster', () => {
   })
 
   test('is unsettled at startup until a probe succeeds', async () => {
-    const { riak, open, advance } = stage()
-    const away = new OperationError('BLOG_TIMEOUT', 'no answer')
-    const withdraw = riak.faults.inject(
+    const { riak, open, advance } = setUp()
+    const timeout = new OperationError('BLOG_TIMEOUT', 'no answer')
+    const clearFault = riak.faults.inject(
       { call: 'preflist', times: Infinity },
-      { kind: 'fail', error: away },
+      { kind: 'fail', error: timeout },
     )
     const { isSettled } = await open()
     expect(isSettled()).toBe(false)
-    withdraw()
+    clearFault()
     await advance(limits.ringLookMs)
     expect(isSettled()).toBe(true)
   })
 
   test('delays startup by at most ringFirstWaitMs', async () => {
-    const { clock, riak, ring } = stage()
+    const { clock, riak, ring } = setUp()
     riak.faults.inject({ call: 'preflist', times: Infinity }, { kind: 'delay', delayMs: 60_000 })
     const blog = await blogOn(onRing(riak, ring), { clock, isSingleNode: false })
     const started = blog.ring.start()
@@ -190,7 +190,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
 
 describe('RingMonitor', () => {
   test('settles a one-node cluster immediately after a restart', async () => {
-    const { riak, clock, open } = stage(['n1'])
+    const { riak, clock, open } = setUp(['n1'])
     const { isSettled } = await open()
     expect(isSettled()).toBe(true)
     clock.advance(10)
@@ -201,14 +201,14 @@ describe('RingMonitor', () => {
   })
 
   test('does not mistake the last of three nodes for a one-node cluster', async () => {
-    const { ring, open } = stage()
+    const { ring, open } = setUp()
     ring.down.add('n2').add('n3')
     const { isSettled } = await open()
     expect(isSettled()).toBe(false)
   })
 
   test('works without preflists (Riak 2.0) and logs that once', async () => {
-    const { riak, ring, open, advance } = stage()
+    const { riak, ring, open, advance } = setUp()
     const unknown = new OperationError('BLOG_REFUSED_BY_RIAK', 'Unknown message code: 33')
     riak.faults.inject({ call: 'preflist', times: Infinity }, { kind: 'fail', error: unknown })
     const { blog, isSettled, events } = await open()
@@ -224,11 +224,11 @@ describe('RingMonitor', () => {
 })
 
 describe('sharing node failures between servers', () => {
-  const isTold = (riak: MemoryRiakKv) =>
+  const readWatermark = (riak: MemoryRiakKv) =>
     riak.get({ type: 'indexes', bucket: 'blog', key: 'ring/trouble' })
 
   test('a server started a minute after recovery is unsettled for the remaining four minutes', async () => {
-    const { ring, open, advance } = stage()
+    const { ring, open, advance } = setUp()
     await open()
     ring.down.add('n3')
     await advance(10 * minuteMs)
@@ -244,7 +244,7 @@ describe('sharing node failures between servers', () => {
   })
 
   test('a failure reaches other servers within two minutes, but not other data centres', async () => {
-    const { riak, open, advance } = stage()
+    const { riak, open, advance } = setUp()
     const one = await open()
     const other = await open()
     const elsewhere = await open({ centre: 'south' })
@@ -260,22 +260,22 @@ describe('sharing node failures between servers', () => {
   })
 
   test('a server writes at most once a minute, and only for failures that it observed', async () => {
-    const { riak, ring, open, advance } = stage()
+    const { riak, ring, open, advance } = setUp()
     await open()
     await advance(10 * minuteMs)
-    expect(await isTold(riak)).toBeUndefined()
+    expect(await readWatermark(riak)).toBeUndefined()
     expect(riak.counts()['put']).toBe(0)
     ring.down.add('n1')
     await advance(10 * minuteMs)
     ring.down.clear()
     await advance(5 * minuteMs)
-    const told = riak.counts()['put']!
-    expect(told).toBeGreaterThan(5)
-    expect(told).toBeLessThanOrEqual(12)
+    const putCount = riak.counts()['put']!
+    expect(putCount).toBeGreaterThan(5)
+    expect(putCount).toBeLessThanOrEqual(12)
     const other = await open()
     await advance(30 * minuteMs)
     expect(other.isSettled()).toBe(true)
-    expect(riak.counts()['put']).toBe(told)
+    expect(riak.counts()['put']).toBe(putCount)
   })
 
   test.each([
@@ -284,34 +284,34 @@ describe('sharing node failures between servers', () => {
   ])(
     'a report from a server whose clock is ten minutes %s takes effect and expires normally',
     async (_, skewMs) => {
-      const { riak, open, advance } = stage()
+      const { riak, open, advance } = setUp()
       const skewed = await open({ skewMs })
-      const right = await open()
+      const accurate = await open()
       await advance(minuteMs)
       const unmet = new QuorumUnmetError({ operation: 'read', required: 2, answered: 1 })
       riak.faults.inject({ call: 'get', type: 'slugs' }, { kind: 'fail', error: unmet })
       await expect(skewed.blog.posts.bySlug('x')).rejects.toBe(unmet)
       await advance(2 * minuteMs)
       // Only the change in the watermark matters, not its value.
-      expect(right.isSettled()).toBe(false)
+      expect(accurate.isSettled()).toBe(false)
       await advance(7 * minuteMs)
-      expect(right.isSettled()).toBe(true)
+      expect(accurate.isSettled()).toBe(true)
     },
   )
 
   test('failed watermark reads and writes are retried without throwing', async () => {
-    const { riak, ring, open, advance } = stage()
-    const away = new OperationError('BLOG_TIMEOUT', 'no answer')
-    const withdraw = riak.faults.inject(
+    const { riak, ring, open, advance } = setUp()
+    const timeout = new OperationError('BLOG_TIMEOUT', 'no answer')
+    const clearFault = riak.faults.inject(
       { type: 'indexes', times: Infinity },
-      { kind: 'fail', error: away },
+      { kind: 'fail', error: timeout },
     )
     const { isSettled } = await open()
     ring.down.add('n3')
     await advance(3 * minuteMs)
     expect(isSettled()).toBe(false)
-    withdraw()
+    clearFault()
     await advance(2 * minuteMs)
-    expect(await isTold(riak)).toBeDefined()
+    expect(await readWatermark(riak)).toBeDefined()
   })
 })

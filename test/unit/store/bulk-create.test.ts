@@ -7,15 +7,18 @@ import { derivedId } from '../../../src/kernel/ids.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-const idOf = (n: number): string => derivedId('test', 'post', String(n))
+const postId = (n: number): string => derivedId('test', 'post', String(n))
 
-const make = (blog: Blog, n: number): ReturnType<Blog['posts']['create']> =>
+const createPost = (blog: Blog, n: number): ReturnType<Blog['posts']['create']> =>
   blog.posts.create(
     { title: `Post ${n}`, slug: `post-${n}`, status: 'published', tags: ['all', `t${n % 7}`] },
-    { by: 'import', id: idOf(n), isOneOfMany: true },
+    { by: 'import', id: postId(n), isOneOfMany: true },
   )
 
-const said = (n: number, status: CommentToImport['status'] = 'approved'): CommentToImport => ({
+const buildComment = (
+  n: number,
+  status: CommentToImport['status'] = 'approved',
+): CommentToImport => ({
   id: derivedId('test', 'comment', String(n)),
   parent: null,
   author: 'Ann',
@@ -36,7 +39,7 @@ describe('bulk-created posts', () => {
   test('are readable immediately but listed only after listMany', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    for (let n = 0; n < 200; n++) await make(blog, n)
+    for (let n = 0; n < 200; n++) await createPost(blog, n)
     expect(await listed(blog)).toBe(0)
     expect(await blog.posts.bySlug('post-7')).toMatchObject({ kind: 'post' })
     await blog.posts.listMany()
@@ -48,7 +51,7 @@ describe('bulk-created posts', () => {
 
   test('copy their first revision to the history only when it is replaced', async () => {
     const riak = memoryRiak()
-    const { post } = await make(await blogOn(riak), 1)
+    const { post } = await createPost(await blogOn(riak), 1)
     const at = { type: 'revisions', bucket: 'blog', key: `${post.id}/${post.revision}` }
     expect(await riak.get(at)).toBeUndefined()
     const blog = await blogOn(riak)
@@ -66,7 +69,7 @@ describe('bulk-created posts', () => {
     const costs: number[] = []
     for (let round = 0; round < 4; round++) {
       const before = calls(riak)
-      for (let n = 0; n < 250; n++) await make(blog, round * 250 + n)
+      for (let n = 0; n < 250; n++) await createPost(blog, round * 250 + n)
       await blog.posts.listMany()
       costs.push((calls(riak) - before) / 250)
     }
@@ -76,35 +79,35 @@ describe('bulk-created posts', () => {
   test('each get exactly one thread, even without comments', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    for (let n = 0; n < 4; n++) await make(blog, n)
-    await blog.comments.bring(idOf(0), [said(1), said(2)])
-    await blog.comments.bring(idOf(1), [said(3, 'pending')])
-    await blog.comments.bring(idOf(2), [{ ...said(4), body: '' }])
+    for (let n = 0; n < 4; n++) await createPost(blog, n)
+    await blog.comments.bring(postId(0), [buildComment(1), buildComment(2)])
+    await blog.comments.bring(postId(1), [buildComment(3, 'pending')])
+    await blog.comments.bring(postId(2), [{ ...buildComment(4), body: '' }])
     await blog.posts.listMany()
     const keys: string[] = []
     for (let n = 0; n < 4; n++) {
-      const thread = await riak.get({ type: 'threads', bucket: 'blog', key: idOf(n) })
+      const thread = await riak.get({ type: 'threads', bucket: 'blog', key: postId(n) })
       if (thread !== undefined) keys.push(`${n}: ${thread.siblings.length}`)
     }
     expect(keys).toEqual(['0: 1', '1: 1', '2: 1', '3: 1'])
-    const { total } = await blog.comments.ofPost(idOf(0), { limit: 10 })
+    const { total } = await blog.comments.ofPost(postId(0), { limit: 10 })
     expect(total).toBe(2)
     expect(await blog.jobs.verify()).toEqual([])
   })
 
   test('have failed slug claims retried by listMany', async () => {
     const riak = memoryRiak()
-    let isAway = true
+    let isUnreachable = true
     const blog = await blogOn(
       interceptRiak(riak, {
         beforePut: ({ type }) => {
-          if (isAway && type === 'slugs') throw lost()
+          if (isUnreachable && type === 'slugs') throw lost()
         },
       }),
     )
-    await make(blog, 1)
+    await createPost(blog, 1)
     await expect(blog.posts.listMany()).rejects.toThrow('the process died here')
-    isAway = false
+    isUnreachable = false
     await blog.posts.listMany()
     expect(await blog.posts.bySlug('post-1')).toMatchObject({ kind: 'post' })
     expect(await listed(blog)).toBe(1)
@@ -120,9 +123,9 @@ describe('bulk-created posts', () => {
         },
       }),
     )
-    await expect(make(blog, 1)).rejects.toThrow('the process died here')
+    await expect(createPost(blog, 1)).rejects.toThrow('the process died here')
     isLost = false
-    expect(await make(blog, 1)).toMatchObject({ changed: false })
+    expect(await createPost(blog, 1)).toMatchObject({ changed: false })
     await blog.posts.listMany()
     expect(await listed(blog)).toBe(1)
   })
@@ -130,7 +133,7 @@ describe('bulk-created posts', () => {
   test('are listed by the next sweep after a crash', async () => {
     const riak = memoryRiak()
     const dying = await blogOn(riak)
-    for (let n = 0; n < 20; n++) await make(dying, n)
+    for (let n = 0; n < 20; n++) await createPost(dying, n)
     const blog = await blogOn(riak)
     await blog.sweeper.sweepOnce(0)
     expect(await listed(blog)).toBe(20)
