@@ -1,56 +1,56 @@
-/** Every bucket type that the program needs on the cluster, and why each of its properties is what it is. */
+/** The bucket types that Ringpost needs on the cluster, with the reason for each property. */
 
 import type { BucketType, BucketTypeProps } from './bucket.ts'
 
 const props: BucketTypeProps = {
-  // One disk may die and one node be away, and the value is still there.
+  // A value survives one failed disk while another node is down.
   n_val: 3,
-  // Concurrent writes stay beside each other until our merge has seen them all.
+  // Riak keeps concurrent writes as siblings until we merge them.
   allow_mult: true,
-  // Dots keep stale writes from multiplying siblings that the merge already covered.
+  // Dotted version vectors prevent stale writes from causing a sibling explosion.
   dvv_enabled: true,
   // A wall clock must never choose which write is lost.
   last_write_wins: false,
-  // Reads for a merge take an absent copy as an answer; whoever needs certainty asks otherwise.
+  // A missing replica counts towards the quorum. Reads that need certainty override this.
   notfound_ok: true,
-  // A reader waits for the copies that exist rather than ending on two absent ones.
+  // Wait for a replica that has the value instead of giving up after two "not found" responses.
   basic_quorum: false,
 }
 
 /**
- * Nothing else can give these values back, so Riak answers a write when the disk has it: otherwise a power cut of all nodes
- * would take acknowledged writes. Listings, threads and counts are not synced: the sweeper derives again what was written in
- * the last hour, and a save writes ten of them.
+ * Source data cannot be rebuilt, so it is synced to disk before Riak acknowledges a write. Otherwise a power failure on
+ * all nodes would lose acknowledged writes. Listings, threads and counters are not synced: the sweeper rebuilds the
+ * last hour's derived data, and each save writes ten such objects.
  */
 const sourceProps: BucketTypeProps = { ...props, sync_on_write: 'all' }
 
-/** Two saves at once are two heads; the value of a post is the set of them. */
+/** A post is a set of heads. Two concurrent saves produce two heads. */
 export const postType: BucketType = { type: 'posts', props: sourceProps }
 export const revisionType: BucketType = { type: 'revisions', props: sourceProps }
-/** One author may type in two windows; both texts stay until one replaces the other. */
+/** An author may edit in two tabs. Both autosaves are kept until one replaces the other. */
 export const draftType: BucketType = { type: 'drafts', props: sourceProps }
-/** An edit and a decision made at once are two registers of one comment. */
+/** The text and the moderation decision are separate registers, so concurrent changes to them both survive. */
 export const commentType: BucketType = { type: 'comments', props: sourceProps }
-/** Two posts may claim one slug at once; both claims stay and a rule names the owner. */
+/** Two posts may claim a slug concurrently. Both claims are kept, and a deterministic rule picks the owner. */
 export const slugType: BucketType = { type: 'slugs', props: sourceProps }
-/** Comments arrive at many servers at once; the union of their lines is the thread. */
+/** Servers add comments concurrently. A thread is the union of their entries. */
 export const threadType: BucketType = { type: 'threads', props }
-/** Posts are listed by many servers at once; the union of their lines is the listing. */
+/** Servers index posts concurrently. A listing is the union of their entries. */
 export const indexType: BucketType = { type: 'indexes', props }
-/** Equal bytes give equal objects; siblings only unite the names they were uploaded under. */
+/** Media is content-addressed, so siblings differ only in metadata such as file names. */
 export const mediaType: BucketType = { type: 'media', props: sourceProps }
-/** A role and a password changed at once are two registers of one account. */
+/** The role and the password are separate registers, so concurrent changes to them both survive. */
 export const authorType: BucketType = { type: 'authors', props: sourceProps }
-/** A revocation made beside another write of the token must win whatever the clocks say. */
+/** A revocation must win over a concurrent write, regardless of clocks. */
 export const tokenType: BucketType = { type: 'tokens', props: sourceProps }
-/** Two settings changed at once are two registers of one site. */
+/** Each setting is a separate register. */
 export const siteType: BucketType = { type: 'sites', props: sourceProps }
-/** Riak's own counters, merged by Riak: a count that many servers raise at once needs no read before the write. */
+/** Riak's counter data type, which servers can increment concurrently without reading it first. */
 export const counterType: BucketType = {
   type: 'counters',
   props: { n_val: 3, allow_mult: true, datatype: 'counter' },
 }
-/** Copies of one damaged value are equal; the first time of copying stands. */
+/** Siblings hold the same corrupt bytes. The earliest quarantine time is kept. */
 export const quarantineType: BucketType = { type: 'quarantine', props: sourceProps }
 
 export const bucketTypes: readonly BucketType[] = [
@@ -69,7 +69,7 @@ export const bucketTypes: readonly BucketType[] = [
   quarantineType,
 ]
 
-/** As `riak-admin bucket-type create TYPE '{"props":{…}}'` takes it: one line of JSON a type. */
+/** The JSON argument of `riak-admin bucket-type create TYPE '{"props":{…}}'` for each type. */
 export function bucketTypesForRiakAdmin(): readonly {
   readonly type: string
   readonly json: string

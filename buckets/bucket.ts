@@ -1,15 +1,14 @@
 /**
- * What every folder of `buckets/` offers for its bucket type: reading, writing and merging of values.
+ * The interface that each folder of `buckets/` implements: parsing, encoding and merging of stored values.
  *
- * Pure: no network. `src/store` reads and puts the objects.
+ * This code is pure. `src/store` does the reads and writes, including quorums and causal contexts.
  *
  *     siblings' bytes ──parse──▶ values ──merge──▶ one value ──encode──▶ bytes
  *                        │
  *                        └──▶ unreadable: copied to `quarantine` before anything replaces them
  *
- * Invariants: `merge` is total, associative, commutative and idempotent on parsed values;
- * `parse(encode(v))` gives `v`; unknown fields, written by a newer version, are kept by all three.
- * Not here: quorums and contexts (`src/store`), what is a tombstone (`src/riak`).
+ * Invariants: `merge` is total, associative, commutative and idempotent on parsed values. `parse(encode(v))` returns
+ * `v`. All three functions preserve unknown fields written by a newer version.
  */
 
 import { z } from 'zod'
@@ -27,10 +26,10 @@ export interface BucketIndex {
 
 export type Parsed<T> =
   | { readonly kind: 'value'; readonly value: T }
-  /** Damaged, or written by a newer version: the reason says which. */
+  /** The value is corrupt or was written by a newer version; see `reason`. */
   | { readonly kind: 'unreadable'; readonly reason: string }
 
-/** Properties of a bucket type; `bucket-types.ts` says why each is what it is. */
+/** Properties of a bucket type. `bucket-types.ts` explains the chosen values. */
 export interface BucketTypeProps {
   readonly n_val: number
   readonly allow_mult: boolean
@@ -38,7 +37,7 @@ export interface BucketTypeProps {
   readonly last_write_wins?: boolean
   readonly notfound_ok?: boolean
   readonly basic_quorum?: boolean
-  /** Since Riak 3.0.8: which copies are on the disk when a write is acknowledged. */
+  /** Which replicas are synced to disk before a write is acknowledged. Requires Riak 3.0.8. */
   readonly sync_on_write?: 'one' | 'all' | 'backend'
   readonly datatype?: 'counter'
 }
@@ -54,17 +53,17 @@ export interface Bucket<T> extends BucketType {
   encode(value: T): Uint8Array
   merge(a: T, b: T): T
   /**
-   * What a tombstone among the siblings means (only `erase` writes one). `deletion`: the object was deleted,
-   * but siblings written at the same time are kept. `nothing`: the object is derived again.
+   * What a tombstone sibling means (only `erase` writes one). With `deletion`, the object was deleted but concurrent
+   * siblings are kept. With `nothing`, the tombstone is ignored and the object is rebuilt.
    */
   readonly tombstone: 'deletion' | 'nothing'
   indexes(value: T): readonly BucketIndex[]
 }
 
-/** The version that is written. Every older one is read. */
+/** The schema version of new writes. All older versions can still be read. */
 export const schemaVersion = 1
 
-/** Whole milliseconds since 1970 UTC that a Date can hold; clocks too. */
+/** Epoch milliseconds within the range of `Date`. */
 export const timeMsSchema: z.ZodType<number> = z.int().min(-timeMsMax).max(timeMsMax)
 
 export const clockSchema: z.ZodType<number> = z.int().min(0).max(timeMsMax)
@@ -74,7 +73,7 @@ export const hashSchema: z.ZodType<string> = z.string().regex(hashPattern)
 
 export const timeTextSchema: z.ZodType<string> = z
   .string()
-  .refine((text) => !Number.isNaN(Date.parse(text)), 'is not a time')
+  .refine((text) => !Number.isNaN(Date.parse(text)), 'is not a valid timestamp')
 
 export function registerSchema<T>(
   value: z.ZodType<T>,
@@ -92,10 +91,10 @@ export interface JsonCodec<T> {
   readonly encode: (value: T) => Uint8Array
 }
 
-/** In the reason of a value with a later schema; `doctor` picks its advice by it. */
-export const writtenByNewer = 'was written by a newer program'
+/** Part of the parse error for a newer schema version. `doctor` matches on it to choose its advice. */
+export const writtenByNewer = 'was written by a newer version'
 
-/** Signs of JSON that can be parsed but not written again: lone surrogates, numbers beyond doubles, deep nesting. */
+/** Detects JSON that may parse but fail to serialise again: lone surrogates, out-of-range numbers and deep nesting. */
 const suspicious =
   /\\u[dD][89a-fA-F]|\d[eE]\+?\d{3}|\d{300}|\[\s*\[\s*\[\s*\[|(?:\{\s*"[^"]{0,40}"\s*:\s*){12}/
 
@@ -122,7 +121,7 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
         json = JSON.parse(text)
         if (suspicious.test(text)) canonicalJson(json)
       } catch (error) {
-        return unreadable(`${name}: ${error instanceof Error ? error.message : 'no JSON'}`)
+        return unreadable(`${name}: ${error instanceof Error ? error.message : 'invalid JSON'}`)
       }
       const version = schemaOf(json)
       if (version !== undefined && version > schemaVersion) {
@@ -145,9 +144,9 @@ function schemaOf(json: unknown): number | undefined {
   return typeof json.schema === 'number' ? json.schema : undefined
 }
 
-/** Merges the siblings of an object into one value. */
+/** The result of merging the siblings of an object. */
 export interface Resolved<T> {
-  /** The merge of all readable siblings; undefined where there is none. */
+  /** The merge of all readable siblings, or undefined if there are none. */
   readonly value: T | undefined
   /** Siblings that cannot be parsed, by their position. */
   readonly unreadable: readonly { readonly index: number; readonly reason: string }[]
@@ -182,25 +181,25 @@ export function resolveSiblings<T>(
 }
 
 /**
- * Terms of secondary indexes that sort as a page does, newest first.
+ * The width of the time in a sortable secondary index term.
  *
- *     pending / 8638311459199999 / 01HZ…      shelf, time counted backwards, id
+ *     pending / 8638311459199999 / 01HZ…      prefix, inverted time, id
  *
- * Riak returns terms in ascending order, so a page is the beginning of a range, and the last term is the
- * cursor of the next page. Pure.
+ * Riak returns terms in ascending order, so a page is the start of a range, and its last term is the cursor for the
+ * next page.
  */
 
 const digits = String(timeMsMax).length
 
-/** Erased posts and comments are on this shelf: no list that people see shows it. */
+/** The index prefix of erased posts and comments. No user-facing list queries it. */
 export const erasedShelf = 'erased'
 
-/** The latest first. @param shelf - a group of terms, e.g. a status. */
+/** Builds an index term that sorts newest first. @param prefix - groups terms, e.g. by status. */
 export function newestFirst(shelf: string, ms: number, id: string): string {
   return inOrderOf(shelf, timeMsMax - ms, id)
 }
 
-/** The earliest first. @param ms - 1970 or later. */
+/** Builds an index term that sorts oldest first. @param ms - must not be negative. */
 export function inOrderOf(shelf: string, ms: number, id: string): string {
   return `${shelf}/${timeDigits(ms)}/${id}`
 }
@@ -209,21 +208,21 @@ export function timeDigits(ms: number): string {
   return String(ms).padStart(digits, '0')
 }
 
-/** The range of a shelf. @param after - a term: only terms behind it. */
+/** The range of all terms with a prefix. @param after - an exclusive lower bound. */
 export function rangeOf(
   shelf: string,
   after?: string,
 ): { readonly from: string; readonly to: string } {
-  // `0` is the next character after `/`: all terms of this shelf are below it, and no others.
+  // `0` is the character after `/`, so it bounds exactly the terms with this prefix.
   return { from: after === undefined ? `${shelf}/` : `${after}/`, to: `${shelf}0` }
 }
 
-/** The end of a range with what is as new as `ms`, or newer, where the newest come first. */
+/** The upper bound of a newest-first range that covers everything at or after `ms`. */
 export function lastSince(shelf: string, ms: number): string {
   return `${shelf}/${timeDigits(timeMsMax - ms)}0`
 }
 
-/** Whether a term of this shelf could be written so: a cursor from outside is judged by it. */
+/** Whether the text is a well-formed term with this prefix. Used to validate client-supplied cursors. */
 export function isPlaceOf(shelf: string, text: string): boolean {
   if (!text.startsWith(`${shelf}/`)) return false
   const [time = '', id = '', ...rest] = text.slice(shelf.length + 1).split('/')

@@ -9,19 +9,19 @@ import { sha256 } from '../src/kernel/ids.ts'
 const utf8 = new TextEncoder()
 
 /**
- * The same output as the package `canonicalize` (a test compares them), in a quarter of the time: it is
- * called for every put and for every comparison of two values.
+ * Produces the same output as the `canonicalize` package (a test compares them) in a quarter of the time. Speed matters
+ * because this runs on every write and every comparison.
  *
  * @throws on NaN, infinities and lone surrogates, which JSON cannot express. Parsed values have none.
  */
 export function canonicalJson(value: unknown): string {
   if (typeof value === 'string') return textJson(value)
   if (typeof value === 'number') {
-    assert(Number.isFinite(value), 'only finite numbers are written')
+    assert(Number.isFinite(value), 'numbers must be finite')
     return JSON.stringify(value)
   }
   if (value === null || typeof value !== 'object') {
-    assert(value === null || typeof value === 'boolean', 'only JSON values are written')
+    assert(value === null || typeof value === 'boolean', 'the value must be representable as JSON')
     return JSON.stringify(value)
   }
   // Appending to a string is faster than joining a list.
@@ -39,21 +39,26 @@ export function canonicalJson(value: unknown): string {
   return `{${json}}`
 }
 
-/** Names of a parsed canonical value are sorted already. */
+/** Skips sorting if the keys are already in order, as they are after parsing canonical JSON. */
 function sortedNames(object: object): readonly string[] {
   const names = Object.keys(object)
   const isSorted = names.every((name, at) => at === 0 || (names[at - 1] ?? '') < name)
   return isSorted ? names : names.sort()
 }
 
-/** Names, ids and dates: most strings need no escape, and a listing is written a fifth sooner. */
+/**
+ * Fast path for strings that need no escaping, such as ids and dates. It saves a fifth of a listing's encoding time.
+ */
 const plainWord = /^[\w .:/-]*$/
 
-/** JSON.stringify writes as RFC 8785 demands, except that it escapes lone surrogates instead of refusing them. */
+/** `JSON.stringify` follows RFC 8785, except that it escapes lone surrogates instead of rejecting them. */
 function textJson(text: string): string {
   if (plainWord.test(text)) return `"${text}"`
   const json = JSON.stringify(text)
-  assert(!json.includes('\\ud') || !/\p{Surrogate}/u.test(text), 'only well-formed text is written')
+  assert(
+    !json.includes('\\ud') || !/\p{Surrogate}/u.test(text),
+    'strings must be well-formed Unicode',
+  )
   return json
 }
 
@@ -71,7 +76,7 @@ export function storedBytes(value: unknown): number {
   return canonicalBytes(value).length
 }
 
-/** At least what `storedBytes` says, and much quicker: JSON writes a character in up to six bytes. */
+/** A cheap upper bound for `storedBytes`. JSON needs at most six bytes per character. */
 export function storedBytesAtMost(value: unknown): number {
   if (typeof value === 'string') return 6 * value.length + 3
   if (typeof value !== 'object' || value === null) return 25
@@ -85,7 +90,7 @@ export function storedBytesAtMost(value: unknown): number {
   return bytes
 }
 
-/** Whether two fields say the same. An absent one is the same only as another absent one. */
+/** Deep equality of JSON values. `undefined` equals only `undefined`. */
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (a === undefined || b === undefined) return false

@@ -1,14 +1,12 @@
 /**
- * Functions that merge two values. All are associative, commutative and idempotent, and so is everything made
- * of them: siblings can be merged in any order. Pure.
+ * CRDT building blocks. Each is associative, commutative and idempotent, so siblings can be merged in any order.
  *
- *     unionBy    sets with keys; elements of the same key are merged
- *     later      a value with a clock ("register"): the later one wins; with equal clocks, the larger canonical JSON
+ *     unionBy    keyed set union; elements with the same key are merged
+ *     later      last-write-wins (LWW) register; ties go to the larger canonical JSON
  *     firstTime  the earlier of two times
- *     joinHeads  versions of a text: the latest ones, and their ancestors
+ *     joinHeads  version graph: the latest versions and their ancestors
  *
- * Invariant: the result depends on the values only, never on order, locale or machine.
- * Not here: which field uses which function (`<folder>/bucket.ts`).
+ * Invariant: results depend only on the values, never on order, locale or machine.
  *
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "Conflict-free Replicated Data Types".
  */
@@ -17,25 +15,25 @@ import { ownNames } from '../src/kernel/own-names.ts'
 import { compareText } from '../src/kernel/text.ts'
 import { canonicalJson } from './canonical-json.ts'
 
-/** A value that is replaced as a whole: the later write wins. */
+/** A last-write-wins register. */
 export interface Register<T> {
   readonly value: T
   /** Hybrid logical clock of the write, ms. */
   readonly clock: number
   /** Who wrote it. */
   readonly by: string
-  /** This write takes an import back: the clock of the write from before that, 0 where there was none. */
+  /** Set when this write undoes an import: the clock of the write before the import, or 0 if there was none. */
   readonly returnsTo?: number
 }
 
 type Write = Omit<Register<unknown>, 'value'>
 
-/** The clock of the write that counts: taking an import back returns to an earlier one. */
+/** The write's clock or, if it undoes an import, the clock of the write it restores. */
 export function countingClock({ clock, by, returnsTo = clock }: Write): number {
   return by === ownNames.importer ? returnsTo : clock
 }
 
-/** A write of an import, with a new clock where it would else lose only to the taking back of an import. */
+/** Gives an imported write a new clock if it would otherwise lose only to the undo of an earlier import. */
 export function importedAgain<T extends Write>(
   known: Write | undefined,
   write: T,
@@ -46,13 +44,13 @@ export function importedAgain<T extends Write>(
   return isHeldBack ? { ...write, clock: nextClock(nowMs, [known.clock]) } : write
 }
 
-/** The one with the larger canonical text: an arbitrary choice, but the same on every server. */
+/** A deterministic tie-breaker: returns the value with the larger canonical JSON. */
 export function largerJson<T>(a: T, b: T): T {
   if (Object.is(a, b)) return a
   return canonicalJson(a) >= canonicalJson(b) ? a : b
 }
 
-/** The longer, else the larger byte by byte. */
+/** Returns the longer array, or the lexicographically larger one if the lengths are equal. */
 export function largerBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   if (a.length !== b.length) return a.length > b.length ? a : b
   for (const [index, byte] of a.entries()) {
@@ -65,8 +63,8 @@ export function largerBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
 /**
  * Union of two keyed sets.
  *
- * @param join - of two elements of one key; itself associative, commutative and idempotent.
- * @param compare - the order of the result, so that equal sets are equal arrays; else that of the keys.
+ * @param join - merges two elements with the same key. Must be associative, commutative and idempotent.
+ * @param compare - orders the result, so that equal sets are equal arrays. Defaults to key order.
  */
 export function unionBy<T>(
   a: readonly T[],
@@ -93,7 +91,7 @@ export function joinedByKey<T>(
   return byKey
 }
 
-/** Sorted, unique. */
+/** Removes duplicates and sorts. */
 export function textSet(elements: readonly string[]): readonly string[] {
   return [...new Set(elements)].sort(compareText)
 }
@@ -144,8 +142,8 @@ export function withUnknown<T extends object>(a: T, b: T, known: T): T {
 export const timeMsMax = 8_640_000_000_000_000
 
 /**
- * The clock of a write: the time now, or later if that is needed to be after everything the write is based on, also
- * where another server's wall clock is ahead.
+ * Advances a hybrid logical clock. The result is later than everything the write has seen, even if another server's
+ * wall clock is ahead.
  *
  * Source: Kulkarni, Demirbas, Madappa, Avva, Leone 2014, "Logical Physical Clocks".
  *
@@ -216,14 +214,13 @@ export function joinHeads<H extends Lineage>(
   }
   for (const version of versions) for (const parent of version.parents) proven.add(parent)
   const heads = versions.filter((version) => !proven.has(version.id))
-  // Ids are hashes that include the parents, so there is no cycle, unless it was forged: keep all versions
-  // then.
+  // Ids are hashes that include the parents, so only forged data has a cycle. Keep all versions in that case.
   if (heads.length === 0) return { heads: versions, ancestors: superseded }
   const dropped = versions.filter((version) => proven.has(version.id)).map(lineageOf)
   return { heads, ancestors: unionBy(superseded, dropped, idOf, joinLineage, newestFirst) }
 }
 
-/** The newest ancestors by (clock, id): the list as it is written. */
+/** Truncates the ancestors to the newest by (clock, id), for storage. */
 export function newestAncestors<A extends Lineage>(
   ancestors: readonly A[],
   most: number,

@@ -1,13 +1,10 @@
 /**
- * Pages of a listing: which segments to read, and the entries that they show.
+ * Listing pagination. `planPage` selects the segments, the caller reads them, and `assemblePage` builds the page.
  *
- * Pure: `planPage` names at most three segments, the caller reads them, and `showPage` makes the page.
+ *     directory ──planPage──▶ segments to read ──(reads)──▶ assemblePage ──▶ entries, next
  *
- *     directory ──planPage──▶ segments to read ──(reads)──▶ showPage ──▶ entries, next
- *
- * Invariants: a page needs the directory and at most three segments, however long the listing is. Following
- * `next` returns every entry exactly once, if the listing does not change meanwhile. A page may be shorter
- * than asked for, where its segments hold removed entries.
+ * Invariants: a page needs the directory and at most three segments, however long the listing is. Following `next`
+ * returns every entry exactly once, unless the listing changes. A page may be short if its segments contain tombstones.
  */
 
 import { compareText } from '../src/kernel/text.ts'
@@ -17,15 +14,15 @@ import { compareFreshness, newestByKey, segmentFor } from './listing.ts'
 export interface PageRequest {
   /** Newest first, or oldest first (threads). */
   readonly order: 'descending' | 'ascending'
-  /** Entries at most. */
+  /** The maximum number of entries. */
   readonly limit: number
-  /** From an earlier `next`. */
+  /** The `next` value of the previous page. */
   readonly cursor?: string | undefined
-  /** From 1; found by the counts in the directory. Ignored if there is a cursor. */
+  /** A 1-based page number, located using the directory's counts. Ignored if there is a cursor. */
   readonly page?: number | undefined
   /** Hides entries from this sort key on, because they are not published yet: `sortKey(nowMs + 1, '')`. */
   readonly below?: string | undefined
-  /** Hides entries below this sort key, because they are of an earlier month. */
+  /** Hides entries below this sort key, because they belong to an earlier month. */
   readonly from?: string | undefined
 }
 
@@ -35,11 +32,11 @@ export interface PagePlan {
   readonly segments: readonly SegmentRef[]
   /** Whether the directory's own entries are shown on this page. */
   readonly isDirectoryShown: boolean
-  /** How many shown entries to leave out before the page begins. */
+  /** The number of visible entries to skip. */
   readonly skip: number
   /** Whether more segments follow after the planned ones. */
   readonly hasMore: boolean
-  /** How many entries may be shown, by the counts in the directory. */
+  /** The number of visible entries, according to the directory's counts. */
   readonly total: number
 }
 
@@ -47,7 +44,7 @@ export interface Page<D> {
   readonly entries: readonly Entry<D>[]
   /** Opaque to callers; null at the end. */
   readonly next: string | null
-  /** How many entries the whole request has, by the counts in the directory. */
+  /** The number of entries on all pages, according to the directory's counts. */
   readonly total: number
 }
 
@@ -56,11 +53,13 @@ const segmentsMax = 3
 /** A segment, or the directory if there is no `ref`. */
 interface Stop {
   readonly ref: SegmentRef | undefined
-  /** How many shown entries it has. */
+  /** The number of visible entries. */
   readonly count: number
 }
 
-/** Segments that `below` or `from` hides in part, two at most: they are read first, and `countWithin` counts them. */
+/**
+ * The segments (at most two) that `below` or `from` partly hides. Read them first and count them with `countWithin`.
+ */
 export function cutByBounds(
   directory: Directory<unknown>,
   { below, from }: PageRequest,
@@ -72,7 +71,7 @@ export function cutByBounds(
   return [...new Set(cut)]
 }
 
-/** Present entries of a segment that the request may show. */
+/** Counts a segment's live entries within the request's bounds. */
 export function countWithin(
   directory: Directory<unknown>,
   segment: Segment<unknown>,
@@ -106,7 +105,7 @@ export function planPage(
   let isDirectoryShown = false
   let expected = -skip
   let at = first
-  // The first segment may have few entries left behind the cursor: do not rely on its count.
+  // Few of the first segment's entries may follow the cursor, so its count is unreliable.
   for (; at < stops.length && (at === first || expected <= request.limit); at++) {
     const stop = stops[at]
     if (stop === undefined || (stop.ref !== undefined && segments.length === segmentsMax)) break
@@ -119,7 +118,7 @@ export function planPage(
   return { request, segments, isDirectoryShown, skip, hasMore: at < stops.length, total }
 }
 
-/** Makes the page from what was read. @param read - segments by id, without missing or unreadable ones. */
+/** Builds the page. @param read - the readable segments, by id. */
 export function showPage<D>(
   directory: Directory<D>,
   plan: PagePlan,
@@ -149,7 +148,7 @@ export function showPage<D>(
   return { entries, next, total: plan.total }
 }
 
-/** The entries that readers see: the newest of each id. Other segments may hold older copies. */
+/** The newest entry for each id, excluding tombstones. Other segments may hold older versions. */
 export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
   const newest = new Map<string, Entry<D>>()
   for (const entry of entries) {
@@ -158,8 +157,7 @@ export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
     const isChosen =
       other === undefined ||
       order > 0 ||
-      // When a post moves, its old entry is absent and its new one present, both with the same clock: take
-      // the present one.
+      // A post that moves leaves a tombstone with the same clock as its new entry. Prefer the live entry.
       (order === 0 && (entry.present === other.present ? entry.sort > other.sort : entry.present))
     if (isChosen) newest.set(entry.id, entry)
   }
@@ -176,7 +174,7 @@ export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
   return [...newest.values()].filter((entry) => entry.present)
 }
 
-/** How many entries in the directory itself may be shown. */
+/** Counts the visible entries stored in the directory itself. */
 export function countOwn(
   directory: Directory<unknown>,
   mayShow: (sort: string) => boolean = () => true,
@@ -207,7 +205,7 @@ function stopsWithin(
   return [...inSegments, { ref: undefined, count }]
 }
 
-/** Those from the cursor on, in the order of the request. */
+/** The parts from the cursor onwards, in the requested order. */
 function fromCursor(
   directory: Directory<unknown>,
   request: PageRequest,
@@ -243,7 +241,7 @@ function isWithin(sort: string, request: PageRequest): boolean {
 }
 
 function cursorAfter(sort: string, request: PageRequest): string {
-  // The next larger text is `sort` followed by NUL.
+  // The smallest string after `sort` is `sort` followed by NUL.
   return request.order === 'descending' ? sort : `${sort}\u0000`
 }
 

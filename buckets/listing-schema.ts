@@ -11,18 +11,18 @@ import { z } from 'zod'
 
 import { clockSchema, jsonCodec, type JsonCodec } from './bucket.ts'
 
-/** One entry of a listing, identified by (id, sort) and merged by itself. */
+/** A listing entry, identified by (id, sort) and merged independently. */
 export interface Entry<D> {
   readonly id: string
   /** Sort key (`sortKey`). Contains the id, so no two entries are equal. */
   readonly sort: string
   /** Hybrid logical clock of the source value it was derived from, ms. */
   readonly clock: number
-  /** Version of the source value. Decides where clocks are equal. */
+  /** The version of the source value. Breaks ties between equal clocks. */
   readonly version: string
-  /** False: it was removed. Kept for 30 days, so that an old copy cannot bring it back. */
+  /** False for a tombstone, which is kept for 30 days so that a stale replica cannot restore the entry. */
   readonly present: boolean
-  /** What the listing shows; null where absent. */
+  /** The displayed data, or null for a tombstone. */
   readonly data: D | null
 }
 
@@ -31,7 +31,7 @@ export interface SegmentRef {
   readonly id: string
   /** Its first sort key. It ends where the next segment, or the directory, begins. */
   readonly from: string
-  /** How many present entries the last writer found; the count with the later `clock` wins. */
+  /** The number of live entries that the last writer saw. The count with the later `clock` wins. */
   readonly count: number
   readonly clock: number
 }
@@ -51,7 +51,7 @@ export interface Segment<D> {
   readonly schema: 1
   readonly kind: 'segment'
   readonly from: string
-  /** Ascending by (sort, id). A server with an old directory may have put entries of other segments here ("strays"). */
+  /** Ascending by (sort, id). May include misplaced entries, written by a server with a stale directory. */
   readonly entries: readonly Entry<D>[]
 }
 

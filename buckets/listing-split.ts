@@ -1,20 +1,18 @@
 /**
- * Splits segments that are too large, and moves entries that are in the wrong segment ("strays").
+ * Plans how to split oversized segments and move misplaced entries. `src/store` executes the plan:
  *
- * Pure: it makes a plan of what to put in which order; `src/store/listings/listing-writer.ts` puts it.
+ *     1. merge each of `moves` into its segment        the entries are now in two segments
+ *     2. write the directory (`applyRelocation`)       readers now use the new segment
+ *     3. write the split segment (`applyRelocation`)   removes the duplicates
+ *     4. re-read `partsToRecheck` and plan again       catches stale writers and concurrent splits
  *
- *     1. merge each of `moves` into its segment         the entries are now in two segments
- *     2. put the directory, `relocated(fresh, plan)`    readers now look in the new segment
- *     3. put the segment that was split, `relocated(…)` removes the old copies
- *     4. read `placesToCheck` again, plan again         for entries of writers with an old directory, and for splits
- *                                                       of other servers at the same time
+ * Invariants: an entry is removed only after an identical entry is acknowledged in another segment. Entries move in one
+ * direction only: from the directory to a segment, then to segments with a larger `from`. Two servers with different
+ * directories can therefore never each remove the copy that the other relies on. Splitting only adds segments and
+ * raises the floor. It is deterministic, so concurrent splits of equal values write the same objects.
  *
- * Invariants: an entry is removed only after exactly the same entry was acknowledged in another segment, and entries
- * only move in one direction: from the directory to a segment, then to segments with a larger `from`. So two servers
- * with different directories can never each remove the copy that the other relied on. Splitting only adds segments and
- * only raises the floor. Equal values are split at the same keys: two servers that split at once write the same
- * objects. Step 4 closes the race: a writer puts its entry and then reads the directory; a cutter puts the directory
- * and then reads the place. Whatever the order, one of the two sees the other.
+ * Step 4 closes a race. A writer stores its entry and then reads the directory, while a splitter stores the directory
+ * and then reads the segment. In any interleaving, one sees the other's write.
  *
  * Source: Lamport 1979 on why each must write before it reads.
  */
@@ -45,12 +43,12 @@ export interface Relocation<D> {
 }
 
 /**
- * Plans for a directory or segment that is too large, or holds strays.
+ * Plans the relocation for a directory or segment that is too large or holds misplaced entries.
  *
- * @param directory - as it was just read.
- * @param place - the segment, or the directory itself.
- * @param bytesMax - stored size of its entries.
- * @returns undefined where there is nothing to do, as in most cases.
+ * @param directory - freshly read.
+ * @param part - a segment, or the directory itself.
+ * @param bytesMax - the size limit for its entries.
+ * @returns undefined if there is nothing to do, which is the usual case.
  */
 export function planRelocation<D>(
   directory: Directory<D>,
@@ -65,7 +63,7 @@ export function planRelocation<D>(
   return { moves, directory: layout, moved }
 }
 
-/** A directory or segment, just read, with the plan applied. */
+/** Applies the plan to a freshly read directory or segment. */
 export function relocated<L extends Listing<D>, D>(fresh: L, plan: Relocation<D>): L {
   const gone = new Map(plan.moved.map((entry) => [entryKey(entry), entry]))
   const kept = fresh.entries.filter((entry) => {
@@ -78,11 +76,11 @@ export function relocated<L extends Listing<D>, D>(fresh: L, plan: Relocation<D>
 }
 
 /**
- * What to read again after the directory was put: the place that was split, the segments that got its
- * entries, and the segments before those. The last matter if two servers split one place at different keys.
+ * The parts to re-read after writing the directory: the one that was split, the segments that received its entries, and
+ * their predecessors. Predecessors matter if two servers split the same part at different keys.
  *
- * @param directory - as it was put, merged with what others put.
- * @returns `from` of a segment; undefined: the directory itself.
+ * @param directory - the written directory, merged with concurrent writes.
+ * @returns each segment's `from`, with undefined for the directory itself.
  */
 export function placesToCheck(
   directory: Directory<unknown>,
@@ -95,20 +93,20 @@ export function placesToCheck(
   return [...new Set([cutPlace, ...plan.moves.map((move) => move.from), ...before])]
 }
 
-/** What a segment takes in the directory. */
+/** The approximate size of a segment reference in the directory. */
 const refBytes = 100
 
 /**
- * The size from which a segment is split. In a long listing it grows with the list of segments, which is read for every
- * page and written with every post: a million posts have some two thousand segments.
+ * The size at which a segment is split. It grows with the number of segments, because the directory is read for every
+ * page and written for every post. A million posts need about two thousand segments.
  *
- * @param bytesMax - of a short listing.
+ * @param bytesMax - the limit for a short listing.
  */
 export function segmentBytesIn(directory: Directory<unknown>, bytesMax: number): number {
   return Math.max(bytesMax, Math.min(4 * refBytes * directory.segments.length, 8 * bytesMax))
 }
 
-/** The directory after the place was split, without its entries. */
+/** Returns the directory layout after splitting `part`, without entries. */
 function cut<D>(directory: Directory<D>, place: Listing<D>, bytesMax: number): Directory<D> {
   const layout: Directory<D> = { ...directory, entries: [] }
   const own = place.entries.filter((entry) => covers(directory, place, entry.sort))
@@ -133,7 +131,7 @@ function cut<D>(directory: Directory<D>, place: Listing<D>, bytesMax: number): D
   return { ...layout, segments, floor }
 }
 
-/** Whether the last segment of a long listing takes more of what leaves the directory. */
+/** Whether the last segment of a long listing has room for a chunk moved out of the directory. */
 function hasRoom(
   directory: Directory<unknown>,
   chunk: readonly Entry<unknown>[],

@@ -1,17 +1,16 @@
 /**
- * Merging of listings. A listing is split into segments by size (`listing-schema.ts`). Pure.
+ * Merges listings. A listing is split into segments by size (`listing-schema.ts`).
  *
  *     order of sort keys   ''…              k1…              floor…            newest
  *     where it belongs     segment ''       segment k1       the directory
  *
- * For each (id, sort) the newest entry by (clock, version) wins. When a post gets another date, and so another sort key,
- * it gets an absent entry at the old key and a present one at the new key, both with the same clock.
+ * For each (id, sort), the newest entry by (clock, version) wins. Changing a post's date writes a tombstone at the old
+ * sort key and a live entry at the new one, both with the same clock.
  *
- * Invariants: merging never removes an entry, except for a newer version of it. Segments are only added, and
- * the floor only rises, so every sort key belongs to exactly one segment or to the directory, and only moves
- * from the directory to a segment, or to a segment with a larger `from`. An entry in another place ("stray")
- * was put there by a server with an old directory.
- * Not here: splitting (`listing-split.ts`), pages (`listing-pages.ts`), reading and writing (`src/store/listings`).
+ * Invariants: a merge drops an entry only for a newer version of it. Segments are only added and the floor only rises.
+ * Every sort key therefore belongs to exactly one segment or to the directory, and moves only from the directory to a
+ * segment, or to a segment with a larger `from`. A server with a stale directory may misplace an entry;
+ * `listing-split.ts` moves it.
  *
  * Source: Lehman, Yao 1981, "Efficient locking for concurrent operations on B-trees".
  */
@@ -21,7 +20,6 @@ import { hashId } from './canonical-json.ts'
 import { joinedByKey, largerJson, later, timeMsMax, unionBy, withUnknown } from './lattice.ts'
 import type { Directory, Entry, Listing, Segment, SegmentRef } from './listing-schema.ts'
 
-/** How long an absent entry is kept, ms. */
 export const absentMsMax: number = 30 * 24 * 3_600_000
 
 /** Sorts by time, then id, also for times before 1970. */
@@ -55,7 +53,7 @@ export function emptySegment<D>(from: string): Segment<D> {
 export function mergeListings<D>(a: Listing<D>, b: Listing<D>): Listing<D> {
   if (a.kind === 'directory' && b.kind === 'directory') return mergeDirectories(a, b)
   if (a.kind === 'segment' && b.kind === 'segment') return mergeSegments(a, b)
-  // A directory and a segment never have the same key, unless data are damaged: then keep all entries.
+  // A directory and a segment share a key only if the data is corrupt. Keep all entries in that case.
   const directory = a.kind === 'directory' ? a : b
   return { ...directory, entries: uniteEntries(a.entries, b.entries) }
 }
@@ -79,12 +77,12 @@ export function mergeSegments<D>(a: Segment<D>, b: Segment<D>): Segment<D> {
   })
 }
 
-/** Adds or renews entries. */
+/** Adds or updates entries. */
 export function putEntries<L extends Listing<D>, D>(value: L, entries: readonly Entry<D>[]): L {
   return { ...value, entries: uniteEntries(value.entries, entries) }
 }
 
-/** > 0 where `a` is newer. With equal clocks, a longer version contains more revisions. */
+/** Positive if `a` is newer. With equal clocks, the longer version wins because it contains more revisions. */
 export function compareFreshness(
   a: Pick<Entry<unknown>, 'clock' | 'version'>,
   b: Pick<Entry<unknown>, 'clock' | 'version'>,
@@ -95,11 +93,11 @@ export function compareFreshness(
 }
 
 /**
- * The entry with a clock later than the stored one's, if the stored one only seems newer; undefined: the
- * stored one is newer.
+ * Raises the entry's clock above that of a stored entry that only appears newer. Returns undefined if the stored entry
+ * should stay.
  *
- * If two servers save the same revision, the post keeps the earlier clock, but an entry may have been made
- * with the later one. An entry whose version the post contains is not newer, whatever its clock is.
+ * If two servers save the same revision, the post keeps the earlier clock, but an entry may carry the later one. An
+ * entry whose version the post already contains is not newer, whatever its clock.
  */
 export function overtake<D>(
   stored: Entry<D>,
@@ -110,7 +108,7 @@ export function overtake<D>(
   return isIt || !knows(stored.version) ? undefined : { ...entry, clock: stored.clock + 1 }
 }
 
-/** The segment to which a sort key belongs; undefined: the directory. */
+/** The segment that covers a sort key, or undefined if the directory covers it. */
 export function segmentFor(directory: Directory<unknown>, sort: string): SegmentRef | undefined {
   if (sort >= directory.floor) return undefined
   const { segments } = directory
@@ -121,10 +119,9 @@ export function segmentFor(directory: Directory<unknown>, sort: string): Segment
 }
 
 /**
- * Entries of `value` that belong to a later segment: a server with an old directory put them here.
+ * Finds entries that belong in a later segment and were written here by a server with a stale directory.
  *
- * Entries that belong to an earlier place are no strays: a split puts them into their new segment before the
- * directory names it.
+ * Entries that seem to belong earlier are ignored, because a split fills a new segment before the directory lists it.
  */
 export function straysOf<D>(directory: Directory<D>, value: Listing<D>): readonly Entry<D>[] {
   return value.entries.filter((entry) => {
@@ -143,13 +140,13 @@ export function covers(
   return value.kind === 'directory' ? place === undefined : place?.from === value.from
 }
 
-/** How many present entries belong to `value`: the count in the directory. */
+/** Counts the live entries that belong to `value`, for the directory's segment count. */
 export function countPresent(directory: Directory<unknown>, value: Listing<unknown>): number {
   return value.entries.filter((entry) => entry.present && covers(directory, value, entry.sort))
     .length
 }
 
-/** Stores how many entries a segment has. @returns the same object where the count is right already. */
+/** Updates a segment's count. Returns the same object if the count is unchanged. */
 export function noteCount<D>(
   directory: Directory<D>,
   from: string,
@@ -166,9 +163,9 @@ export function noteCount<D>(
 }
 
 /**
- * Removes absent entries after 30 days: by then every old copy was merged. If one comes back, the sweeper removes it.
+ * Drops tombstones after 30 days, by which time replicas have converged. The sweeper removes any entry that reappears.
  *
- * @returns the same object where there is nothing to remove.
+ * @returns the same object if there is nothing to drop.
  */
 export function compact<L extends Listing<unknown>>(value: L, nowMs: number): L {
   const entries = value.entries.filter(
@@ -184,7 +181,7 @@ export function uniteEntries<D>(
   return unionBy(a, b, entryKey, newerEntry, bySort)
 }
 
-/** The newest of each entry by its key, for long listings: unsorted. */
+/** The newest version of each entry, by key. Skips sorting, which is costly for long listings. */
 export function newestByKey<D>(entries: readonly Entry<D>[]): ReadonlyMap<string, Entry<D>> {
   return joinedByKey(entries, entryKey, newerEntry)
 }

@@ -1,15 +1,13 @@
-/** How the names that people type become parts of addresses: slugs of posts, tags and authors. */
+/** Converts titles, tags and author names to URL path segments. */
 
 import { limits } from '../src/kernel/limits.ts'
 import { oneLine, isBlank } from '../src/kernel/text.ts'
 import { textSet } from './lattice.ts'
 
-// Slugs, the last part of a post's address: what is allowed, and how titles and typed text become one.
-
 /** Characters that would end a path, or would have to be escaped. */
 const notInSlug = /[\s\p{Cc}\p{Surrogate}/\\?#%<>"'`{}|^[\]:;@&=+$,]/u
 
-/** Whether the text can be used as it is, in upper or lower case. */
+/** Whether the text is a valid slug, ignoring case. */
 export function isSlug(text: string): boolean {
   return text !== '' && Array.from(text).length <= limits.slugCharsMax && isPathPart(text)
 }
@@ -18,22 +16,19 @@ function isPathPart(text: string): boolean {
   return !notInSlug.test(text) && !/^\.|\.\.|\.$/.test(text)
 }
 
-/** The slug of a typed text: `Winter Coast` → `winter-coast`. A valid slug stays. `""` where nothing is left. */
+/** Normalises an entered slug: `Winter Coast` → `winter-coast`. Valid slugs are unchanged. The result may be empty. */
 export function slugKey(typed: string): string {
   const line = oneLine(typed).toLowerCase().normalize('NFC')
   return isPathPart(line) ? line : withoutEdges(withDashes(line))
 }
 
-/**
- * The slug of a post from elsewhere, by the last part of its old address or the name of its file: `c++.md` was
- * `/c++/` there, and is `c` here. `""` where nothing can stand in an address.
- */
+/** Derives an imported post's slug from its file name or last URL segment: `c++` → `c`. The result may be empty. */
 export function slugOfName(name: string): string {
   const dashed = withDashes(name.normalize('NFC').toLowerCase()).replace(/-{2,}/g, '-')
   return withoutEdges(dashed.slice(0, limits.slugCharsMax).replace(/\p{Surrogate}$/u, ''))
 }
 
-/** Quotes go; a dash stands for every other run of signs but dots and underscores. */
+/** Removes quotes, and replaces each run of other punctuation with a dash. Dots and underscores are kept. */
 function withDashes(text: string): string {
   return text
     .replace(/['’‘"“”]/g, '')
@@ -57,7 +52,7 @@ export function slugify(title: string): string {
   return firstCharacters(plain, limits.slugCharsMax).replace(/^-+|-+$/g, '')
 }
 
-/** Never splits a character of two code units. */
+/** Truncates without splitting a surrogate pair. */
 export function firstCharacters(text: string, most: number): string {
   return Array.from(text).slice(0, most).join('')
 }
@@ -71,19 +66,21 @@ export function firstCharacters(text: string, most: number): string {
 export interface Tagged {
   /** Keys, sorted, unique. */
   readonly tags: readonly string[]
-  /** Names that differ from their keys, sorted; absent: none does. */
+  /** Display names that differ from their keys, sorted. Absent if there are none. */
   readonly tagNames?: readonly string[]
 }
 
 /** One line, lower case, with `-` for spaces. `""` is not a tag. */
 export function tagKey(text: string): string {
   const key = oneLine(text).toLowerCase().normalize('NFC').replaceAll(' ', '-')
-  // A path part of dots alone leads to another path, also when written as %2E: use a character that looks
-  // alike.
+  // URL parsers resolve dot segments, even if encoded as %2E, so substitute a lookalike character.
   return /^\.+$/.test(key) ? key.replaceAll('.', '\u2024') : key
 }
 
-/** Keys and names of tags as somebody typed them. @param known - stored names, for tags that were given as a key. */
+/**
+ * Derives keys and display names from entered tags. @param known - existing display names, used for tags entered as
+ * keys.
+ */
 export function taggedWith(written: readonly string[], known: readonly string[] = []): Tagged {
   const names = new Map<string, string>()
   for (const text of written) {
@@ -110,11 +107,11 @@ export function namesOfTags(tagged: Tagged): readonly string[] {
   return tagged.tags.map((key) => tagName(tagged, key))
 }
 
-// The authors that a byline names. Their pages are made of bylines alone, which readers see anyway: never of accounts.
+// Author pages are derived only from public bylines, never from accounts.
 //
-// The index jobs in Erlang and ES5 must find the same keys, and have no tables of Unicode: so only ASCII is changed.
+// The Erlang and ES5 MapReduce jobs must derive the same keys without Unicode tables, so only ASCII is normalised.
 
-/** What follows a name after a comma, and is nobody. */
+/** Name suffixes, which follow a comma but are not separate authors. */
 const suffixes: ReadonlySet<string> = new Set(['jr', 'sr', 'phd', 'ph-d', 'md', 'inc', 'ltd'])
 
 /** A comma, "and" or "&", unless it is inside parentheses. */
@@ -130,7 +127,7 @@ export function separatorsInByline(byline: string): readonly string[] {
   return byline.match(authorSeparator) ?? []
 }
 
-/** `Ana Lund` → `ana-lund`, as in addresses and names of listings. `""`: it has no page. */
+/** The key in URLs and listing names: `Ana Lund` → `ana-lund`. Empty if the name gets no author page. */
 export function authorKey(name: string): string {
   const key = name
     .replace(/[A-Z]/g, (letter) => letter.toLowerCase())

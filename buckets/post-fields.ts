@@ -1,4 +1,4 @@
-/** What an author writes: shared by posts, revisions and drafts. */
+/** The post fields shared by posts, revisions and autosaves. */
 
 import { z } from 'zod'
 
@@ -10,9 +10,9 @@ import { textSet } from './lattice.ts'
 import { relationSet, type Relation } from './relations.ts'
 import { slugKey, slugify, namesOfTags, taggedWith } from './names.ts'
 
-/** What a post holds in a field of its kind, such as the ingredients of a recipe. */
+/** The value of a custom field, such as a recipe's ingredients. */
 export type DataValue = string | number | boolean | readonly string[]
-/** Keyed by the field's name. Fields that the kind does not have are kept: another server may know more of it. */
+/** Custom field values by name. Unknown fields are preserved, because another server may have a newer content type. */
 export type PostData = Readonly<Record<string, DataValue>>
 
 export const dataValueSchema: z.ZodType<DataValue> = z.union([
@@ -23,7 +23,7 @@ export const dataValueSchema: z.ZodType<DataValue> = z.union([
 ])
 export const postDataSchema: z.ZodType<PostData> = z.record(z.string(), dataValueSchema)
 
-/** Sorted by name, without what says nothing: equal data are equal texts. */
+/** Sorts by name and drops empty values, so that equal data serialises identically. */
 export function tidyData(data: PostData): PostData {
   const said = Object.entries(data).filter(([, value]) => value !== '' && !isEmptyList(value))
   return Object.fromEntries(said.sort(([a], [b]) => compareText(a, b)))
@@ -34,12 +34,10 @@ function isEmptyList(value: DataValue): boolean {
 }
 
 /**
- * Fields of a post that are one plain text each. A new one is added here, in `TextFields` and in `textFields`:
- * then the store checks, keeps and merges it, and the API, the editor, the history and exports have it.
+ * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history and
+ * exports. Pages and feeds must render it explicitly.
  *
- * Not here: what readers see of it, on pages and in feeds.
- *
- * A new one is optional (`?`): posts that were written without it do not have it.
+ * New fields must be optional, because existing posts lack them.
  */
 export interface TextFields {
   readonly summary: string
@@ -48,9 +46,9 @@ export interface TextFields {
 export type TextFieldName = keyof TextFields
 
 interface TextField {
-  /** Its name in the editor. */
+  /** The label in the editor. */
   readonly label: string
-  /** What stands below it there. */
+  /** The help text in the editor. */
   readonly hint: string
   readonly charsMax: number
 }
@@ -71,13 +69,13 @@ export function isTextField(name: string): name is TextFieldName {
   return name in textFields
 }
 
-/** Something for each of them. */
+/** Builds a record with one value per text field. */
 export function eachTextField<T>(make: (name: TextFieldName) => T): Record<TextFieldName, T> {
   const made = textFieldNames.map((name) => [name, make(name)])
   return Object.fromEntries(made) as Record<TextFieldName, T>
 }
 
-/** All of them as texts: one that a post does not have is empty. */
+/** Returns all text fields, with `""` for missing ones. */
 export function textsOf(fields: {
   readonly [K in TextFieldName]?: string | undefined
 }): Record<TextFieldName, string> {
@@ -85,8 +83,8 @@ export function textsOf(fields: {
 }
 
 /**
- * Fields of a post that are a yes or no; absent: no. A new one is added here and in `flagMeanings`: then the store keeps
- * and merges it, PUT leaves it alone, and the API, the editor, the history and exports have it.
+ * Boolean post fields, false if absent. Adding one here and to `flagDescriptions` makes it available in the store, API,
+ * editor, history and exports. A PUT that omits a flag leaves it unchanged.
  */
 export interface Flags {
   readonly commentsClosed?: boolean
@@ -96,12 +94,13 @@ export interface Flags {
 
 export type FlagName = keyof Flags
 
-/** As the API describes them. */
+/** Used in the OpenAPI document. */
 export const flagMeanings: Readonly<Record<FlagName, string>> = {
   commentsClosed:
-    'It takes no further comments. False: `comments` and `commentDays` of the settings decide.',
-  pinned: 'It comes first on the home page.',
-  unlisted: 'Only its link opens it: no listing, feed, sitemap, search or mail has it.',
+    'Closes the post to new comments. If false, the `comments` and `commentDays` settings apply.',
+  pinned: 'Shows the post first on the home page.',
+  unlisted:
+    'Excludes the post from listings, feeds, the sitemap, search and email. Its URL still works.',
 }
 
 export const flagNames: readonly FlagName[] = Object.keys(flagMeanings) as readonly FlagName[]
@@ -121,13 +120,16 @@ export function flagsOf(fields: Flags): Required<Flags> {
 export type PostStatus = 'draft' | 'published' | 'deleted'
 export type PostKind = 'post' | 'page'
 
-/** A post of another site, which keeps its text; title and summary may be this site's own. */
+/** A reference to a post on another site, which supplies the body. The title and summary can be overridden. */
 export interface Crosspost {
-  /** Name of the site where the post is at home. */
+  /** The name of the source site. */
   readonly site: string
-  /** Its id there. */
+  /** The post's id on the source site. */
   readonly post: string
-  /** Its title when it was taken. As long as the field `title` says the same, readers see the title at home. */
+  /**
+   * The source title at the time of crossposting. While the post's `title` equals it, readers see the current source
+   * title.
+   */
   readonly title: string
 }
 
@@ -138,9 +140,9 @@ export interface PostFields extends TextFields, Flags {
   readonly body: string
   /** Tag keys (`names.ts`), sorted, unique. */
   readonly tags: readonly string[]
-  /** Tags as their author wrote them, where that is not the key; sorted. Absent: none. */
+  /** Tag display names that differ from their keys, sorted. */
   readonly tagNames?: readonly string[]
-  /** The slug this post asks for; who owns it is decided in `slugs`. */
+  /** The requested slug. The `slugs` bucket decides which post owns it. */
   readonly slug: string
   readonly status: PostStatus
   readonly kind: PostKind
@@ -148,32 +150,31 @@ export interface PostFields extends TextFields, Flags {
   readonly author: string
   /** Set at the first publication or by the author; null on a draft that has none. */
   readonly publishedAt: string | null
-  /** Old addresses that redirect here: path parts without leading slash, as imported. */
+  /** Imported URL paths that redirect to this post, without the leading slash. */
   readonly aliases: readonly string[]
-  /** What it says of other posts, of tags, people and pages elsewhere. Absent: nothing. */
+  /** Typed links to other posts, tags, people and external pages. */
   readonly relations?: readonly Relation[]
-  /** Absent: the post is at home here. */
+  /** The source post, if this is a crosspost. */
   readonly carries?: Crosspost
   /** When a deleted post was withdrawn: a concurrent edit does not turn it into a draft. */
   readonly withdrawn?: string
   /**
-   * What feeds called it before an import brought it (`id` of Atom, `guid` of RSS): their readers know it by that name.
-   * Absent: feeds make one of the post's own id.
+   * The Atom `id` or RSS `guid` of an imported post, preserved so that feed readers recognise it. By default, feeds
+   * derive an id from the post id.
    */
   readonly feedId?: string
-  /** When it was last changed before an import brought it. Absent: somebody has changed it here. */
+  /** The modification time of an imported post. Removed by the first local edit. */
   readonly revisedAt?: string
-  /** Name of a kind with fields of its own (`sites/content-types.ts`), such as `recipe`; absent: none. */
+  /** The name of its custom content type, such as `recipe` (`sites/content-types.ts`). */
   readonly type?: string
-  /** What it holds in these fields; absent: nothing. */
+  /** The values of the content type's custom fields. */
   readonly data?: PostData
 }
 
-/** Fields that nobody types: pages and imports set them. */
+/** Fields that are set by the server or by imports, not by authors. */
 const untypedNames = ['carries', 'withdrawn', 'feedId', 'revisedAt'] as const
 export type UntypedFields = Pick<PostFields, (typeof untypedNames)[number]>
 
-/** What authors write. */
 export type TypedFields = Omit<PostFields, keyof UntypedFields>
 
 export function untypedOf(of: UntypedFields): UntypedFields {
@@ -181,7 +182,7 @@ export function untypedOf(of: UntypedFields): UntypedFields {
   return Object.fromEntries(found.filter(([, value]) => value !== undefined))
 }
 
-/** What a new post starts from, and what a field that PUT leaves out becomes again. */
+/** The values for a new post, and for fields that a PUT resets. */
 export const defaultFields: PostFields = {
   title: '',
   body: '',
@@ -195,7 +196,7 @@ export const defaultFields: PostFields = {
   aliases: [],
 }
 
-/** The same with those that not every post has. */
+/** The defaults, including optional fields. */
 const emptyFields: Required<TypedFields> = {
   ...defaultFields,
   ...textsOf({}),
@@ -206,7 +207,7 @@ const emptyFields: Required<TypedFields> = {
   ...flagsOf({}),
 }
 
-/** What a post has in each field that authors write; in `tagNames` all tags as they are written. */
+/** Returns every editable field, with defaults filled in. `tagNames` holds the display names of all tags. */
 export function typedFieldsOf(fields: PostFields): Required<TypedFields> {
   const names = Object.keys(emptyFields) as readonly (keyof TypedFields)[]
   const found = names.map((name) => [name, fields[name] ?? emptyFields[name]])
@@ -231,7 +232,7 @@ export const crosspostSchema: z.ZodType<Crosspost> = z.looseObject({
   title: z.string(),
 })
 
-/** As stored: shapes only. What a user may send is judged by the store, by `limits.ts`. */
+/** Checks only the structure of stored values. The store validates user input against `limits.ts`. */
 const stored = {
   title: z.string(),
   body: z.string(),
@@ -258,7 +259,7 @@ export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
 
 export const partialFieldsSchema = z.looseObject(stored).partial() as z.ZodType<Partial<PostFields>>
 
-/** The fields of a post, and further ones. */
+/** Extends the post fields schema. */
 export function postFieldsWith<More>(more: {
   readonly [Name in keyof More]-?: z.ZodType<More[Name]>
 }): z.ZodType<PostFields & More> {
@@ -267,7 +268,7 @@ export function postFieldsWith<More>(more: {
 
 export const allFieldNames = Object.keys(stored) as readonly (keyof PostFields)[]
 
-/** Fields that conflicts and the history name otherwise, or not at all. */
+/** Fields that conflicts and the revision history omit or report under another name. */
 const unnamed = [
   'tagNames',
   'relations',
@@ -287,7 +288,7 @@ export const postFieldNames: readonly PostFieldName[] = allFieldNames.filter(
 
 export const postFieldNameSchema: z.ZodType<PostFieldName> = z.enum(postFieldNames)
 
-/** The fields of what has more beside them: a post as it is shown, or as an import brings it. */
+/** Picks the post fields from a larger object, such as a loaded or imported post. */
 export function fieldsOf(of: PostFields): PostFields {
   const found: Partial<Record<keyof PostFields, unknown>> = {}
   for (const name of allFieldNames) if (of[name] !== undefined) found[name] = of[name]
@@ -295,9 +296,11 @@ export function fieldsOf(of: PostFields): PostFields {
 }
 
 /**
- * The one form in which fields are stored: without it two servers would hash the same post apart. Body and texts: LF,
- * well-formed. Title, author: NFC, one line. Tags and aliases: sets. An empty slug becomes that of the title. What not every
- * post has is absent where it says nothing, so that a form that is sent as it was shown changes nothing.
+ * Converts fields to their canonical stored form, so that all servers compute the same hash.
+ *
+ * Text is well-formed with LF line endings. The title and author are single-line NFC. Tags and aliases are sorted sets.
+ * An empty slug is derived from the title. Empty optional fields are removed, so that submitting an unchanged form
+ * changes nothing.
  */
 export function normaliseFields(
   input: Partial<PostFields>,
@@ -319,7 +322,7 @@ export function normaliseFields(
     publishedAt: fields.publishedAt === null ? null : timeText(fields.publishedAt),
     aliases: textSet(fields.aliases.map(aliasKey).filter((alias) => alias !== '')),
     relations: relationSet(relations),
-    // Whoever brings a withdrawn post back means it.
+    // Restoring a post clears its withdrawal.
     ...(status === 'deleted' ? {} : { withdrawn: '' }),
     data: type === '' ? {} : tidyData(data),
   }
@@ -336,7 +339,7 @@ function saysNothing(value: unknown): boolean {
   return value === undefined || value === '' || value === false
 }
 
-/** LF line ends, no lone surrogates, no NUL. */
+/** Converts line endings to LF, and replaces lone surrogates and NUL. */
 export function linefeeds(text: string): string {
   return wellFormed(text).replace(/\r\n?/g, '\n').replaceAll('\u0000', '\ufffd')
 }
@@ -351,7 +354,7 @@ function aliasKey(text: string): string {
 
 function timeText(text: string): string {
   const ms = Date.parse(text)
-  assert(!Number.isNaN(ms), 'times are judged before they are normalised')
+  assert(!Number.isNaN(ms), 'timestamps must be validated before they are normalised')
   return new Date(ms).toISOString()
 }
 
@@ -360,13 +363,13 @@ function wellFormed(text: string): string {
 }
 
 export interface Publication extends Pick<PostFields, 'status' | 'publishedAt'> {
-  /** Its date is the moment of a save, by the clock of the server that took it: nobody scheduled it. */
+  /** The date was set by the saving server's clock, so the post is not scheduled. */
   readonly isDatedBySave?: true
-  /** Only a save of it is readable, not the post itself: whether readers may see it is unknown. */
+  /** Only a deferred save is readable, so the post's visibility is unknown. */
   readonly isUnconfirmed?: true
 }
 
-/** Whether everybody may see a post: it is published, and was not scheduled for a time to come. */
+/** Whether the post is published and not scheduled for the future. */
 export function isPublic(post: Publication, nowMs: number): boolean {
   if (post.status !== 'published' || post.isUnconfirmed === true) return false
   // Another server's clock may be ahead of ours.
@@ -374,7 +377,7 @@ export function isPublic(post: Publication, nowMs: number): boolean {
   return Date.parse(post.publishedAt) <= nowMs
 }
 
-/** Whether a post may be named to those who have not got its link: in lists, feeds, searches, letters, to other sites. */
+/** Whether the post may appear in listings, feeds, search results, emails and notifications to other sites. */
 export function isListed(post: Publication & Pick<Flags, 'unlisted'>, nowMs: number): boolean {
   return post.unlisted !== true && isPublic(post, nowMs)
 }

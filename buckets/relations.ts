@@ -1,37 +1,37 @@
 /**
- * Relations: what a post says of another post, a tag, a person, a file or a page elsewhere.
+ * Relations: typed links from a post to another post, a tag, a person, a file or an external page.
  *
  *     { type: 'part-of', to: 'post:riak-from-scratch', properties: { place: 3 } }
  *
- * A post is named by its address, as in a link: so a relation can be written before that post is, and its former
- * addresses work, too. An address made of a post's id works always: `post:01hz…`.
+ * Posts are referenced by slug, so a relation can precede its target, and former slugs still resolve. A post id always
+ * works: `post:01hz…`.
  *
- * They are stored in the post that says it. Links in its text are relations of the type `mentions`; they are not
- * stored, but found in the text (`linksOf`). The other direction is derived (`relations.ts` of the store). Pure.
+ * Relations are stored in the source post. Links in the body are implicit `mentions` relations, extracted by
+ * `findPostLinks`. The store derives the backlinks.
  */
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../src/kernel/text.ts'
 import { isSameJson } from './canonical-json.ts'
 import { isSlug, slugKey, tagKey } from './names.ts'
 
-/** Posts that one text links to and that say so in "Mentioned in"; further links are links alone. */
+/** The maximum number of links in one post that produce backlinks. */
 const linkedPostsMax = 200
 
 export type RelationProperties = Readonly<Record<string, string | number>>
 
 export interface Relation {
-  /** Small letters, with `-` for spaces: `cites`, `part-of`, `translation-of`, `answers`, or an own one. */
+  /** Lowercase and hyphenated: `cites`, `part-of`, `translation-of`, `answers`, or a custom type. */
   readonly type: string
-  /** `post:ADDRESS`, `tag:KEY`, `person:NAME`, `media:NAME`, `site:NAME`, `kind:NAME`, or an address on the web. */
+  /** `post:SLUG`, `tag:KEY`, `person:NAME`, `media:NAME`, `site:NAME`, `kind:NAME`, or a URL. */
   readonly to: string
-  /** `place` of a part, `language` of a translation, `note`, or own ones; absent: none. */
+  /** `place` (position in a series), `language` (of a translation), `note`, or custom properties. */
   readonly properties?: RelationProperties
 }
 
 export const mentions = 'mentions'
 export const partOf = 'part-of'
 export const translationOf = 'translation-of'
-/** These two follow from other fields of a post. */
+/** `tagged` and `written-by` are derived from the post's tags and author. */
 export const tagged = 'tagged'
 export const writtenBy = 'written-by'
 
@@ -44,12 +44,12 @@ export function kindOfTarget(to: string): TargetKind {
   return kinds.find((kind) => to.startsWith(`${kind}:`)) ?? 'web'
 }
 
-/** The address in a target such as `post:hello`; undefined: it is no post. */
+/** `post:hello` → `hello`. Returns undefined if the target is not a post. */
 export function slugOfTarget(to: string): string | undefined {
   return to.startsWith('post:') ? to.slice('post:'.length) : undefined
 }
 
-/** What somebody typed (an address, a path or a name of this blog) as it is stored. `""`: it names nothing. */
+/** Normalises an entered URL, path or name to a stored target. Returns `""` if it is invalid. */
 export function targetKey(typed: string): string {
   const line = oneLine(typed)
   if (/^https?:\/\//i.test(line)) return parseUrl(line)?.href ?? ''
@@ -67,7 +67,7 @@ function named(kind: string | undefined, name: string): string {
 
 const spaceless = (text: string): string => oneLine(text).replaceAll(' ', '-')
 
-/** Relations as they are stored: each (type, target) once, sorted. The first of two that are equal is kept. */
+/** Normalises, sorts and deduplicates relations by (type, target). The first duplicate wins. */
 export function relationSet(relations: readonly Relation[]): readonly Relation[] {
   const byKey = new Map<string, Relation>()
   for (const relation of relations) {
@@ -86,12 +86,12 @@ function normaliseRelation({ type, to, properties = {} }: Relation): Relation {
   return stored.length === 0 ? said : { ...said, properties: Object.fromEntries(stored) }
 }
 
-/** As it is stored, e.g. `part-of` for `Part of`. */
+/** Normalises a relation type: `Part of` → `part-of`. */
 export function typeKey(type: string): string {
   return tagKey(type.replace(/[:/]/g, ' '))
 }
 
-/** Without the signs that stand between properties where people type them. */
+/** Removes the characters that delimit properties in the text syntax. */
 function propertyName(name: string): string {
   return tagKey(name.replace(/[=;()]/g, ' '))
 }
@@ -131,21 +131,20 @@ export function mergeRelations(
 
 /** A link in a text to `/posts/…` or `/pages/…`. */
 export interface PostLink {
-  /** The address of the post. */
   readonly slug: string
-  /** The host of a whole address (`blog.example:8080`); absent: a path, so it leads to this blog. */
+  /** The host of an absolute URL (`blog.example:8080`). Absent for a relative link. */
   readonly host?: string
 }
 
 const linkPattern =
   /(?:https?:\/\/([^\s/<>()[\]"'`]+)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
 
-/** Links to posts in a Markdown text, each once, but for those in code. */
+/** Finds the distinct post links in Markdown, ignoring code. */
 export function linksOf(body: string): readonly PostLink[] {
   if (!/\/(?:posts|pages)\//i.test(body)) return []
   const found = new Map<string, PostLink>()
   for (const [, host, written = ''] of withoutCode(body).matchAll(linkPattern)) {
-    // A full stop behind an address belongs to the sentence.
+    // Trailing punctuation belongs to the sentence, not the URL.
     const slug = decodeUri(written.replace(/[.,:;!*]+$/, ''))
       .normalize('NFC')
       .toLowerCase()
@@ -172,9 +171,9 @@ function withoutCode(body: string): string {
 }
 
 /**
- * All relations of a post: those that its author gave it, and its links to other posts of the blog.
+ * A post's explicit relations, plus its links to other posts on the same site.
  *
- * @param isOwn - whether a host is that of the blog, for links with a whole address.
+ * @param isLocal - whether an absolute URL points to this site.
  */
 export function relationsOf(
   post: { readonly slug: string; readonly body: string; readonly relations?: readonly Relation[] },
@@ -190,7 +189,7 @@ export function relationsOf(
   return relationSet([...given, ...linked]).filter(({ to }) => to !== `post:${post.slug}`)
 }
 
-/** `relationsOf`, and those to its tags and its author. */
+/** Like `collectRelations`, but includes the relations to the post's tags and author. */
 export function allRelationsOf(
   post: Parameters<typeof relationsOf>[0] & {
     readonly tags: readonly string[]
@@ -206,7 +205,7 @@ export function allRelationsOf(
   ]
 }
 
-/** `https://blog.example/posts/hello` → `post:hello`, on that blog. */
+/** `https://blog.example/posts/hello` → `post:hello`, if the URL points to this site. */
 function ownTarget(to: string, isOwn: (host: string, slug: string) => boolean): string {
   if (kindOfTarget(to) !== 'web') return to
   const [link] = linksOf(to)
@@ -214,17 +213,17 @@ function ownTarget(to: string, isOwn: (host: string, slug: string) => boolean): 
 }
 
 /**
- * Relations as people type them, one on a line:
+ * The text syntax has one relation per line:
  *
  *     part of: riak-from-scratch (3)
  *     translation of: hallo-welt (de)
  *     cites: https://example.org/paper (chapter 2; by = Ana)
  *
- * In brackets stands what else there is to say: the place of a part, the language of a translation, else a note; others
- * with their names. Pure.
+ * Properties go in parentheses. An unnamed one is the position in a series, the language of a translation, or otherwise
+ * a note.
  */
 
-/** The property that needs no name. */
+/** The property that an unnamed value is assigned to. */
 function mainProperty(type: string): string {
   const key = typeKey(type)
   return key === partOf ? 'place' : key === translationOf ? 'language' : 'note'
@@ -243,12 +242,12 @@ export function relationLine({ type, to, properties = {} }: Relation): string {
       name === main && !String(value).includes('=') ? String(value) : `${name} = ${value}`,
     )
   const target = slugOfTarget(to) ?? to
-  // In a text that is still written a type may be missing.
+  // An autosaved relation may not have a type yet.
   const start = type === '' ? target : `${typeInWords(type)}: ${target}`
   return `${start}${said.length === 0 ? '' : ` (${said.join('; ')})`}`
 }
 
-/** As `relationLine`; a line that says no type gets an empty one, which the store refuses with a sentence. */
+/** The inverse of `formatRelation`. A missing type is returned as `""`, which the store rejects. */
 export function readRelation(line: string): Relation {
   const [, type = '', rest = line] = /^\s*([^:/]+):(?!\/\/)\s*(.*)$/s.exec(line) ?? []
   const [, to = rest, said = ''] = /^(.*?)\s+\((.*)\)\s*$/s.exec(rest) ?? []

@@ -4,9 +4,8 @@
  *     keys of one page ──jobInputs──▶ inputs ┐
  *                      ──jobPhases──▶ query  ┴─ RiakKv.mapReduce ──▶ results ──parseRows──▶ rows
  *
- * Pure. Rows in an unknown form are returned in `unknown`. Objects that the job could not judge are returned
- * in `unresolved`: the store reads these itself.
- * Not here: which language a cluster runs, pages of keys, retries (`src/store/maintenance/row-jobs.ts`).
+ * Unrecognised results are returned in `unknown`. Objects that the job could not map are returned in `unresolved`, for
+ * the store to read itself. The store also chooses the language, pages through keys and retries.
  */
 
 import { postFieldNames } from '../buckets/post-fields.ts'
@@ -21,15 +20,12 @@ import { pieces as posts } from './javascript/posts.js'
 import { pieces as shared } from './javascript/shared.js'
 import { pieces as slugs } from './javascript/slugs.js'
 
-// The JavaScript phases as source text. Riak 2.x gets each phase with the job, as one function that uses
-// nothing outside of itself.
-//
-// They are put together from the functions in `javascript/*.js`, whose text `toString` returns. Those files
-// are not TypeScript, because a compiler would change their text.
+// Riak 2.x receives each JavaScript phase as one self-contained function. It is assembled with `toString` from the
+// functions in `javascript/*.js`. Those files are not TypeScript, because a compiler would change their source.
 
 type Piece = (typeof shared)[number] | string
 
-/** The one list of them, as a function that posts.js calls. */
+/** Exposes `postFieldNames` to posts.js, so that the list is defined only once. */
 const namesOfFields = `function postFieldNames() {\n  return ${JSON.stringify(postFieldNames)}\n}`
 const ofPosts: readonly Piece[] = [...shared, namesOfFields, ...posts]
 
@@ -74,7 +70,7 @@ export function jobInputs(of: JobBucket, keys: readonly string[]): readonly JobI
   return keys.map((key) => ({ type: of.type, bucket: of.bucket, key, keyData: key }))
 }
 
-/** @param of - bucket of all inputs, to name objects that are not found. */
+/** @param target - the bucket of all inputs, used to identify missing objects. */
 export function jobPhases(language: JobLanguage, map: MapName, of: JobBucket): readonly JobPhase[] {
   const arg = [of.type, of.bucket]
   return language === 'erlang'
@@ -85,7 +81,7 @@ export function jobPhases(language: JobLanguage, map: MapName, of: JobBucket): r
 export interface ParsedRows<T> {
   readonly rows: readonly T[]
   readonly unresolved: readonly UnresolvedRow[]
-  /** Results in an unknown form, as shortened text: the cluster has a newer module, or another one of this name. */
+  /** Excerpts of unrecognised results, which suggest that the cluster has a newer or different module. */
   readonly unknown: readonly string[]
 }
 

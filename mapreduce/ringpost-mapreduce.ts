@@ -1,17 +1,17 @@
 /**
- * The MapReduce functions in TypeScript. The versions in Erlang and JavaScript must give the same rows. The
- * embedded node runs this one, under the name of the Erlang module.
+ * The reference implementation of the MapReduce functions. The Erlang and JavaScript versions must return the same
+ * rows. The embedded node runs this one under the Erlang module's name.
  *
- *     map_posts      every row of a post: its places, its slugs
- *     map_tags       only places in `tag/…`
- *     map_months     only places in `all` and `month/…`
- *     map_threads    every row of a comment
- *     map_slugs      every stored claim to an address
- *     reduce_rows    sorted, each once
+ *     map_posts      a post's listing entries and slug claims
+ *     map_tags       only entries in `tag/…`
+ *     map_months     only entries in `all` and `month/…`
+ *     map_threads    a comment's thread entries
+ *     map_slugs      the stored claims to a slug
+ *     reduce_rows    sorts and deduplicates
  *
- * Pure. Invariants: a map function never fails. If it cannot judge an object from the single value of one
- * replica, it returns an `unresolved` row, and the store reads the object itself. `reduce_rows` is
- * associative, commutative and idempotent, because Riak calls it again with its own output.
+ * Invariants: a map function never fails. If one replica is not enough to map an object, it returns an `unresolved` row
+ * and the store reads the object itself. `reduce_rows` is associative, commutative and idempotent, because Riak
+ * re-reduces its output.
  */
 
 import type { Location } from '../src/kernel/location.ts'
@@ -32,7 +32,7 @@ export type Row = PostRow | CommentRow | ClaimRow | UnresolvedRow
 
 /** Input of a map function: an object as one replica has it, or one that was not found. */
 export interface MappedObject extends Location {
-  /** Siblings, at least one; undefined: not found. */
+  /** At least one sibling, or undefined if the object was not found. */
   readonly values:
     | readonly { readonly value: Uint8Array; readonly isTombstone: boolean }[]
     | undefined
@@ -45,7 +45,7 @@ export interface RingpostModule {
   readonly reduce: { readonly reduce_rows: (values: readonly JsonValue[]) => readonly JsonValue[] }
 }
 
-/** The name of the Erlang module, under which the embedded node offers these. */
+/** The Erlang module name, which the embedded node also uses. */
 export const ringpostModuleName = 'ringpost_mapreduce'
 
 export const ringpostModule: RingpostModule = {
@@ -63,7 +63,7 @@ export const ringpostModule: RingpostModule = {
   reduce: { reduce_rows: reduceRows },
 }
 
-/** The rows of what `read` reads; the store must read the rest itself. */
+/** Builds a map function that returns an `unresolved` row for anything `read` rejects. */
 function mapped<T>(
   read: (bytes: Uint8Array) => T | undefined,
   rowsOf: (value: T, key: string) => readonly Row[],
@@ -81,7 +81,7 @@ function onlyValue({ values }: MappedObject): Uint8Array | undefined {
   return first === undefined || first.isTombstone || others.length > 0 ? undefined : first.value
 }
 
-/** Each row once, sorted by its JSON text (UTF-16 code units); objects, nested lists and fractions come last. */
+/** Deduplicates rows and sorts them by JSON text (UTF-16 code units). Values that are not rows come last. */
 function reduceRows(values: readonly JsonValue[]): readonly JsonValue[] {
   const byText = new Map<string, JsonValue>()
   for (const value of values) {

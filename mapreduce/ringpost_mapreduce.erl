@@ -1,21 +1,21 @@
-%%% @doc The jobs of Ringpost as an Erlang module, for every node of a Riak KV 3.x cluster.
+%%% @doc Ringpost's MapReduce functions. Install this module on every node of a Riak KV 3.x cluster.
 %%%
-%%%   map_posts      every row of a post: its places, its slugs
-%%%   map_tags       only places in `tag/...'
-%%%   map_months     only places in `all' and `month/...'
-%%%   map_threads    every row of a comment
-%%%   map_slugs      every claim that stands in an address
-%%%   reduce_rows    sorted, each once
-%%%   map_synced     whether a write to a bucket type is on the disk before it is acknowledged (`ringpost doctor')
-%%%   map_unqueried  which members answer no index queries (`ringpost doctor')
+%%%   map_posts      a post's listing entries and slug claims
+%%%   map_tags       only entries in `tag/...'
+%%%   map_months     only entries in `all' and `month/...'
+%%%   map_threads    a comment's thread entries
+%%%   map_slugs      the stored claims to a slug
+%%%   reduce_rows    sorts and deduplicates
+%%%   map_synced     whether a bucket type syncs writes before acknowledging them (`ringpost doctor')
+%%%   map_unqueried  the members excluded from coverage queries (`ringpost doctor')
 %%%
-%%% What the rows are, and when a map gives `unresolved' instead, is said by `README.md' and by the
-%%% reference, `ringpost-mapreduce.ts': both must give the same for every row of one golden table.
+%%% `README.md' describes the rows. Golden tests compare this module with the reference implementation,
+%%% `ringpost-mapreduce.ts'.
 %%%
-%%% Invariant: a map never fails and never guesses. Whatever goes wrong on the way to a row, the
-%%% answer is one `unresolved' row, which the store reads itself.
+%%% Invariant: a map function never fails and never guesses. On any error it returns one `unresolved' row, and the store
+%%% reads that object itself.
 %%%
-%%% Needs `mochijson2' and `riak_object' of the node, and `crypto'. OTP 22 to 26.
+%%% Requires the node's `mochijson2', `riak_object' and `crypto' modules, and OTP 22 to 26.
 -module(ringpost_mapreduce).
 
 -export([map_posts/3, map_tags/3, map_months/3, map_threads/3, map_slugs/3, reduce_rows/2]).
@@ -23,18 +23,18 @@
 
 %% Times that a JavaScript Date can hold, ms.
 -define(TIME_MS_MAX, 8640000000000000).
-%% The largest whole number that doubles hold exactly.
+%% The largest integer that a double represents exactly.
 -define(SAFE_MAX, 9007199254740991).
 %% The latest time whose sort key is exact in doubles.
 -define(PLACE_MS_MAX, (?SAFE_MAX - ?TIME_MS_MAX)).
-%% From here on doubles round to infinity.
+%% The smallest integer that rounds to infinity as a double.
 -define(BEYOND_DOUBLES, ((1 bsl 1024) - (1 bsl 970))).
 %% Deeper values are left to the store: ours are 7 deep.
 -define(DEPTH_MAX, 32).
 -define(EPOCH_DAYS, 719528).
 
-%% Riak's signature: what was found, the input's key data, the phase's argument. An object that was not
-%% found comes without its name: the job sends the key as key data and `[Type, Bucket]' as argument.
+%% Map functions receive the object, the input's key data and the phase argument. Riak does not identify a missing
+%% object, so jobs pass the key as key data and `[Type, Bucket]' as the argument.
 
 map_posts(Found, KeyData, Arg) ->
     map(Found, KeyData, Arg, fun(Json) -> place_rows(Json) ++ claim_rows(Json) end).
@@ -53,7 +53,8 @@ map_threads(Found, KeyData, Arg) ->
 map_slugs(Found, KeyData, Arg) ->
     map(Found, KeyData, Arg, fun(Json) -> stored_claim_rows(riak_object:key(Found), Json) end).
 
-%% [synced, type, all | one | backend, node]. Protocol Buffers do not show the property. Key data: the type.
+%% Returns [synced, type, all | one | backend, node], because the Protocol Buffers API does not expose `sync_on_write'.
+%% The key data is the bucket type.
 map_synced(_Found, Type, _Arg) when is_binary(Type) ->
     OfType = case riak_core_bucket_type:get(Type) of
                  Props when is_list(Props) -> proplists:get_value(sync_on_write, Props, backend);
@@ -66,7 +67,7 @@ map_synced(_Found, Type, _Arg) when is_binary(Type) ->
              end,
     [[<<"synced">>, Type, Synced, atom_to_binary(node(), utf8)]].
 
-%% [unqueried, member, node]: filling that member (cluster/refill-node.sh) has not ended.
+%% Returns [unqueried, member, node] for each member whose refill (cluster/refill-node.sh) has not finished.
 map_unqueried(_Found, _KeyData, _Arg) ->
     {ok, Ring} = riak_core_ring_manager:get_my_ring(),
     [[<<"unqueried">>, atom_to_binary(Member, utf8), atom_to_binary(node(), utf8)]
@@ -88,7 +89,7 @@ is_month(<<"all">>) -> true;
 is_month(<<"month/", _/binary>>) -> true;
 is_month(_) -> false.
 
-%% Any failure of Rows, shapes that do not match above all, leaves the object to the store.
+%% Any failure in Rows, usually a failed pattern match, leaves the object to the store.
 map(Found, KeyData, Arg, Rows) ->
     try Rows(read_object(only_value(Found)))
     catch _:_ -> [[<<"unresolved">> | location(Found, KeyData, Arg)]]
@@ -108,7 +109,7 @@ location(Object, _KeyData, _Arg) ->
                      end,
     [Type, Bucket, riak_object:key(Object)].
 
-%% Of siblings, or of a tombstone, one replica cannot tell what the object says.
+%% Rejects siblings and tombstones, which cannot be resolved from one replica.
 only_value(Object) ->
     [{Metadata, Value}] = riak_object:get_contents(Object),
     false = is_tombstone(Metadata),
@@ -118,11 +119,11 @@ only_value(Object) ->
 is_tombstone(Metadata) when is_map(Metadata) -> maps:is_key(<<"X-Riak-Deleted">>, Metadata);
 is_tombstone(Metadata) -> dict:is_key(<<"X-Riak-Deleted">>, Metadata).
 
-%% ---- stored JSON, read by rules that three languages keep alike
+%% ---- JSON parsing, by the same rules as in TypeScript and JavaScript
 
 read_object(Bytes) ->
     Bytes = unicode:characters_to_binary(Bytes, utf8, utf8),
-    %% Escaped surrogates may be halves; a replacement character may stand for bytes not UTF-8.
+    %% Escaped surrogates may be unpaired, and a replacement character may hide invalid UTF-8.
     nomatch = binary:match(Bytes, [<<"\\ud">>, <<"\\uD">>, <<16#fffd/utf8>>]),
     true = is_strict(Bytes),
     Decode = mochijson2:decoder([{object_hook, fun to_map/1}]),
@@ -131,13 +132,12 @@ read_object(Bytes) ->
     true = is_plain(Json, ?DEPTH_MAX),
     Json.
 
-%% Of a name that is there twice the last one counts, as in JavaScript.
+%% The last duplicate key wins, as in JavaScript.
 to_map({struct, Members}) ->
     true = lists:all(fun({Name, _}) -> is_binary(Name) end, Members),
     maps:from_list(Members).
 
-%% mochijson2 takes more than JSON: commas at the end of a list, control characters and unknown
-%% escapes in a string. The other languages do not.
+%% mochijson2 accepts trailing commas, control characters and unknown escapes. Reject them, as the other languages do.
 is_strict(<<$", Rest/binary>>) -> is_strict_text(Rest);
 is_strict(<<$,, Rest/binary>>) -> is_strict_comma(Rest);
 is_strict(<<_, Rest/binary>>) -> is_strict(Rest);
@@ -159,7 +159,7 @@ is_strict_text(_) -> false.
 is_hex_digit(C) when C >= $0, C =< $9; C >= $a, C =< $f; C >= $A, C =< $F -> true;
 is_hex_digit(_) -> false.
 
-%% No number beyond doubles, not too deep.
+%% Checks the nesting depth, and that every number fits in a double.
 is_plain(Value, _Depth) when is_integer(Value) -> abs(Value) < ?BEYOND_DOUBLES;
 is_plain(Value, 0) -> not is_map(Value) andalso not is_list(Value);
 is_plain(Value, Depth) when is_map(Value) -> is_plain(maps:values(Value), Depth);
@@ -167,7 +167,7 @@ is_plain(Value, Depth) when is_list(Value) ->
     lists:all(fun(Element) -> is_plain(Element, Depth - 1) end, Value);
 is_plain(_Value, _Depth) -> true.
 
-%% ---- shapes: each gives the value, or fails
+%% ---- validators: each returns the value or fails
 
 text(Value) when is_binary(Value) -> Value.
 
@@ -203,14 +203,14 @@ one_of(Value, Values) ->
 null_or(_Shape, null) -> null;
 null_or(Shape, Value) -> Shape(Value).
 
-%% Of a member that may be missing.
+%% Validates an optional member.
 maybe_member(Name, Map, Shape, Default) ->
     case Map of
         #{Name := Value} -> Shape(Value);
         #{} -> Default
     end.
 
-%% As toISOString writes it, in the years 0000 to 9999. Gives {Month, Ms}.
+%% Parses the toISOString format (years 0000 to 9999). Returns {Month, Ms}.
 iso_time(<<Y:4/binary, $-, M:2/binary, $-, D:2/binary, $T, H:2/binary, $:, Min:2/binary, $:,
            S:2/binary, $., Ms:3/binary, $Z>>) ->
     Date = {digits(Y), digits(M), digits(D)},
@@ -227,8 +227,8 @@ digits(Text) ->
 
 %% ---- posts
 
-%% A post with one whole head: {Id, Head, Slugs, Places}. Several heads, or one by reference, take what
-%% is in `revisions'.
+%% Accepts only a post with a single inline head; any other needs the `revisions' bucket. Returns {Id, Head, Slugs,
+%% Memberships}.
 post(#{<<"schema">> := Schema, <<"id">> := Id, <<"heads">> := [Head],
        <<"ancestors">> := Ancestors, <<"slugs">> := Slugs, <<"places">> := Places}) ->
     1 = whole(Schema, 1, 1),
@@ -248,7 +248,7 @@ head(#{<<"schema">> := Schema, <<"id">> := Id, <<"parents">> := Parents, <<"fiel
     time(SavedAtMs),
     {hash(Id), clock(Clock), fields(Fields)}.
 
-%% {Places that the post stands in now, aliases}
+%% Returns {current listing memberships, aliases}.
 fields(#{<<"title">> := Title, <<"body">> := Body, <<"summary">> := Summary, <<"slug">> := Slug,
          <<"author">> := Author, <<"tags">> := Tags, <<"aliases">> := Aliases,
          <<"status">> := Status, <<"kind">> := Kind, <<"publishedAt">> := PublishedAt} = Fields) ->
@@ -312,7 +312,7 @@ slug(#{<<"slug">> := Slug, <<"sinceMs">> := SinceMs} = Held) ->
 place(#{<<"index">> := Index, <<"atMs">> := AtMs}) ->
     {text(Index), place_time(AtMs)}.
 
-%% One row for every place the post stands in or ever stood in.
+%% One row for each listing that contains or once contained the post.
 place_rows(Json) ->
     {Id, {Version, Clock, {Current, _Aliases}}, _Slugs, Places} = post(Json),
     [[Index, sort_key(AtMs, Id), Id, Clock, Version, present(lists:member(Place, Current))]
@@ -328,12 +328,12 @@ claim_rows(Json) ->
 later_claim({Slug, SinceMs, UntilMs}, Latest) ->
     case Latest of
         #{Slug := {Other, _}} when Other > SinceMs -> Latest;
-        %% A number is less than the atom null: a period that one of two saw end has ended.
+        %% Numbers sort before the atom null, so a period that has ended in either copy stays ended.
         #{Slug := {SinceMs, Until}} -> Latest#{Slug := {SinceMs, min(Until, UntilMs)}};
         #{} -> Latest#{Slug => {SinceMs, UntilMs}}
     end.
 
-%% ---- addresses
+%% ---- slugs
 
 stored_claim_rows(Key, #{<<"schema">> := Schema, <<"claims">> := Claims}) ->
     1 = whole(Schema, 1, 1),
@@ -353,7 +353,7 @@ comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
     null_or(fun text/1, Parent),
     {TextClock, TextHash, TextJson} = text_register(Text),
     {Decided, Judged, ModerationClock, ModerationJson} = moderation(Moderation),
-    %% A decision about another text than the current one decides nothing.
+    %% A decision about an earlier version of the text does not apply.
     Status = case Judged of TextHash -> Decided; _ -> <<"pending">> end,
     Clock = max(TextClock, ModerationClock),
     Content = sha256([$[, TextJson, $,, ModerationJson, $]]),
@@ -366,7 +366,7 @@ comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
     Rows = [Row(id(PostId), present(Status =:= <<"approved">>)),
             Row(<<PostId/binary, "/held">>,
                 present(Status =:= <<"pending">> orelse Status =:= <<"spam">>))],
-    %% Judged when it was made and not since: it never stood anywhere else.
+    %% A comment that is unchanged since submission needs no tombstone in the other thread.
     case Clock =< Created + 1 of
         true -> [One || One <- Rows, lists:last(One) =:= 1];
         false -> Rows
@@ -419,7 +419,7 @@ sha256(Data) ->
     <<Hash:256>> = crypto:hash(sha256, Data),
     list_to_binary(io_lib:format("~64.16.0b", [Hash])).
 
-%% A text as RFC 8785 JSON.
+%% Encodes a string as RFC 8785 JSON.
 quote(Text) ->
     <<$", (<< <<(quoted(C))/binary>> || <<C>> <= Text >>)/binary, $">>.
 
@@ -435,8 +435,8 @@ quoted(C) -> <<C>>.
 
 %% ---- reduce
 
-%% Each row once, in the order of its JSON text by UTF-16 code units: the order that JavaScript sorts
-%% in. What is no row follows, once.
+%% Deduplicates rows and sorts them by JSON text in UTF-16 code units, as JavaScript does. Values that are not rows come
+%% last.
 reduce_rows(Values, _Arg) ->
     [Value || {_Key, Value} <- lists:usort([{order(Value), Value} || Value <- Values])].
 

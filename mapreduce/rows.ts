@@ -1,11 +1,11 @@
 /**
- * Rows for addresses, and for objects that a MapReduce job cannot judge.
+ * The rows that MapReduce jobs return. Besides listing and thread rows, there are two kinds:
  *
- *     ["slug", key, post id, since, until or null]     a claim of a post to an address
+ *     ["slug", key, post id, since, until or null]     a post's claim to a slug
  *     ["unresolved", type, bucket, key]                the store must read this object itself
  *
- * Rows are lists of more than two JSON values, because Riak turns lists of pairs into objects. Their length
- * tells the kind: posts and comments 6, addresses 5, unresolved 4.
+ * Rows have more than two elements, because Riak turns lists of pairs into objects. The length identifies the kind: 6
+ * for posts and comments, 5 for slugs and 4 for unresolved objects.
  */
 
 import type { Location } from '../src/kernel/location.ts'
@@ -27,7 +27,7 @@ export type ClaimRow = readonly [
   key: string,
   postId: string,
   sinceMs: number,
-  /** When the claim ended; null: the post has the address now. */
+  /** When the claim ended, or null if it is still open. */
   untilMs: number | null,
 ]
 
@@ -54,7 +54,7 @@ export function claimRows(post: {
   return rows
 }
 
-/** All stored claims to an address, to compare with `claimRows`. */
+/** The stored claims to a slug, for comparison with `claimRows`. */
 export function storedClaimRows(key: string, claims: readonly Claim[]): readonly ClaimRow[] {
   return claims.map(({ postId, sinceMs, untilMs }) => [
     'slug',
@@ -69,7 +69,10 @@ export function unresolved(at: Location): UnresolvedRow {
   return ['unresolved', at.type, at.bucket, at.key]
 }
 
-/** For an object that is not found Riak returns its name, without the type `default`, and calls no function. */
+/**
+ * Converts the `not_found` result that Riak returns instead of calling a JavaScript function. It omits the type
+ * `default`.
+ */
 export function unresolvedOf(answer: unknown): UnresolvedRow | undefined {
   if (!isJsonObject(answer) || !isJsonObject(answer['not_found'])) return undefined
   const { bucket_type: type = 'default', bucket, key } = answer['not_found']
@@ -88,7 +91,7 @@ export type PostRow = readonly [
   present: 0 | 1,
 ]
 
-/** The listings of a post with these fields; none unless it is published for all, and a post, not a page. */
+/** The listings that a post belongs in. Pages, unpublished posts and unlisted posts belong in none. */
 export function placesOf(fields: PostFields): readonly ListingMembership[] {
   if (fields.status !== 'published' || fields.kind !== 'post' || fields.publishedAt === null) {
     return []
@@ -111,12 +114,11 @@ export function placesOf(fields: PostFields): readonly ListingMembership[] {
  *
  *     post ──map──▶ [index, sort, post id, clock, heads, present]      one row for each listing
  *
- * Pure. Rows are lists of more than two JSON values, because Riak turns lists of pairs into objects. They
- * have no title and no summary, so that the results of a job stay small; the store adds what a listing shows.
+ * Rows omit the title and summary to keep job results small. The store adds them.
  *
- * @param post.places - all listings that it was ever in: it gets an absent row for those that it left.
- * @param now - those that it is in. Jobs do not know the listings of what a post is related to: the store reads
- *   these posts itself.
+ * @param post.places - every listing the post has been in. Those it has left get a tombstone row.
+ * @param memberships - its current listings. Jobs cannot derive relation listings, so the store reads such posts
+ *   itself.
  */
 export function postRows(
   post: {

@@ -1,12 +1,11 @@
 /**
- * Reads stored posts, comments and addresses as the MapReduce functions do: fast, and by rules that are the same in all three languages.
+ * Fast validation of stored posts, comments and slugs, by rules shared with the Erlang and JavaScript map functions.
  *
- *     bytes ─UTF-8─▶ text ─plain?─▶ ─JSON─▶ ─shape─▶ value
- *               └──────┴──────────────┴───────┴──▶ undefined: the store reads it itself
+ *     bytes ──▶ UTF-8 ──▶ portable? ──▶ JSON ──▶ shape ──▶ value
+ *                 └───────────┴──────────┴─────────┴─────▶ undefined: left to the store
  *
- * Pure. Invariant: a value that is accepted here is read in the same way by the codec of its bucket. Values
- * that languages read differently (lone surrogates, deep nesting, far times) are left to the store.
- * Not here: what follows from a value (`rows.ts`).
+ * Invariant: a value accepted here is parsed identically by its bucket's codec. Values that the languages may parse
+ * differently (lone surrogates, deep nesting, extreme dates) are left to the store.
  *
  * Source: `buckets/posts/schema.ts`, `buckets/comments/schema.ts`; RFC 8259.
  */
@@ -41,12 +40,12 @@ function readObject(bytes: Uint8Array): JsonObject | undefined {
   }
 }
 
-/** JavaScript phases get text: surrogates may be halves, replacement characters may stand for other bytes. */
+/** Escaped surrogates may be unpaired, and in a JavaScript phase a replacement character may hide invalid UTF-8. */
 function isPlainText(text: string): boolean {
   return !text.includes('\\ud') && !text.includes('\\uD') && !text.includes('\ufffd')
 }
 
-/** No number beyond doubles, not too deep. */
+/** Checks the nesting depth, and that every number is finite. */
 function isPlainJson(value: unknown, depth: number): boolean {
   if (typeof value === 'number') return Number.isFinite(value)
   if (typeof value !== 'object' || value === null) return true
@@ -287,7 +286,7 @@ function isSingleDecision(register: unknown): boolean {
   )
 }
 
-/** @returns undefined for an address that the store must read itself. */
+/** @returns undefined for a slug that the store must read itself. */
 export function readSlug(bytes: Uint8Array): readonly Claim[] | undefined {
   const slug = readObject(bytes)
   if (slug?.['schema'] !== 1 || !isListOf(slug['claims'], isClaim)) return undefined

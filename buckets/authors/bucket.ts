@@ -1,5 +1,5 @@
 /**
- * Accounts. Each field with a clock is merged by itself.
+ * Accounts. Each field that has a clock is merged independently.
  *
  *     authors/<site>/<name>   AuthorValue
  */
@@ -23,7 +23,7 @@ import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 
 export type Role = 'admin' | 'editor' | 'author'
 
-/** Another account of the same name, created later on another server, that was disabled. */
+/** An account with the same name that was created later on another server and disabled by the merge. */
 export interface RivalAccount {
   readonly id: string
   readonly createdAtMs: number
@@ -63,20 +63,18 @@ const authorSchema: z.ZodType<AuthorValue> = z.looseObject({
   rivals: z.exactOptional(z.array(rival)),
 })
 
-/** Only letters that nobody can confuse: two names that look alike are one. */
+/** ASCII only, so that no two account names look alike. */
 const namePattern = /^[a-z0-9][a-z0-9._-]*$/
 
 /**
- * Names of accounts: what people sign in with, and the keys of the bucket `authors`.
- *
- * The stored form of a name as it was typed: `José Lind` → `jose-lind`. Whether an account may have it says
+ * Normalises a username to its key in the `authors` bucket: `José Lind` → `jose-lind`. Validate the result with
  * `isAccountName`.
  */
 export function accountName(typed: string): string {
   return fold(typed).trim().replace(/\s+/g, '-')
 }
 
-/** Whether an account can have this name: no other one need be looked for in the store. */
+/** Whether the name is a valid account name. Invalid names need no store lookup. */
 export function isAccountName(name: string): boolean {
   return namePattern.test(name) && name.length <= limits.accountNameCharsMax
 }
@@ -89,12 +87,12 @@ const caution: Readonly<Record<AuthorValue['role']['value'], number>> = {
 }
 
 /**
- * Merges accounts: of concurrent roles the one with fewer rights wins, credentials follow `credentials.ts`, and of the
- * other fields the later write wins.
+ * Merges two versions of an account. The concurrent role with fewer permissions wins, credentials follow
+ * `credentials.ts`, and all other fields are last-write-wins.
  *
- * While servers cannot reach each other, two people can create accounts with the same name. These must not be mixed, or
- * one would get the other's rights with a password of their own. The account that was created first (the smaller id) is
- * kept; only the id of the other is remembered, as a "rival". Its sessions end, because they name the account's id.
+ * During a partition, two people can create accounts with the same name. Mixing their fields would give one person the
+ * other's permissions. The older account (the smaller id) is kept, and the other's id is recorded in `rivals`. Its
+ * sessions become invalid, because they refer to the account id.
  *
  *     ana#1 {role, password, …} ─┐
  *                                ├─▶ ana#1 {role, password, …}, rivals: ana#2
@@ -107,7 +105,7 @@ export function mergeAuthors(a: AuthorValue, b: AuthorValue): AuthorValue {
   return { ...first, ...rivalsOf([first, second, { rivals: [rival] }]) }
 }
 
-/** The id of an account. Those of the first versions have none, and count as the earliest. */
+/** Accounts created by early versions have no id and count as the oldest. */
 export function accountId(value: AuthorValue): string {
   return value.id ?? ''
 }

@@ -37,7 +37,7 @@ type EmailWrite = Register<string> & Pick<Passkey, 'passwordIds'>
 type Generation = Retractable<Register<string>>
 
 export interface Credentials {
-  /** Password hash with its parameters; empty: there is no password. Read it with `passwordHashes`. */
+  /** The password hash with its parameters, or empty if there is no password. Read it with `passwordHashes`. */
   readonly password: Retractable<PasswordWrite>
   /** Read it with `validEmail`. */
   readonly email: Retractable<EmailWrite>

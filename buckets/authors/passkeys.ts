@@ -1,4 +1,4 @@
-/** The passkeys of an account: a set from which a removed one stays away, whatever copy comes back. */
+/** The passkeys of an account, stored as a two-phase set: a stale replica cannot restore a removed passkey. */
 
 import { z } from 'zod'
 
@@ -13,9 +13,9 @@ export interface Passkey {
   /** `User-Agent` of the browser that added it. */
   readonly agent: string
   readonly addedAtMs: number
-  /** When the last challenge that it signed was made; 0: it has signed none. */
+  /** When the last challenge it signed was issued, or 0 if it is unused. */
   readonly usedAtMs: number
-  /** The authenticator's count of signatures; many leave it at 0. */
+  /** The authenticator's signature counter. Many authenticators leave it at 0. */
   readonly counter: number
   /** Ids of the password writes it was added under (`credentials.ts`). Absent in writes of older servers. */
   readonly passwordIds?: readonly string[]

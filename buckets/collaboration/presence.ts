@@ -3,7 +3,7 @@
  *
  *     sites/<site>/together/<post id>/windows   PresenceValue
  *
- * Each window counts its requests, and its entry with the larger count wins. Old entries are left out by whoever writes.
+ * Each window numbers its requests, and the entry with the higher number wins. Writers drop expired entries.
  */
 
 import { z } from 'zod'
@@ -16,16 +16,16 @@ export interface OpenWindow {
   readonly account: string
   readonly count: number
   readonly atMs: number
-  /** The shared text that it shows (`working-copy.ts`); empty: a text of its own. */
+  /** The id of the working copy it shows (`working-copy.ts`), or empty if it is not collaborating. */
   readonly text: string
-  /** A position of Yjs in that text, base64; may be empty. */
+  /** A Yjs relative position in that working copy, in base64. May be empty. */
   readonly caret: string
   readonly isClosed: boolean
 }
 
 export interface PresenceValue {
   readonly schema: 1
-  /** By the id that each window drew. */
+  /** Keyed by each window's random id. */
   readonly windows: Readonly<Record<string, OpenWindow>>
 }
 
@@ -46,7 +46,7 @@ const schema: z.ZodType<PresenceValue> = z.looseObject({
   ),
 })
 
-/** All keys of a post's windows and shared texts are below it. */
+/** The key prefix of a post's presence record and working copies. */
 export const togetherPrefix = (postId: string): string => `together/${postId}`
 export const presenceKey = (postId: string): string => `${togetherPrefix(postId)}/windows`
 

@@ -1,13 +1,14 @@
 /**
- * The body of a post while several write it: what was typed since one revision, as an update of Yjs.
+ * The working copy of a post body during collaborative editing: a Yjs update with all edits since one revision.
  *
- *     sites/<site>/together/<post id>/<revision id>         SharedTextValue
- *     sites/<site>/together/<post id>/<revision id>-older   the same: most keystrokes, where there are many
+ *     sites/<site>/together/<post id>/<revision id>         WorkingCopyValue
+ *     sites/<site>/together/<post id>/<revision id>-older   the same type: archived edits of a long session
  *
- * The revision's own text is not stored: every server makes the same first state of it (`seedOf`). Siblings merge by
- * `Y.mergeUpdates`. Loaded only where somebody writes together with others.
+ * The revision's body is not stored here, because every server derives the same initial document from it
+ * (`createSeedDoc`). Siblings are merged with `Y.mergeUpdates`. This module is loaded only when authors collaborate.
  *
- * Source: Nicolaescu, Jahns, Derntl, Klamma 2016, "Near Real-Time Peer-to-Peer Shared Editing on Extensible Data Types".
+ * Source: Nicolaescu, Jahns, Derntl, Klamma 2016, "Near Real-Time Peer-to-Peer Shared Editing on Extensible Data
+ * Types".
  */
 
 import * as Y from 'yjs'
@@ -21,19 +22,19 @@ export interface SharedTextValue {
   readonly schema: 1
   /** Base64. */
   readonly update: string
-  /** Equal stamps mean equal states; empty: not known. */
+  /** A fingerprint of the document state, or empty if unknown. */
   readonly stamp: string
-  /** The account that typed under each client id of Yjs. */
+  /** Maps each Yjs client id to an account. */
   readonly writers: Readonly<Record<string, string>>
   readonly atMs: number
-  /** What `update` leaves out, because the older value has it. */
+  /** Describes the edits that were moved from `update` to the `-older` object. */
   readonly older?: Older | undefined
   /** One of its writers was erased: the document accepts no more updates. A merge preserves the flag. */
   readonly isClosed?: true
 }
 
 export interface Older {
-  /** How many characters of each client id. */
+  /** The number of archived characters per Yjs client id. */
   readonly clocks: Readonly<Record<string, number>>
   readonly bytes: number
 }
@@ -46,26 +47,26 @@ export const noUpdate: string = asBase64(Y.mergeUpdates([]))
 const textName = 'body'
 export const bodyIn = (doc: Y.Doc): Y.Text => doc.getText(textName)
 
-/** It keeps deleted characters: an earlier state may be needed again, and an update must be the same whoever sends it. */
+/** Garbage collection is off: snapshots need deleted characters, and every server must encode identical updates. */
 export const newDoc = (): Y.Doc => new Y.Doc({ gc: false })
 
-/** The first state: the same characters with the same ids on every server. */
+/** Creates the initial document, with identical item ids on every server. */
 export function seedOf(body: string): Y.Doc {
   const doc = newDoc()
   doc.clientID = 0
   bodyIn(doc).insert(0, body)
-  // Yjs would warn when an update comes under its own id.
+  // Yjs warns if it receives an update with its own client id.
   doc.clientID = 1
   return doc
 }
 
-/** Whether an update holds nothing but characters of the body, as a text area has them. */
+/** Whether an update contains only plain-text edits of the body, such as a textarea produces. */
 export function isTyping(update: string): boolean {
   try {
     return Y.decodeUpdate(bytesIn(update)).structs.every((struct) => {
       if (!(struct instanceof Y.Item)) return !(struct instanceof Y.GC)
       const { content, parentSub } = struct
-      // Before an update is applied, the parent is its name.
+      // Until the update is applied, `parent` holds the name of the shared type.
       const parent: unknown = struct.parent
       const isInBody = parentSub === null && (parent === null || parent === textName)
       return isInBody && content instanceof Y.ContentString && !content.str.includes('\r')
@@ -79,7 +80,7 @@ const clientId = z.string().regex(/^\d+$/)
 
 const schema: z.ZodType<SharedTextValue> = z.looseObject({
   schema: z.literal(1),
-  update: z.string().refine(isTyping, 'is no update of a text'),
+  update: z.string().refine(isTyping, 'is not a plain-text Yjs update'),
   stamp: z.string(),
   writers: z.record(clientId, z.string()),
   atMs: timeMsSchema,
@@ -113,7 +114,7 @@ export function mergeSharedTexts(a: SharedTextValue, b: SharedTextValue): Shared
 
 export const sharedTexts: Bucket<SharedTextValue> = {
   ...siteType,
-  ...jsonCodec('shared text', schema),
+  ...jsonCodec('working copy', schema),
   merge: mergeSharedTexts,
   tombstone: 'deletion',
   indexes: () => [],

@@ -39,10 +39,10 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
   return { ...merged, ...mergeDecisions(a, b, textHash(text)) }
 }
 
-/** Hashes of texts that were computed before, because every use of a comment needs its hash. */
+/** Memoised, because almost every operation on a comment needs its hash. */
 const textHashes = new WeakMap<Omit<CommentText, 'clock'>, string>()
 
-/** Identifies the text that was judged: name, addresses and words, without the time. */
+/** Identifies the content that a moderation decision applies to: author, email, URL and body. */
 export function textHash(text: Omit<CommentText, 'clock'>): string {
   const known = textHashes.get(text)
   if (known !== undefined) return known
@@ -52,7 +52,7 @@ export function textHash(text: Omit<CommentText, 'clock'>): string {
   return made
 }
 
-/** The status that counts: `pending` if the decision was about another text than the current one. */
+/** Returns `pending` if the text has changed since the last moderation decision. */
 export function effectiveStatus(value: CommentValue): CommentStatus {
   const { moderation, text } = value
   return moderation.judged === textHash(text) ? moderation.status : 'pending'
@@ -78,7 +78,7 @@ export function parseCommentVersion(
   return match === null ? undefined : [Number(match[1]), Number(match[2])]
 }
 
-/** The value as it is written and read: a text that an older program has put back is left out again. */
+/** Strips any content that an older version has merged back into an erased comment. */
 export function withoutErased(value: CommentValue): CommentValue {
   return value.erased === undefined ? value : erasedComment(value, value.erased)
 }
@@ -93,7 +93,7 @@ export function newComment(
   return { schema: 1, ...of, text, moderation }
 }
 
-/** Replaces the text. A changed text is `pending` until it is judged. */
+/** Replaces the text. An edited comment is `pending` until it is moderated again. */
 export function editText(value: CommentValue, text: CommentText): CommentValue {
   const edited = { ...value, text: { ...value.text, ...text } }
   if (!isRetracted(value)) return edited
@@ -102,7 +102,7 @@ export function editText(value: CommentValue, text: CommentText): CommentValue {
 }
 
 /**
- * Stores a decision about the text `judged`, which may not be the current one.
+ * Records a decision about the text with the hash `decision.judged`, which may not be the current text.
  *
  * @param nonce - as for `writeRetractable`: random for a person's decision.
  */
@@ -122,9 +122,9 @@ export function isDuplicate(value: CommentValue): boolean {
 export const queueField = 'queue_bin'
 
 /**
- * Index term (`queue_bin`) of a comment, for the moderation queue: status, then time, newest first (`newestFirst`).
+ * The `queue_bin` index term for the moderation queue: sorted by status, then newest first.
  *
- * The time is that of the first save, so an edit does not move a comment within its status.
+ * It uses the creation time, so editing a comment does not change its position.
  */
 export function queueTerm(value: CommentValue): string {
   const status = isDuplicate(value) ? 'duplicate' : effectiveStatus(value)
@@ -133,9 +133,9 @@ export function queueTerm(value: CommentValue): string {
 }
 
 /**
- * Indexes: `changed_int` for the sweeper; `id_bin` to find the key `<post>/<comment>` by the comment's id;
- * `queue_bin` (`queueTerm`) for the moderation queue; `report_int` and `visitor_int` (`report.ts`) for unsent
- * reports, and for personal data to delete; `tell_int` (`tellIndexes`) for mail to readers.
+ * Secondary indexes: `changed_int` for the sweeper, `id_bin` to look up a comment by id, `queue_bin` for the moderation
+ * queue, `report_int` for unsent spam reports, `visitor_int` for expiring personal data, and `tell_int` for pending
+ * reply notifications.
  */
 export const comments: Bucket<CommentValue> = {
   ...commentType,
@@ -152,18 +152,15 @@ export const comments: Bucket<CommentValue> = {
   ],
 }
 
-/**
- * What is stored in the place of an erased comment: its post, when it was written, and when it was erased. Pure.
- *
- * Invariants: the value wins every merge (`bucket.ts`), and has neither a word nor a hash of the comment.
- * Programs from before erasing read it as an empty, deleted comment, and keep `erased`.
- */
-
 const nothing = { author: '', email: '', url: '', body: '' }
-/** The same for all erased comments: their decision is about the empty text. */
 const judged = hashId(nothing)
 
-/** @param clock - of the erasure; later than every edit and decision. */
+/**
+ * The tombstone that replaces an erased comment. It wins every merge and contains neither content nor a hash of it.
+ * Versions that predate erasure read it as an empty, deleted comment and preserve `erased`.
+ *
+ * @param clock - the erasure's clock, which must be later than every edit and decision.
+ */
 export function erasedComment(
   {
     id,
@@ -187,16 +184,13 @@ export function erasedComment(
 }
 
 /**
- * Which comments somebody may have to be told of by mail, and when. Pure.
+ * Indexes approved comments with a pending email notification by its due time (ms).
  *
- *     first published ─▶ tellAtMs: now ──no mail server──▶ tellAtMs: later ──▶ tellAtMs: null
+ *     first approved ─▶ tellAtMs: now ──mail server down──▶ tellAtMs: later ──▶ tellAtMs: null
  *
- * A merge keeps the larger JSON of two values: null, else the later time. So servers that do not know the field merge it
- * as this one does (`withUnknown`). `mailed` is merged in the same way.
- * Not here: who is told (`src/mail/answer-mail.ts`).
+ * A merge keeps the larger JSON value: null, otherwise the later time. Servers that do not know the field therefore
+ * merge it identically (`withUnknown`). The same applies to `mailed`.
  */
-
-/** Index of published comments that somebody may have to be told of: from when on, ms. */
 export const tellField = 'tell_int'
 
 export function tellIndexes(
@@ -207,7 +201,7 @@ export function tellIndexes(
   return isDue ? [{ field: tellField, value: String(tellAtMs) }] : []
 }
 
-/** Notes that a comment is published, the first time only. */
+/** Schedules notifications when a comment is approved for the first time. */
 export function notePublished(
   value: CommentValue,
   status: CommentStatus,
@@ -218,7 +212,7 @@ export function notePublished(
   return { ...value, tellAtMs: nowMs }
 }
 
-/** For a copy of the blog: it must write to nobody. */
+/** Removes the notification state, so that a restored export sends no email. */
 export function withoutMail(value: CommentValue): CommentValue {
   const {
     wantsAnswers: _wish,

@@ -38,7 +38,7 @@ function toFields(register: Retractable<Decision>, currentHash: string): Decided
   }
 }
 
-/** @param currentHash - of the merged text. */
+/** @param currentHash - the hash of the merged text. */
 export function mergeDecisions(a: CommentValue, b: CommentValue, currentHash: string): Decided {
   const winner = pickOverSubmission(a, b, 'moderation')
   const merged = mergeRetractable<Decision>(

@@ -1,13 +1,11 @@
 /**
- * Which decisions of moderators are reported to Akismet, and the state of each report. Pure.
+ * The state machine for reporting moderation decisions to Akismet. `src/spam` sends the reports.
  *
- *     decision ──differs from Akismet's answer──▶ due ──about to be sent──▶ due, tries + 1 ──▶ done
- *                                                  └─▶ withdrawn (another decision or text), given up
+ *     decision ──differs from Akismet's verdict──▶ due ──about to be sent──▶ due, tries + 1 ──▶ done
+ *                                                   └─▶ withdrawn (new decision or text), given up
  *
- * Invariants: a report has the clock of its decision, so the report of a later decision wins on every server;
- * with equal clocks the more advanced state wins. Once a commenter's IP address and browser were deleted, an
- * old copy does not bring them back.
- * Not here: sending (`src/spam`), finding reports that are due (`src/store/comments/spam-reports.ts`).
+ * Invariants: a report carries the clock of its decision, so the later decision wins on every server. With equal
+ * clocks, the more advanced state wins. A stale replica cannot restore a deleted IP address or user agent.
  *
  * Source: Akismet API, comment check, submit spam, submit ham.
  */
@@ -16,9 +14,9 @@ import { later } from '../lattice.ts'
 import type { BucketIndex } from '../bucket.ts'
 import type { CommentCheck, CommentReport, CommentStatus, CommentValue } from './schema.ts'
 
-/** Index of comments with an unsent report: when it is due, ms. */
+/** Indexes comments with an unsent report by its due time (ms). */
 export const reportField = 'report_int'
-/** Index of comments with a stored IP address and browser: when the comment was checked, ms. */
+/** Indexes comments that still hold an IP address and user agent by the time of the spam check (ms). */
 export const visitorField = 'visitor_int'
 
 const progress: Readonly<Record<CommentReport['state'], number>> = {
@@ -27,7 +25,7 @@ const progress: Readonly<Record<CommentReport['state'], number>> = {
   'given up': 2,
   done: 3,
 }
-/** More tries than there will ever be. */
+/** An upper bound on attempts, used to combine state and attempts into one rank. */
 const triesMax = 1_000_000
 
 export function mergeChecks(
@@ -57,14 +55,13 @@ export function checkIndexes({ check, report }: CommentValue): readonly BucketIn
 }
 
 /**
- * The report of a comment after a decision.
+ * Returns a comment's report after a moderation decision, or undefined if there is nothing to report.
  *
- * There is none where the decision agrees with Akismet's answer, or where Akismet never got the comment. If a
- * decision is taken back before its report was sent, the report is withdrawn; if it may have been sent, the
- * opposite is reported. Deleting spam is not reported as "no spam".
+ * No report is needed if the decision agrees with Akismet, or if Akismet never saw the comment. Reversing a decision
+ * withdraws an unsent report; if the report may have been sent, the opposite is reported. Deleting spam is not reported
+ * as ham.
  *
- * @param decision - `judged` is the hash of its text.
- * @returns undefined where there is nothing to report.
+ * @param decision - `judged` is the hash of the moderated text.
  */
 export function reportAfter(
   { check, report }: Pick<CommentValue, 'check' | 'report'>,
@@ -89,7 +86,7 @@ export function reportAfter(
   return before?.state === 'due' ? { ...before, state: 'withdrawn', clock } : report
 }
 
-/** The report just before it is sent: due again later, in case the sender dies. @param judged - the text's hash. */
+/** Leases a report before sending it: it becomes due again if the sender crashes. `judged` is the current text hash. */
 export function claimReport(
   { check, moderation }: Pick<CommentValue, 'check' | 'moderation'>,
   report: CommentReport,
@@ -105,11 +102,10 @@ export function claimReport(
 }
 
 /**
- * The report after Akismet has accepted one.
+ * Updates the report after Akismet has accepted it.
  *
- * @param sent - what was sent; its clock identifies the decision.
- * @param options.clock - for a new report of the opposite, if the decision was taken back on another server
- *   meanwhile.
+ * @param sent - the submitted report. Its clock identifies the decision.
+ * @param options.clock - used for a correcting report if another server has reversed the decision meanwhile.
  */
 export function reportToldOf(
   value: Pick<CommentValue, 'check' | 'moderation' | 'report'>,
@@ -125,7 +121,7 @@ export function reportToldOf(
   return reportAfter({ ...value, report: told }, { status, judged, clock: clock + 1, nowMs })
 }
 
-/** Deletes IP address and browser. A report that is still due cannot be sent any more, and is given up. */
+/** Deletes the IP address and user agent. A pending report needs them, so it is abandoned. */
 export function forgetVisitor(value: CommentValue): CommentValue {
   const { check, report } = value
   if (check === undefined) return value

@@ -1,9 +1,8 @@
 /**
- * A comment as it is stored. Its four parts are merged separately, because different people write them at the
- * same time.
+ * The stored form of a comment. Its four parts have different writers, so they are merged independently.
  *
- *     comments/<site>/<post id>/<comment id>   CommentValue: text (its author's), moderation (ours),
- *                                              check (the spam check's), report (what Akismet is told)
+ *     comments/<site>/<post id>/<comment id>   CommentValue: text, moderation decision,
+ *                                              spam check result, Akismet report
  */
 
 import { z } from 'zod'
@@ -27,12 +26,14 @@ export interface CommentText {
 /** The decision in effect (`decisions.ts`). */
 export interface Moderation {
   readonly status: CommentStatus
-  /** Hash of the text that was judged (`textHash`). For any other text the decision does not count. */
+  /** The `textHash` of the moderated text. The decision applies to no other text. */
   readonly judged: string
-  /** Name of a token or account, or one of `ownNames`: `check` for the spam check, `server` where nobody decided. */
+  /**
+   * A token or account name, or a reserved name: `check` for the spam check, `server` for other automatic decisions.
+   */
   readonly by: string
   readonly clock: number
-  /** It takes an import back (`Register.returnsTo`). */
+  /** Set when this decision undoes an import (see `Register.returnsTo`). */
   readonly returnsTo?: number
 }
 
@@ -40,8 +41,8 @@ export interface Moderation {
 export type Decision = Omit<Moderation, 'judged'> & { readonly judged?: string }
 
 /**
- * The time stamp in the comment form, which shows how long it took to fill it in. `exempt`: there is no form
- * (JSON API). `absent`: cached pages have no stamp, so such a comment is checked, not refused.
+ * The result of checking the form's timestamp, which measures the time taken to fill it in. JSON API requests are
+ * `exempt`. Cached pages have no timestamp, so `absent` leads to a spam check rather than a rejection.
  */
 export type CommentStamp = 'good' | 'young' | 'old' | 'absent' | 'forged' | 'exempt'
 
@@ -51,7 +52,7 @@ export interface CommentTraps {
   readonly stamp: CommentStamp
 }
 
-/** Personal data of the commenter, deleted after `visitorKeptMs`. */
+/** The commenter's personal data, which is deleted after a retention period. */
 export interface CommentVisitor {
   /** IP address. */
   readonly address: string
@@ -63,18 +64,20 @@ export interface CommentVisitor {
 export interface CheckRecord {
   /** Wall time, ms. */
   readonly atMs: number
-  /** Akismet's answer; `discard`: certainly spam. `unknown`: it was not asked, or gave no answer. */
+  /**
+   * Akismet's verdict. `discard` means blatant spam; `unknown` means that Akismet was not called or did not respond.
+   */
   readonly said: 'ham' | 'spam' | 'discard' | 'unknown'
-  /** Why it is `unknown`, for moderators; else empty. */
+  /** Explains an `unknown` verdict to moderators. Otherwise empty. */
   readonly reason: string
   /** The resulting status, by the table in `src/spam/README.md`. */
   readonly would: 'approved' | 'pending' | 'spam' | 'discard'
   /** The result was only logged: the comment did not get the status `would`. */
   readonly isLogOnly: boolean
   readonly traps: CommentTraps
-  /** Public address of the post, as it was sent to Akismet. */
+  /** The post URL that was sent to Akismet. */
   readonly permalink: string
-  /** Null after it was deleted. */
+  /** Null once the retention period has ended. */
   readonly visitor: CommentVisitor | null
 }
 
@@ -92,9 +95,11 @@ export interface CommentReport {
   readonly of: string
   /** The last report about this text that Akismet has accepted. */
   readonly told: 'spam' | 'ham' | null
-  /** `withdrawn`: another decision or text came. `given up`: the personal data that Akismet needs were deleted. */
+  /**
+   * `withdrawn`: superseded by a new decision or edit. `given up`: the personal data that Akismet needs has expired.
+   */
   readonly state: 'due' | 'withdrawn' | 'given up' | 'done'
-  /** How often it was sent, or about to be sent. */
+  /** The number of attempts started. */
   readonly tries: number
   /** Wall time of the next try, ms. */
   readonly dueMs: number
@@ -102,14 +107,14 @@ export interface CommentReport {
   readonly clock: number
 }
 
-/** `question`: to its writer, whether they want mail. `answer`: to whoever it answers. */
+/** `question` asks the commenter to confirm notifications. `answer` notifies the parent's author of this reply. */
 export type CommentLetter = 'question' | 'answer'
 
 export interface CommentValue {
   readonly schema: 1
   readonly id: string
   readonly postId: string
-  /** Comment id it answers, or null. */
+  /** The id of the comment that this one replies to, or null. */
   readonly parent: string | null
   /** Wall time of the first save, ms. */
   readonly createdAtMs: number
@@ -119,22 +124,22 @@ export interface CommentValue {
   readonly moderation: Moderation
   /** The register behind `moderation`; absent until the first decision after submission. */
   readonly decisions?: Retractable<Decision>
-  /** Absent: it was not checked, because it came with a token or by an import. */
+  /** Absent for imported and token-authenticated comments, which skip the spam check. */
   readonly check?: CommentCheck
   readonly report?: CommentReport
-  /** Who was signed in when it was written; readers see that an author wrote it. */
+  /** The account that was signed in. Such comments are shown as written by an author. */
   readonly account?: string
-  /** Its writer wants mail when somebody answers it. */
+  /** The commenter asked to be emailed about replies. */
   readonly wantsAnswers?: true
   /** Clock of its author's notification choice for this post when it was written, or 0. Only a later opt-out applies. */
   readonly seenOptOut?: number
   /** Ids of the erasures of its author that it was written after, and that therefore do not apply to it. */
   readonly seenErasures?: readonly string[]
-  /** From when on readers are to be told of it by mail, ms; null: it is done (`notePublished`). */
+  /** When its notifications are due (ms), or null once they are sent. See `scheduleNotification`. */
   readonly tellAtMs?: number | null
-  /** The letter about it that needs not be sent any more, while the other one waits. */
+  /** The notification that is already handled while the other is still pending. */
   readonly mailed?: CommentLetter
-  /** Clock of its erasure: nothing else is left of the comment (`erasedComment`). */
+  /** The clock of the erasure, if this value is a tombstone (`erasedComment`). */
   readonly erased?: number
 }
 

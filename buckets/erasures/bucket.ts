@@ -29,7 +29,7 @@ export interface ErasureValue {
   readonly files: readonly string[]
   /** One of `erasureStages`. */
   readonly stage: number
-  /** The id of the post or comment, or the hash (`readerOf`) of the email address or account name that was entered. */
+  /** The id of the post or comment, or the hash (`hashEmail`) of the email address or account name that was entered. */
   readonly target: string
   readonly withPosts: boolean
   /** Hashes of the person's email addresses and account names. */

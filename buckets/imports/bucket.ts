@@ -1,7 +1,8 @@
 /**
- * What an import is about to write, where the value itself will not tell: a copy keeps the times of its own blog.
+ * The undo log of an import. Restored values keep their original timestamps, so they do not show which import wrote
+ * them.
  *
- *     sites/<site>/imports/<time>:<id>   StepsValue, written once
+ *     sites/<site>/imports/<time>:<id>   ImportLogValue, written once, before the changes
  */
 
 import { z } from 'zod'
@@ -13,7 +14,7 @@ import { siteSchema, type SiteValue } from '../sites/bucket.ts'
 
 const statuses = ['approved', 'pending', 'spam', 'deleted'] as const
 
-/** `before`, `after`: its heads. None: it was not there. */
+/** The post's heads before and after the import. `before` is empty for a new post. */
 export interface PostStep {
   readonly kind: 'post'
   readonly id: string
@@ -25,9 +26,9 @@ export interface CommentStep {
   readonly kind: 'comment'
   /** `<post>/<comment>` */
   readonly key: string
-  /** Null: it was not there. */
+  /** Null for a new comment. */
   readonly before: { readonly status: (typeof statuses)[number]; readonly clock: number } | null
-  /** Its clock. */
+  /** The comment's clock after the import. */
   readonly after: number
 }
 
@@ -37,7 +38,7 @@ export interface SettingsStep {
   readonly after: SiteValue
 }
 
-/** One who was not there. `hash` is of the whole subscription, so nothing of an erased person stays here. */
+/** A new subscriber. Only a hash of the subscription is logged, so no personal data outlives an erasure. */
 export interface SubscriberStep {
   readonly kind: 'subscriber'
   readonly hash: string
@@ -72,7 +73,7 @@ const schema: z.ZodType<StepsValue> = z.looseObject({
 
 export const importSteps: Bucket<StepsValue> = {
   ...siteType,
-  ...jsonCodec('steps of an import', schema),
+  ...jsonCodec('import log', schema),
   merge: largerJson,
   tombstone: 'deletion',
   indexes: () => [],
@@ -80,7 +81,7 @@ export const importSteps: Bucket<StepsValue> = {
 
 export const importStepsPrefix = 'imports'
 
-/** Whether it rests on a "not found". */
+/** Whether the step creates an object, and so depends on a "not found" read. */
 export function isCreation(step: ImportStep): boolean {
   if (step.kind === 'post') return step.before.length === 0
   return step.kind === 'subscriber' || step.before === null

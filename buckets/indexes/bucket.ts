@@ -31,11 +31,11 @@ export interface PostRow {
 
 /** A tag or month with its count; the id of the entry is the tag or the month. */
 export interface CatalogRow {
-  /** Posts of the listing, with scheduled ones. */
+  /** The number of posts in the listing, including scheduled ones. */
   readonly count: number
-  /** Spelling of a tag; absent: it is the key. */
+  /** The tag's display name. Defaults to its key. */
   readonly name?: string
-  /** Dates of posts that do not always count (`momentsApart`); absent: stored by an older version. */
+  /** See `conditionalDates`. Absent in values written by older versions. */
   readonly moments?: readonly Moment[]
 }
 
@@ -60,16 +60,14 @@ export const catalogRowSchema: z.ZodType<CatalogRow> = z.looseObject({
 })
 
 /**
- * Dates of posts that do not always count for a tag or month. They are stored beside the count, so that a
- * page of all tags or months need not read the listings:
+ * The number of posts with one publication time (epoch ms).
  *
- *     tag      { count: 7, moments: [[Tuesday 08:00, 1], [Friday, 2]] }     four are published, three are scheduled
- *     month    the same, and posts near its ends, which belong to another month in some time zones
+ * Catalog rows store these for posts whose inclusion depends on the current time or the time zone, so that the tag and
+ * archive pages need not read every listing:
  *
- * Pure.
+ *     tag      { count: 7, moments: [[Tuesday 08:00, 1], [Friday, 2]] }     four published, three scheduled
+ *     month    the same, plus posts near the month's boundaries
  */
-
-/** How many posts have this date, epoch ms. */
 export type Moment = readonly [atMs: number, posts: number]
 
 export interface Reckoning {
@@ -84,7 +82,7 @@ const eastMs = 14 * hourMs
 const westMs = 12 * hourMs
 /** Time zones differ from UTC by whole quarters of an hour, so dates can be rounded to them. */
 const quarterMs = hourMs / 4
-/** Most dates stored for one listing. Later posts count when the last of them is published. */
+/** The maximum number of dates per listing. Later posts are grouped under the last date. */
 const momentsMax = 160
 
 /** A range of time, from `lowMs` to before `highMs`. */
@@ -106,7 +104,9 @@ export function boundsOfSure({ month, nowMs }: Reckoning): Bounds {
   return { lowMs, highMs: Math.min(highMs, nowMs + 1) }
 }
 
-/** The dates to store, ascending, each once. @param all - dates of the posts of one listing, in any order. */
+/**
+ * Selects the dates outside `alwaysCountedRange`, ascending and unique. @param all - one listing's dates, in any order.
+ */
 export function momentsApart(
   all: Iterable<Moment>,
   { month, nowMs }: Reckoning,
@@ -130,7 +130,6 @@ export function countMoments(moments: readonly Moment[]): number {
   return moments.reduce((sum, [, posts]) => sum + posts, 0)
 }
 
-/** How many posts are scheduled. */
 export function countToCome(moments: readonly Moment[], nowMs: number): number {
   return countMoments(moments.filter(([atMs]) => atMs > nowMs))
 }

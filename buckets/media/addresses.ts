@@ -1,13 +1,13 @@
 /**
- * Addresses of uploaded files, and how texts are searched for them.
+ * Builds media URLs and finds them in text.
  *
- *     /media/boat-7v3m9g2qf8t4.jpg       the file's name, and digits of the hash of its bytes
- *     /media/800/boat-7v3m9g2qf8t4.jpg   the same picture, 800 px wide
- *     /media/HASH/boat.jpg               valid for ever: older texts have it, and files that no later version has stored
+ *     /media/boat-7v3m9g2qf8t4.jpg       short form: file name and short hash
+ *     /media/800/boat-7v3m9g2qf8t4.jpg   the same image, 800 px wide
+ *     /media/HASH/boat.jpg               long form: always valid, and used by older posts and uploads
  *     /media/HASH/800/boat.jpg
  *
- * The *mark* of a file is what its address names it by: the digits, or the whole hash. The digits hold 60 bits: among a
- * million files, the chance that two have the same is one in two million (`bucket.ts` says what holds then).
+ * A media id is the short or full content hash in a URL. A short hash has 60 bits, so the chance of a collision among a
+ * million files is one in two million. `bucket.ts` describes how collisions are handled.
  */
 
 import { decodeUri } from '../../src/kernel/text.ts'
@@ -19,7 +19,7 @@ const digits = '[0-9a-v]{12}'
 const words = '(?:[a-z0-9-]{0,60}-)?'
 const ending = `\\.(?:${fileEndings.join('|')}|bin)`
 
-/** Matches the last part of a short address. */
+/** Matches the last path segment of a short URL. */
 export const shortNamePattern: string = words + digits + ending
 
 const inText = new RegExp(
@@ -30,13 +30,13 @@ const asPath = new RegExp(`^/media/(?:(${hash})/[^/\\s"'<>]+|${words}(${digits})
 
 const wholeMark = new RegExp(`^(?:${hash}|${digits})$`)
 
-/** Matches where the address of a file begins, in a text. @param before - pattern of what stands before `media/`. */
+/** Matches the start of a media URL in text. @param before - a pattern for what precedes `media/`. */
 export function beginningOfAddress(before: string): RegExp {
   const file = `(?:${hash}/|${words}${digits}${ending}(?![\\w-]))`
   return new RegExp(`(?<=[(<"'=\\s])${before}media/(?=${file})`, 'g')
 }
 
-/** @param mark - digits stay as they are. */
+/** Converts a full hash to a short hash. A short hash is returned unchanged. */
 export function digitsOf(mark: string): string {
   const isHash = mark.length === 64
   return isHash
@@ -49,19 +49,19 @@ export function digitsOf(mark: string): string {
 const wordsCharsMax = 40
 
 /** `My Boat.JPG` → `my-boat`, `.jpg`. */
-function partsOf(name: string): readonly [words: string, ending: string] {
+function partsOf(name: string): readonly [stem: string, extension: string] {
   const last = contentTypeOf(name) === undefined ? '' : name.slice(name.lastIndexOf('.'))
   const plain = slugify(name.slice(0, name.length - last.length)).replace(/[^a-z0-9]+/g, '-')
   return [plain.slice(0, wordsCharsMax).replace(/^-+|-+$/g, ''), last.toLowerCase() || '.bin']
 }
 
-/** @param file.name - with its ending. */
+/** @param file.name - includes the extension. */
 export function shortNameOf(file: { readonly hash: string; readonly name: string }): string {
   const [plain, last] = partsOf(file.name)
   return (plain === '' ? '' : `${plain}-`) + digitsOf(file.hash) + last
 }
 
-/** The address of a file, escaped so that it can be used within parentheses and quotes. */
+/** The URL path of a file, escaped for use inside parentheses and quotes. */
 export function mediaPath(file: {
   readonly hash: string
   readonly name: string
@@ -75,12 +75,11 @@ export function mediaPath(file: {
   return `/media/${file.hash}/${name}`
 }
 
-/** Whether it can be the mark of a file. */
 export function isMark(text: string): boolean {
   return wholeMark.test(text)
 }
 
-/** @returns undefined for a path that is no address of a file. */
+/** Returns undefined if the path is not a media URL. */
 export function markOf(path: string): string | undefined {
   const found = asPath.exec(path)
   return found?.[1] ?? found?.[2]
@@ -94,8 +93,8 @@ export function filesIn(text: string): readonly { readonly mark: string; readonl
 }
 
 /**
- * The name of a file in an address of any site, for comparing: `/media/boat-7v3m9g2qf8t4.jpg` and
- * `https://old.example/img/Boat.jpg?w=3` have `boat.jpg`. Undefined where no letter or digit of it is left.
+ * Extracts a normalised file name from any URL, for comparison. Both `/media/boat-7v3m9g2qf8t4.jpg` and
+ * `https://old.example/img/Boat.jpg?w=3` give `boat.jpg`. Returns undefined if no letter or digit remains.
  */
 export function nameInAddress(address: string): string | undefined {
   const last = decodeUri(/([^/?#]*)(?:[?#].*)?$/.exec(address)?.[1] ?? '')

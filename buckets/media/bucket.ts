@@ -1,11 +1,11 @@
 /**
- * Uploaded bytes, stored by their hash.
+ * Content-addressed storage for uploads.
  *
- *     media/<site>/<hash>        MediaValue (JSON): what it is and how many chunks
+ *     media/<site>/<hash>        MediaValue (JSON): metadata and chunk count
  *     media/<site>/<hash>/<i>    chunk i (0-based) as raw bytes
- *     media/<site>/short/…       from the digits in a short address to the hash
+ *     media/<site>/short/…       maps a short hash to the full hash
  *
- * Chunks are put before the value that names them.
+ * Chunks are written before the metadata that refers to them.
  */
 
 import { z } from 'zod'
@@ -17,7 +17,7 @@ import { digitsOf } from './addresses.ts'
 
 export interface MediaValue {
   readonly schema: 1
-  /** SHA-256 (hex) of the whole. */
+  /** The SHA-256 of the file, in hex. */
   readonly hash: string
   readonly byteLength: number
   readonly chunkCount: number
@@ -26,11 +26,11 @@ export interface MediaValue {
   readonly contentType: string
   /** File names it was uploaded under, sorted. */
   readonly names: readonly string[]
-  /** In its address (`addresses.ts`). Absent: it only has the long one. */
+  /** The file name in its short URL (`urls.ts`). Absent if it has only a long URL. */
   readonly shortName?: string | undefined
-  /** The first upload; absent: not known. */
+  /** The first upload, if known. */
   readonly added?: MediaAdded | undefined
-  /** Width and height of a picture, after it was turned upright. Absent: not known, or not a picture. */
+  /** Image dimensions after applying the EXIF orientation. Absent if unknown or not an image. */
   readonly pixels?: readonly [width: number, height: number] | undefined
   /** Paths on the site that it was imported from, without a slash at either end; sorted. */
   readonly formerly?: readonly string[] | undefined
@@ -57,13 +57,13 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   formerly: z.array(z.string()).optional(),
 })
 
-/** Merges what is known of an uploaded file: all names are kept, and the time of the first upload. */
+/** Merges file metadata, keeping all names and the time of the first upload. */
 export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
   // A version with another chunk size may have stored the same bytes. Hash, length and chunks belong
   // together, so take all of them from one side.
   const shape = shapeOf(a) >= shapeOf(b) ? a : b
   const added = firstOf(a.added, b.added)
-  // Both lead to the file.
+  // Both names resolve to the file, so either will do.
   const shortName = [a.shortName, b.shortName].filter((name) => name !== undefined).sort()[0]
   const pixels = a.pixels && b.pixels ? largerJson(a.pixels, b.pixels) : (a.pixels ?? b.pixels)
   const formerly = textSet([...(a.formerly ?? []), ...(b.formerly ?? [])])
@@ -97,8 +97,8 @@ export const libraryField = 'added_bin'
 export const libraryShelf = 'all'
 
 /**
- * Index term of an uploaded file, for the list of files, last added first. Uses the time of
- * the first upload, which never changes. Files without a time come last.
+ * The index term for the media library, newest first. It uses the time of the first upload, which never changes. Files
+ * without a time sort last.
  */
 export function libraryPlace({ hash, added }: Pick<MediaValue, 'hash' | 'added'>): string {
   return newestFirst(libraryShelf, added?.atMs ?? 0, hash)
@@ -114,15 +114,15 @@ export const media: Bucket<MediaValue> = {
 }
 
 /**
- * From the digits in the address of a file to the hash of its bytes (`addresses.ts`).
+ * Maps the short hash in a media URL to the full content hash (`urls.ts`).
  *
- *     media/<site>/short/<digits>   ShortNameValue
+ *     media/<site>/short/<short hash>   ShortNameValue
  *
- * It is put before the file's own value, which then has a `shortName`: so a short address that was shown leads somewhere.
- * A file whose digits belong to another one keeps its long address. Only where two such files are stored while the network
- * is broken, both get a short one; afterwards every server takes the smaller hash.
+ * It is written before the file's metadata gets a `shortName`, so every published short URL resolves. A file whose
+ * short hash is taken keeps its long URL. If two colliding files are uploaded during a partition, both get the short
+ * URL, and every server later resolves it to the smaller hash.
  *
- * An imported file is also found by the digits of its former path: `wp-content/uploads/2020/cat.jpg`.
+ * An imported file is also mapped from a short hash of its original path, e.g. `wp-content/uploads/2020/cat.jpg`.
  */
 
 export interface ShortNameValue {
@@ -136,7 +136,7 @@ const shortNameSchema: z.ZodType<ShortNameValue> = z.looseObject({
   hashes: z.array(hashSchema).min(1),
 })
 
-/** With a slash, as chunks have one: whoever lists files passes over it. */
+/** The key contains a slash, like a chunk key, so that file listings skip it. */
 export function shortNameKey(digits: string): string {
   return `short/${digits}`
 }

@@ -1,6 +1,6 @@
-/** The types of files that can be uploaded or imported: by the ending of their name, and by their bytes. */
+/** Supported upload types, detected by file extension or by content. */
 
-/** For a file name without its extension: file systems allow 255 for both. */
+/** Excludes the extension. File systems allow 255 bytes in total. */
 const fileNameBytesMax = 200
 
 const contentTypes: ReadonlyMap<string, string> = new Map([
@@ -21,25 +21,23 @@ const contentTypes: ReadonlyMap<string, string> = new Map([
   ['ogg', 'audio/ogg'],
 ])
 
-/** Without their dots. */
+/** Supported extensions, without the dot. */
 export const fileEndings: readonly string[] = [...contentTypes.keys()]
 
-/** @param name - a file's name or path. @returns undefined for other types. */
+/** Returns the MIME type for a file name or path, or undefined if it is unsupported. */
 export function contentTypeOf(name: string): string | undefined {
   return contentTypes.get(/\.(\w+)$/.exec(name)?.[1]?.toLowerCase() ?? '')
 }
 
-/** @returns the ending without its dot; undefined for other types. */
+/** Returns the extension without the dot, or undefined if the type is unsupported. */
 export function endingOf(contentType: string): string | undefined {
   return [...contentTypes].find(([, type]) => type === contentType)?.[0]
 }
 
-/** Finds the type of a file by its bytes, whatever its name is. */
-
 const latin1 = (bytes: Uint8Array, start: number, end: number): string =>
   String.fromCharCode(...bytes.subarray(start, end))
 
-/** ISO media files: brands, as they follow `ftyp`, and their type. Undefined for those that few browsers show. */
+/** Maps ISO media `ftyp` brands to MIME types. Formats with poor browser support map to undefined. */
 const brands: readonly (readonly [RegExp, string | undefined])[] = [
   [/^avi[fs]/, 'image/avif'],
   [/^m[is]f1.*avi[fs]/s, 'image/avif'],
@@ -80,12 +78,12 @@ function isAudioOnly(bytes: Uint8Array): boolean {
   return handlers.includes('soun') && !handlers.includes('vide')
 }
 
-/** A photo as iPhones take them; few browsers show it. */
+/** Detects the iPhone photo format, which few browsers can display. */
 export function isHeic(bytes: Uint8Array): boolean {
   return /^ftyp(?:he[iv][cxms]|mif1|msf1)/.test(latin1(bytes, 4, 12))
 }
 
-/** The type of a file by its bytes, whatever its name is. @returns undefined for types that are not taken. */
+/** Detects the MIME type from the file's magic bytes. Returns undefined if it is unsupported. */
 export function realTypeOf(bytes: Uint8Array): string | undefined {
   const head = latin1(bytes, 0, 12)
   if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
@@ -112,16 +110,14 @@ function isSvg(bytes: Uint8Array): boolean {
   return /^<svg[\s>]/i.test(first)
 }
 
-/** Names of uploaded files. */
-
 /** Control characters, lone surrogates, and those that reverse text, which make `gpj.exe` look like `exe.jpg`. */
 const unseen = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{FEFF}]/gu
 
 /**
- * Makes a safe file name: without folders or invisible characters, and with the ending of the file's real type.
+ * Strips directories and invisible characters from a file name, and makes its extension match the content.
  *
- * @param given - name from a browser, an address or another program; may be empty.
- * @param contentType - as found by `realTypeOf`.
+ * @param input - an untrusted name from an upload, URL or import. May be empty.
+ * @param contentType - the result of `sniffContentType`.
  */
 export function fileNameOf(given: string, contentType: string): string {
   const last = given.split(/[/\\]/).at(-1) ?? ''
@@ -151,7 +147,7 @@ function cut(stem: string): string {
   return signs.slice(0, count).join('').trimEnd()
 }
 
-/** WordPress names smaller copies of a picture `cat-300x200.jpg`. @returns the path of the original. */
+/** Returns the original's path for a WordPress thumbnail such as `cat-300x200.jpg`. */
 export function originalOf(path: string): string {
   return path.replace(/-\d+x\d+(?=\.\w+$)/, '')
 }

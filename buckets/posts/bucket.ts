@@ -1,9 +1,9 @@
 /**
- * Merges the stored values of a post: heads and ancestors by `joinHeads`, slugs and places as sets that only grow.
+ * Merges stored posts. Heads and ancestors use `joinHeads`; slugs and listing memberships (`places`) are grow-only
+ * sets.
  *
- * Pure; associative, commutative and idempotent (`test/support/laws.ts`).
- * Invariants: an acknowledged revision is a head, an ancestor, or older than the 500 newest ancestors; slugs
- * and places are never removed. Only an erasure removes all of it, and wins over every other value.
+ * Invariants: the merge is associative, commutative and idempotent. An acknowledged revision is a head, an ancestor, or
+ * older than the 500 newest ancestors. Only an erasure removes anything, and it wins over every other value.
  */
 
 import { limits } from '../../src/kernel/limits.ts'
@@ -38,7 +38,7 @@ import {
 } from './schema.ts'
 import { isReservedName } from '../../src/kernel/own-names.ts'
 
-/** Earlier revisions whose ids are stored in a post; older ones are found by reading `revisions`. */
+/** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
 export const ancestorsMax = 500
 
 export function mergePosts(a: PostValue, b: PostValue): PostValue {
@@ -68,7 +68,7 @@ export function dropProven(value: PostValue, proofs: ReadonlySet<string>): PostV
   return joinPosts(value, value, proofs)
 }
 
-/** @returns undefined also for ancestors that the post no longer lists: these are in `revisions`. */
+/** Returns undefined for unknown revisions, including old ancestors that are stored only in `revisions`. */
 export function knows(value: PostValue, revisionId: string): 'head' | 'ancestor' | undefined {
   if (value.heads.some((head) => head.id === revisionId)) return 'head'
   const isAncestor =
@@ -113,7 +113,7 @@ export function fitHeads(
   return { value: fitted, referenced }
 }
 
-/** The value as it is written, with the newest ancestors only; an erased post keeps none of its content. */
+/** Prepares a value for storage: truncates the ancestors, and strips all content from an erased post. */
 export function trimmed(value: PostValue): PostValue {
   if (value.erased !== undefined) return erasedPost(value.id, value.erased)
   const ancestors = newestAncestors(value.ancestors, ancestorsMax)
@@ -175,7 +175,7 @@ function joinPosts(a: PostValue, b: PostValue, proofs: ReadonlySet<string>): Pos
   })
 }
 
-/** There are two names only if an id was forged: choose the same one on every server. */
+/** The names differ only if an id was forged. Choose deterministically. */
 function firstName(a: string | undefined, b: string | undefined): string | undefined {
   return a === undefined || b === undefined ? (a ?? b) : a <= b ? a : b
 }
@@ -225,7 +225,7 @@ export function postClock({ heads }: PostValue): number {
   return Math.max(...heads.map((head) => head.clock))
 }
 
-/** Indexes: `changed_int` (`postClock`) for the sweeper; `desk_bin` for the authors' desk. */
+/** Secondary indexes: `changed_int` (`postClock`) for the sweeper, and `desk_bin` for the admin post list. */
 export const posts: Bucket<PostValue> = {
   ...postType,
   // Merging a value with itself restores its order, whoever wrote it.
@@ -243,15 +243,15 @@ export const posts: Bucket<PostValue> = {
 }
 
 /**
- * Index terms (`desk_bin`) of a post for the authors' desk, the list of all posts (`newestFirst`).
+ * The secondary index behind the admin post list. A post can have several terms:
  *
- *     draft/…, published/…, deleted/…   by status, last saved first
- *     scheduled/…                       also, by publication date, the next one first
- *     conflict/…                        also, while a conflict is open
- *     unlisted/…                        also, while it is published for its link alone: no listing has it
- *     by/ana/draft/…                    the same for the posts of one writer
+ *     draft/…, published/…, deleted/…   by status, most recently saved first
+ *     scheduled/…                       by publication date, earliest first
+ *     conflict/…                        while a conflict is open
+ *     unlisted/…                        while it is published but unlisted
+ *     by/ana/draft/…                    the same terms, per author
  *
- * Each head has its own terms, although only their merge is shown. So a term only says where to look.
+ * Each head contributes its own terms, so callers must check every result against the merged post.
  */
 
 export const deskField = 'desk_bin'
@@ -260,12 +260,12 @@ export type Shelf = 'draft' | 'scheduled' | 'published' | 'deleted' | 'conflict'
 
 const byStatus = ['draft', 'published', 'deleted'] as const
 
-/** @param writer - name of an account, or a byline, in upper or lower case. */
+/** @param writer - an account name or byline, case-insensitive. */
 export function shelfOf(shelf: Shelf, writer?: string): string {
   return writer === undefined ? shelf : `by/${writerKey(writer)}/${shelf}`
 }
 
-/** The first term of the shelf `scheduled` that is in the future. */
+/** The lower bound for `scheduled` terms that are still in the future. */
 export function scheduledFrom(nowMs: number, writer?: string): string {
   return `${shelfOf('scheduled', writer)}/${timeDigits(nowMs)}`
 }
@@ -289,13 +289,13 @@ export function writerKey(name: string): string {
 }
 
 function isWriter(key: string | undefined): key is string {
-  // The program's own names are not writers.
+  // Reserved system names are not authors.
   return key !== undefined && key !== '' && !isReservedName(key)
 }
 
 function placesOf(head: Head, id: string, isSplit: boolean): readonly string[] {
   const at = (shelf: Shelf): string => newestFirst(shelf, head.savedAtMs, id)
-  // The status of a reference is not known here, so the post is on every shelf.
+  // A reference's status is unknown here, so index it under every status.
   if (isReference(head)) {
     return [...byStatus.map(at), at('conflict'), inOrderOf('scheduled', timeMsMax, id)]
   }

@@ -1,4 +1,4 @@
-/** Which fields a save has changed, and what those are called that two have changed differently. Pure. */
+/** Detects which fields a save changed, and identifies the field that a conflict is about. */
 
 import { isSameJson } from '../canonical-json.ts'
 import {
@@ -9,7 +9,7 @@ import {
 } from '../post-fields.ts'
 import { namesOfTags } from '../names.ts'
 
-/** @param parents - of the first revision there are none. @returns fields that differ from all parents. */
+/** Returns the fields that differ from every parent. A first revision is compared with the defaults. */
 export function changedFields(
   parents: readonly PostFields[],
   fields: PostFields,
@@ -19,12 +19,12 @@ export function changedFields(
   })
 }
 
-/** The same for the relations, which are not among these fields. */
+/** Whether the relations differ from every parent. `changedFields` does not cover them. */
 export function hasNewRelations(parents: readonly PostFields[], fields: PostFields): boolean {
   return isNew(parents, fields, ({ relations = [] }) => relations)
 }
 
-/** The same for its kind, and what it holds in the fields of that. */
+/** Whether the content type or its custom fields differ from every parent. */
 export function hasNewData(parents: readonly PostFields[], fields: PostFields): boolean {
   return isNew(parents, fields, ({ type = '', data = {} }) => ({ type, data }))
 }
@@ -39,8 +39,8 @@ function isNew(
 }
 
 /**
- * A post's kind can differ in `type`, or in one of its fields, such as `data.cookTime`. Such a conflict is stored as one of
- * the field `kind`, which older versions know, and names its part.
+ * A conflict in `type` or in a custom field such as `data.cookTime` is stored under the field `kind`, which older
+ * versions recognise. `part` holds the actual name.
  */
 
 export interface ConflictPlace {
@@ -52,12 +52,12 @@ const inData = 'data.'
 
 export const dataPart = (name: string): string => `${inData}${name}`
 
-/** The name that a part has in `data`; undefined: it is something else. */
+/** `data.cookTime` → `cookTime`. Returns undefined for other fields. */
 export function nameInData(part: string | undefined): string | undefined {
   return part?.startsWith(inData) === true ? part.slice(inData.length) : undefined
 }
 
-/** @returns undefined for what never conflicts. */
+/** Returns undefined for fields that never conflict. */
 export function conflictPlace(name: string): ConflictPlace | undefined {
   if (name === 'type' || name.startsWith(inData)) return { field: 'kind', part: name }
   const field = postFieldNames.find((each) => each === name)

@@ -1,4 +1,4 @@
-/** Applies the request of a save to the version that it is based on. Pure. */
+/** Applies a save request to its base version. */
 
 import { eachFlag, eachTextField, linefeeds, normaliseFields } from '../post-fields.ts'
 import { untypedOf, type PostFields, type TypedFields } from '../post-fields.ts'
@@ -7,7 +7,7 @@ import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
 export type Content = Pick<Revision, 'fields' | 'conflicts'>
 
-/** @returns `isChanged`: more than the tags of retractions differs from the base. */
+/** In the result, `isChanged` is true if anything other than retraction tags differs from the base. */
 export function applyEdit(
   base: Content,
   edit: Edit,
@@ -36,7 +36,7 @@ export function applyEdit(
   return { fields: { ...fields, ...inherited }, conflicts, isChanged }
 }
 
-/** What becomes of a field that PUT leaves out. What nobody types is kept. */
+/** What happens to an editable field that a PUT omits. System fields are always kept. */
 const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
   title: 'reset',
   body: 'reset',
@@ -52,7 +52,7 @@ const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
   author: 'kept',
   publishedAt: 'kept',
   tagNames: 'kept',
-  // A program that knows nothing of one must not open comments, or list a post.
+  // A client that is unaware of a flag must not reopen comments or list an unlisted post.
   ...eachFlag(() => 'kept'),
 }
 
@@ -69,7 +69,7 @@ function nextFields(
   const fields =
     mode === 'change' ? normaliseFields(input, base) : normaliseFields({ ...kept, ...input })
   const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
-  // Deleting a post of another site is final, because no text is lost with it.
+  // Deleting a crosspost is final, because no content is lost.
   const isOver = dated.carries !== undefined && dated.status === 'deleted'
   return isOver ? { withdrawn: new Date(nowMs).toISOString(), ...dated } : dated
 }

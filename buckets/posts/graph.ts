@@ -16,7 +16,7 @@ import { byClock, type Lineage } from '../lattice.ts'
 import type { Revision, PostValue } from './schema.ts'
 
 export interface Graph {
-  /** Known revisions by id; of several clocks the smallest. */
+  /** Known revisions by id. Duplicates keep the smallest clock. */
   readonly known: ReadonlyMap<string, Lineage>
 }
 
@@ -45,7 +45,7 @@ export function reach(graph: Graph, ids: Iterable<string>): ReadonlySet<string> 
 export interface Nearest {
   /** Common ancestors that are not ancestors of other common ancestors, ascending by (clock, id). */
   readonly ids: readonly string[]
-  /** Revisions to read before `ids` is certain; only the youngest at a time. */
+  /** The revisions to read next before `ids` is certain, newest candidates only. */
   readonly stubs: readonly string[]
 }
 
@@ -75,7 +75,7 @@ export function nearestCommon(
   }
 }
 
-/** Those ids from which other ones descend. */
+/** Returns the ids that are ancestors of other ids in the list. */
 export function provenAmong(graph: Graph, ids: readonly string[]): ReadonlySet<string> {
   const proven = new Set<string>()
   for (const id of ids) {
@@ -91,7 +91,7 @@ export function inOrder(graph: Graph): (a: string, b: string) => number {
   return (a, b) => byClock(versionOf(a), versionOf(b))
 }
 
-/** Each stub among `ids`, with the smallest clock of its children: its own is smaller. */
+/** An upper bound for the clock of each stub: the smallest clock among its children. */
 function clockBounds(graph: Graph, ids: ReadonlySet<string>): ReadonlyMap<string, number> {
   const bounds = new Map<string, number>()
   for (const id of ids) {

@@ -1,10 +1,10 @@
 /**
- * A post as it is stored, and its revisions.
+ * The stored form of a post and its revisions.
  *
  *     posts/<site>/<post id>            PostValue: heads, ancestors, slugs, places
  *     revisions/<site>/<post>/<rev>     Revision: never changes; its id is a hash of its content
  *
- * So a save that is sent twice makes one revision.
+ * Content-addressed ids make saves idempotent.
  */
 
 import { z } from 'zod'
@@ -50,7 +50,7 @@ export interface OpenConflict extends ConflictPlace {
 
 /** The request of a save. */
 export interface Edit {
-  /** Ids of the revisions that it is based on, sorted; empty: unknown. */
+  /** Sorted ids of the base revisions, or empty if they are unknown. */
   readonly base: readonly string[]
   readonly input: Partial<PostFields>
   /** `replace`: PUT; `change`: PATCH. */
@@ -119,18 +119,18 @@ export interface Revision {
   readonly clock: number
   /** Wall time of the save, ms. Not part of the id; the smaller of two copies is kept. */
   readonly savedAtMs: number
-  /** Not part of the id. Absent: its body was not written together with others. */
+  /** Present if the body was edited collaboratively. Not part of the id. */
   readonly together?: WrittenTogether
-  /** Not part of the id. It takes a restored export back: the heads from before that, none for a new post. */
+  /** Set when this revision undoes a restore: the previous heads, or empty if the post was new. Not part of the id. */
   readonly returnsTo?: readonly string[]
   /** Not part of the id. The deferred save whose provisional content it is based on. */
   readonly provisional?: string
 }
 
 export interface WrittenTogether {
-  /** `<shared text>.<snapshot>`: the state that was saved, so that nobody takes its words for new ones. */
+  /** `<working copy>.<snapshot>`: the saved state, so that its edits are not applied a second time. */
   readonly mark: string
-  /** Accounts that typed in it since the save before. */
+  /** The accounts that edited the working copy since the previous save. */
   readonly writers: readonly string[]
 }
 
@@ -204,7 +204,7 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
   return { ...content, id: hashId(content), clock, savedAtMs, ...marks }
 }
 
-/** Whether the id is the hash of the content. It is not, if somebody has changed the stored data. */
+/** Whether the id matches the content hash. Detects modified data. */
 export function isGenuine(revision: Revision): boolean {
   const { id, ...content } = contentOf(revision)
   return id === hashId(content)
@@ -261,7 +261,7 @@ export interface HeldSlug {
   readonly untilMs?: number
 }
 
-/** A listing that the post is or was in. Never removed: so every listing is known that must lose the post. */
+/** A listing that contains or once contained the post. Never removed, so that stale entries can always be found. */
 export interface ListingMembership {
   /** `all`, `tag/<tag>`, `month/<yyyy-mm>`. */
   readonly index: string
@@ -272,7 +272,7 @@ export interface ListingMembership {
 export interface PostValue {
   readonly schema: 1
   readonly id: string
-  /** Who saved it first; absent: created by a version that did not store it. */
+  /** The account that created the post. Absent in values written by older versions. */
   readonly startedBy?: string
   /** At least one, ascending by (clock, id); none is known to be an ancestor of another. */
   readonly heads: readonly Head[]
@@ -280,7 +280,7 @@ export interface PostValue {
   readonly ancestors: readonly Lineage[]
   readonly slugs: readonly HeldSlug[]
   readonly places: readonly ListingMembership[]
-  /** Clock of its erasure: nothing else is left of the post (`erasedPost`). */
+  /** The clock of the erasure, if this value is a tombstone (`erasedPost`). */
   readonly erased?: number
 }
 
@@ -327,14 +327,11 @@ export function isReference(head: Head): head is RevisionReference {
 }
 
 /**
- * What is stored in the place of an erased post: one empty, deleted revision, which is the same for all posts,
- * and the time. Pure.
+ * The tombstone that replaces an erased post: a single empty, deleted revision. It wins every merge and contains
+ * neither content nor a hash of it. Versions that predate erasure read it as a deleted post and preserve `erased`.
  *
- * Invariants: the value wins every merge (`bucket.ts`), and has neither a word nor a hash of the post. Programs
- * from before erasing read it as a deleted post, and keep `erased`.
+ * @param clock - the erasure's clock, which must be later than every revision.
  */
-
-/** @param clock - of the erasure; later than every revision of the post. */
 export function erasedPost(id: string, clock: number): PostValue {
   const empty = makeRevision({
     parents: [],
@@ -347,7 +344,7 @@ export function erasedPost(id: string, clock: number): PostValue {
   return { schema: 1, id, heads: [empty], ancestors: [], slugs: [], places: [], erased: clock }
 }
 
-/** The only index term of an erased post for the authors' desk, which never shows this shelf. */
+/** The only admin list term of an erased post. The list never queries this prefix. */
 export function erasedPlace(id: string, clock: number): string {
   return newestFirst(erasedShelf, clock, id)
 }

@@ -1,9 +1,8 @@
 /**
- * Merges the fields of two saves that are based on the same revision. Pure.
+ * Three-way merge of post fields. `view.ts` chooses the base.
  *
- * Invariants: if one side changed a field, its value is taken; if both did, the later side is shown, and a
- * conflict names the other one. Retractions are the exception (`merge-visibility.ts`).
- * Not here: which revision is the base (`view.ts`).
+ * If one side changed a field, its value wins. If both did, the later side is shown and a conflict records the other.
+ * Retractions are the exception (`merge-visibility.ts`).
  */
 
 import { compareText } from '../../src/kernel/text.ts'
@@ -28,7 +27,7 @@ export interface Side {
   readonly origins: ReadonlyMap<string, string>
 }
 
-/** @param base - what both sides are based on; without revisions: they have nothing in common. */
+/** @param base - the common ancestor. It has no revisions if the sides are unrelated. */
 export function mergeSides(base: Side, earlier: Side, later: Side): Side {
   const found: OpenConflict[] = []
   const merged: Record<string, unknown> = {}
@@ -88,7 +87,7 @@ function chooseField(name: string, base: Side, earlier: Side, later: Side): Choi
     const set = mergeRelations(before, mine, yours)
     return { value: set.length === 0 ? undefined : set, shown: later, hidden: undefined }
   }
-  // A save whose base could not be read does not know it.
+  // A save whose base was unreadable lacks the feed id.
   if (name === 'feedId') return { value: ours ?? theirs ?? old, shown: earlier, hidden: undefined }
   if (isSameJson(ours, theirs) || isSameJson(theirs, old)) {
     return { value: ours, shown: earlier, hidden: undefined }
@@ -164,7 +163,7 @@ function bodyConflicts(
   )
 }
 
-/** The new conflicts, and the older ones that neither side has settled. */
+/** The new conflicts, plus existing ones that neither side has resolved. */
 function stillOpen(
   base: Side,
   earlier: Side,
@@ -185,7 +184,7 @@ function originOf(side: Side, name: string): string {
   return side.origins.get(name) ?? side.revisions.at(-1)?.id ?? ''
 }
 
-/** Known fields, those of the kind, and those that a newer version has added. */
+/** All field names, including custom fields and those added by a newer version. */
 function fieldNames(...sides: readonly Side[]): readonly string[] {
   const names = sides.flatMap(({ fields: { data = {}, ...fields } }) => [
     ...Object.keys(fields),

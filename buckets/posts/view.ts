@@ -1,13 +1,12 @@
 /**
- * The text that a post shows: its heads (latest revisions), merged.
+ * Merges a post's heads (its latest revisions) at read time. Servers with the same heads compute the same result.
  *
- * Pure. Servers that have the same heads show the same text, and save the same merge.
+ *     post ──neededBases──▶ revision ids ──(read them; repeat until none is missing)──▶ view
  *
- *     post ──neededBases──▶ ids of revisions ──(read them, and ask again, until none is missing)──▶ view
+ * Invariants: a view depends only on the heads, unless it is pending. A pending view shows the latest readable head
+ * with the retractions of all heads applied. It must not be saved or used to derive data.
  *
- * Invariants: a view depends on the heads alone, unless it is pending. A pending view shows only the latest
- * head that can be read, under the retractions of all heads. It must not be saved, nor anything derived from it.
- * Not here: how two texts become one (`three-fields.ts`, `../text`).
+ * See `merge-fields.ts` and `../text` for the three-way merge itself.
  */
 
 import { assert } from '../../src/kernel/errors.ts'
@@ -44,7 +43,7 @@ export interface View {
   readonly provisional?: string
 }
 
-/** When readers last saw it change, ISO 8601: an import changes nothing for them. */
+/** The public modification time, in ISO 8601. Importing a post does not count as a change. */
 export function changedAt({ fields, updatedAtMs }: View): string {
   return fields.revisedAt ?? new Date(updatedAtMs).toISOString()
 }
@@ -106,7 +105,7 @@ export function view(
   }
 }
 
-/** Heads that are ancestors of other heads, as the given revisions show: for `dropProven`. */
+/** Finds heads that the given revisions prove to be ancestors of other heads, for `dropSupersededHeads`. */
 export function provenHeads(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
@@ -119,7 +118,7 @@ export function provenHeads(
 
 /** The merge as a revision: the same on every server, at any time. @throws {AssertionError} on a pending view. */
 export function mergeRevision(seen: View): Revision {
-  assert(!seen.isPending, 'a pending view is not saved as a merge')
+  assert(!seen.isPending, 'a pending view must not be saved as a merge')
   return makeRevision({
     parents: seen.heads,
     fields: seen.fields,
@@ -130,7 +129,7 @@ export function mergeRevision(seen: View): Revision {
   })
 }
 
-/** Beyond this depth the youngest of several nearest ancestors is the base. */
+/** Beyond this recursion depth, the newest merge base is used on its own. */
 const depthMax = 8
 
 const emptyBase: Side = {
@@ -154,7 +153,7 @@ const emptyBase: Side = {
  * Source: the recursive strategy of git's merge-ort.
  */
 class Heads {
-  /** Without those that are ancestors of others, ascending by (clock, id). */
+  /** Head ids, excluding ancestors of other heads, ascending by (clock, id). */
   readonly ids: readonly string[]
   /** Revisions to read before anything can be merged. Then more may be needed. */
   readonly missing: Set<string> = new Set()
@@ -171,7 +170,7 @@ class Heads {
     this.ids = ids.filter((id) => !proven.has(id)).sort(inOrder(this.#graph))
   }
 
-  /** Notes what is missing. @returns the merge of all heads; undefined: it has to wait. */
+  /** Records missing revisions. Returns a function that merges all heads, or undefined if that is not possible yet. */
   plan(): (() => Side) | undefined {
     if (this.unreplayed().length > 0) {
       for (const id of this.ids) this.#sideOf(id)
@@ -207,7 +206,7 @@ class Heads {
   }
 
   /**
-   * Notes what is missing.
+   * Plans a merge and records missing revisions.
    *
    * @param ids - ascending by (clock, id), at least one.
    * @returns the merge, to be called only if nothing is missing.
@@ -265,7 +264,7 @@ class Heads {
     const revision = this.#revision(id)
     if (revision === undefined) this.missing.add(id)
     return () => {
-      assert(revision !== undefined, `revision ${id} is read before it is merged`)
+      assert(revision !== undefined, `revision ${id} must be loaded before it is merged`)
       const { fields, conflicts } = revision
       const origins = new Map(Object.keys(fields).map((name) => [name, id]))
       return { fields, conflicts, revisions: [{ id, fields }], origins }

@@ -16,7 +16,7 @@ import { largerBytes, withUnknown } from '../lattice.ts'
 export interface QuarantineValue extends Location {
   readonly schema: 1
   readonly contentType: string
-  /** Why they could not be read, in words. */
+  /** A human-readable parse error. */
   readonly reason: string
   /** The first copy's wall time, ms. */
   readonly copiedAtMs: number
@@ -38,11 +38,11 @@ const headerSchema: z.ZodType<QuarantineHeader> = z.looseObject({
 const headerCodec: JsonCodec<QuarantineHeader> = jsonCodec('quarantine', headerSchema)
 const lineEnd = 0x0a
 
-/** A line of JSON, then the bytes as they were: encoded as text they might be too large for an object. */
+/** Stores one line of JSON followed by the raw bytes. A text encoding could exceed the object size limit. */
 export const quarantineCodec: JsonCodec<QuarantineValue> = {
   parse: (stored) => {
     const end = stored.indexOf(lineEnd)
-    if (end < 0) return { kind: 'unreadable', reason: 'quarantine: the header has no end' }
+    if (end < 0) return { kind: 'unreadable', reason: 'quarantine: unterminated header' }
     const header = headerCodec.parse(stored.subarray(0, end))
     if (header.kind === 'unreadable') return header
     return { kind: 'value', value: { ...header.value, bytes: stored.slice(end + 1) } }

@@ -1,10 +1,8 @@
 /**
- * What a site has once: its settings, each merged by itself; the other sites of a server.
+ * Site settings, each merged independently, and the list of a server's additional sites.
  *
  *     sites/<site>/settings        SiteValue
  *     sites/<first site>/others    OtherSitesValue
- *
- * Not here: what readers and moderators want by mail (`../subscribers/reader.ts`); views (`../views/bucket.ts`).
  */
 
 import { z } from 'zod'
@@ -28,11 +26,11 @@ export interface SiteLink {
   readonly url: string
 }
 
-/** Where a tag stood in another program: `uebung` for `übung`. */
+/** A redirect from a tag's former URL, e.g. `uebung` for `übung`. */
 export interface TagAddress {
-  /** The last part of the address. */
+  /** The last segment of the former URL. */
   readonly at: string
-  /** Its key. */
+  /** The key of the target tag. */
   readonly tag: string
   /** Set by a rename: the latest one wins. */
   readonly clock?: number
@@ -50,23 +48,23 @@ export interface SiteValue {
   readonly stuff?: Register<readonly SiteLink[]>
   /** Further links in the navigation. */
   readonly menu?: Register<readonly SiteLink[]>
-  /** Address of the picture beside `about`. */
+  /** The URL of the image next to `about`. */
   readonly aboutPicture?: Register<string>
   /** BCP 47. */
   readonly language?: Register<string>
   /** Time zone in which dates are shown, an IANA name. */
   readonly timeZone?: Register<string>
-  /** Year shown as the beginning of the spam count; null: none is shown. */
+  /** The start year shown with the spam count, or null to omit it. */
   readonly spamSince?: Register<number | null>
-  /** Spam that was counted before this store. */
+  /** The spam count carried over from a previous blog. */
   readonly spamBefore?: Register<number>
   readonly comments?: Register<'open' | 'closed'>
-  /** Days after its publication for which a post takes comments; null: for ever. */
+  /** How many days after publication comments stay open, or null for no limit. */
   readonly commentDays?: Register<number | null>
   readonly webmentions?: Register<'on' | 'off'>
   readonly views?: Register<'on' | 'off'>
   readonly look?: Register<Look>
-  /** Each merged by itself, by name. */
+  /** Custom content types, merged independently by name. */
   readonly kinds?: readonly StoredKind[]
   /** Redirects from the former URLs of imported and renamed tags. Sorted. */
   readonly tagAddresses?: readonly TagAddress[]
@@ -180,7 +178,7 @@ export const sites: Bucket<SiteValue> = {
 }
 
 /**
- * The other sites that a server shows beside its first one: the site in whose bucket this list is.
+ * The key of the list of additional sites, which is stored in the primary site's bucket.
  *
  *     sites/<first site>/others   OtherSitesValue
  *
@@ -190,7 +188,7 @@ export const sites: Bucket<SiteValue> = {
 export const othersKey = 'others'
 
 export interface OtherSiteValue {
-  /** Its bucket. */
+  /** The site's bucket name. */
   readonly name: string
   /** Its public URL, written by each add and each removal. */
   readonly url: Retractable<Register<string> & { readonly isRemoval?: true }>
@@ -200,7 +198,7 @@ export interface OtherSiteValue {
 
 export interface OtherSitesValue {
   readonly schema: 1
-  /** Sorted by name, with those that were removed. */
+  /** Sorted by name. Includes removed sites. */
   readonly sites: readonly OtherSiteValue[]
 }
 

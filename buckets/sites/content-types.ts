@@ -1,7 +1,7 @@
 /**
- * Kinds of content with fields of their own, such as a recipe: each is a JSON Schema, merged by itself.
+ * Custom content types, such as recipes. Each is a JSON Schema, stored in the site settings and merged independently.
  *
- * They are a part of the settings. What posts hold in these fields is in `../post-fields.ts`.
+ * See `../post-fields.ts` for the values that posts store.
  */
 
 import { z } from 'zod'
@@ -10,19 +10,19 @@ import { registerSchema } from '../bucket.ts'
 import { countingClock, unionBy, withUnknown, type Register } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
-/** A field, as JSON Schema says it. A `list` is an array of texts. */
+/** A custom field, described in JSON Schema. Arrays contain strings. */
 export interface KindField {
   readonly type: 'string' | 'number' | 'integer' | 'boolean' | 'array'
-  /** Its name for people. */
+  /** The field's label. */
   readonly title?: string
-  /** What stands below it in the form. */
+  /** The help text in the editor. */
   readonly description?: string
-  /** A text must be one of these. */
+  /** The allowed values of a string field. */
   readonly enum?: readonly string[]
-  /** What schema.org calls each of them, for search engines. */
+  /** The schema.org name of each `enum` value, for structured data. */
   readonly 'x-schema-org'?: readonly string[]
   readonly format?: 'date' | 'date-time' | 'uri'
-  /** Only an array has it. */
+  /** Only for arrays. */
   readonly items?: { readonly type: 'string' }
   readonly minimum?: number
   readonly maximum?: number
@@ -30,38 +30,38 @@ export interface KindField {
 
 export interface KindSchema {
   readonly type: 'object'
-  /** Its name for people. */
+  /** The display name. */
   readonly title: string
-  /** In the order in which they are asked for and shown. Their names are those of schema.org where it has them. */
+  /** The fields in display order. They use schema.org property names where possible. */
   readonly properties: Readonly<Record<string, KindField>>
-  /** Its type at schema.org, for search engines; absent: none. */
+  /** The schema.org type, for structured data. */
   readonly 'x-schema-org'?: string
-  /** How readers see it, in Markdown with `{{field}}`; absent: as the types of its fields say. */
+  /** A Markdown template with `{{field}}` placeholders. By default, fields are rendered according to their types. */
   readonly 'x-template'?: string
 }
 
 export interface Kind {
-  /** What posts name it by, such as `recipe`. */
+  /** The identifier that posts refer to, such as `recipe`. */
   readonly name: string
   readonly schema: KindSchema
 }
 
-/** null: it is removed. */
+/** A null schema deletes the content type. */
 export interface KindChange {
   readonly name: string
   readonly schema: KindSchema | null
 }
 
-/** JSON is stored with its names sorted, so the order of the fields stands beside them. */
+/** Canonical JSON sorts keys, so the field order is stored separately. */
 type StoredSchema = KindSchema & { readonly 'x-order'?: readonly string[] }
 
 export interface StoredKind {
   readonly name: string
-  /** null: it was removed. */
+  /** The value is null if the content type was deleted. */
   readonly schema: Retractable<Register<StoredSchema | null>>
 }
 
-/** The line of a template where the text of the post stands. */
+/** Matches the template line that is replaced with the post body. */
 export const textLine: RegExp = /^\s*\{\{\s*text\s*\}\}\s*$/m
 
 const fieldSchema: z.ZodType<KindField> = z.looseObject({
@@ -119,7 +119,7 @@ export const storedSchemaOf = (schema: KindSchema): StoredSchema => ({
   'x-order': Object.keys(schema.properties),
 })
 
-/** Those that were not removed. */
+/** Returns the content types that are not deleted, with their field order restored. */
 export function kindsOf(stored: readonly StoredKind[]): readonly Kind[] {
   return stored.flatMap(({ name, schema: { value } }) => {
     if (value === null) return []

@@ -1,43 +1,43 @@
 /**
- * How the blog looks: a theme as data. It is one setting, and also what a theme file holds.
+ * Theme settings. They are stored as a single site setting, and a theme file has the same format.
  *
- * Names that another version knows are kept; this one then shows its default (`src/http/themes/themes.ts`).
+ * Names from other versions are preserved, and rendering falls back to the default for them.
  */
 
 import { z } from 'zod'
 
-/** A block of the sidebar. Absent ones follow in their usual order. */
+/** A sidebar block. Blocks that are not listed follow in their default order. */
 export interface LookBlock {
   readonly id: string
-  /** Empty: its usual title. */
+  /** If empty, the default title is used. */
   readonly title?: string
   readonly isHidden?: boolean
 }
 
-/** An entry of the menu, by its address. Absent ones follow in their usual order. */
+/** A menu item, identified by URL. Items that are not listed follow in their default order. */
 export interface LookEntry {
   readonly url: string
   readonly isHidden?: boolean
 }
 
-/** What is absent is as the preset has it. */
+/** Omitted properties use the preset's values. */
 export interface Look {
   readonly preset?: string
   /** `#rrggbb`. */
   readonly accent?: string
-  /** A pair, or `device`: those of the reader's device. */
+  /** The name of a font pairing, or `device` for system fonts. */
   readonly fonts?: string
-  /** Addresses of pictures; the logo stands in place of the title. */
+  /** `logo`, `icon` and `card` are image URLs. The logo replaces the site title. */
   readonly logo?: string
   readonly icon?: string
   readonly card?: string
   /** How the front page shows posts: `full`, `excerpts` or `list`. */
   readonly home?: string
-  /** `typed`: quotation marks, dashes and dots stay as they were typed. */
+  /** `typed` disables smart quotes, dashes and ellipses. */
   readonly punctuation?: string
   readonly blocks?: readonly LookBlock[]
   readonly menu?: readonly LookEntry[]
-  /** Rules that follow those of the preset. */
+  /** Custom CSS, appended to the preset's. */
   readonly css?: string
 }
 
@@ -67,7 +67,7 @@ export const lookSchema: z.ZodType<Look> = z.looseObject({
 
 export const presetNames = ['quiet', 'magazine', 'workshop', 'poster', 'letter'] as const
 export const fontNames = ['book', 'modern', 'typewriter'] as const
-/** As a choice of fonts: those of the reader's device. */
+/** The `fonts` value that selects system fonts. */
 export const deviceFonts = 'device'
 export const homeNames = ['full', 'excerpts', 'list'] as const
 export const blockNames = ['about', 'tags', 'stuff', 'spam', 'colophon'] as const
@@ -75,12 +75,12 @@ export type PresetName = (typeof presetNames)[number]
 export type FontsName = (typeof fontNames)[number]
 export type BlockName = (typeof blockNames)[number]
 
-/** The name if this version knows it, else the first. */
+/** Returns `requested` if it is one of `names`, otherwise the first name. */
 export function knownOf<T extends string>(names: readonly T[], given: string | undefined): T {
   return names.find((name) => name === given) ?? (names[0] as T)
 }
 
-/** Puts the named ones first, in that order, then the others. */
+/** Sorts the items listed in `order` first, followed by the rest. */
 export function ordered<T>(
   all: readonly T[],
   idOf: (each: T) => string,

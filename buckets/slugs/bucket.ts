@@ -1,8 +1,8 @@
 /**
- * Which posts claim an address (derived from the posts).
+ * Slug claims, derived from posts.
  *
  *     slugs/<site>/<slug>           SlugValue
- *     slugs/<site>/alias/<path>     SlugValue of an imported old address; its claims are closed
+ *     slugs/<site>/alias/<path>     SlugValue for an imported URL; its claims are closed
  */
 
 import { z } from 'zod'
@@ -18,7 +18,7 @@ export interface Claim {
   readonly postId: string
   /** When the post got the slug, ms. */
   readonly sinceMs: number
-  /** Set when it got another one: from then on the address redirects. */
+  /** When the post changed to another slug. From then on, this one redirects. */
   readonly untilMs?: number
 }
 
@@ -39,7 +39,7 @@ const slugSchema: z.ZodType<SlugValue> = z.looseObject({
   ),
 })
 
-/** Merges the claims of posts to one address, and finds its owner. */
+/** Merges the claims to one slug, keeping one per post. */
 export function mergeSlugs(a: SlugValue, b: SlugValue): SlugValue {
   const claims = unionBy(a.claims, b.claims, (claim) => claim.postId, joinClaims)
   return withUnknown(a, b, { schema: 1, claims })
@@ -55,7 +55,7 @@ export function openClaims(value: SlugValue): readonly Claim[] {
   return value.claims.filter(isOpen).sort(byAge)
 }
 
-/** The earliest claim that has not ended; of equally early ones, that with the smaller post id. */
+/** The earliest open claim. Ties go to the smaller post id. */
 export function owner(value: SlugValue): Claim | undefined {
   return openClaims(value)[0]
 }
@@ -65,14 +65,14 @@ export function losers(value: SlugValue): readonly Claim[] {
   return openClaims(value).slice(1)
 }
 
-/** If all claims have ended, the post that had the address last: it redirects there. */
+/** The most recently closed claim. A slug without open claims redirects to that post. */
 export function formerOwner(value: SlugValue): Claim | undefined {
   const byLeaving = (a: Claim, b: Claim): number =>
     (b.untilMs ?? 0) - (a.untilMs ?? 0) || compareText(a.postId, b.postId)
   return value.claims.filter((claim) => !isOpen(claim)).sort(byLeaving)[0]
 }
 
-/** `<slug>-<end>`, shortened to the length that a slug may have. */
+/** Returns `<slug>-<end>`, truncating the slug to fit the length limit. */
 export function slugEndingIn(slug: string, end: string | number): string {
   const suffix = `-${end}`
   return firstCharacters(slug, limits.slugCharsMax - suffix.length) + suffix

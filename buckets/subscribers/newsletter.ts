@@ -1,9 +1,9 @@
 /**
- * Whether a blog sends new posts by mail, and which posts of the last weeks it has announced to its subscribers.
+ * Whether the newsletter is enabled, and which recent posts were announced to subscribers.
  *
  *     sites/<site>/newsletter   NewsletterValue
  *
- * It is no setting, because exports carry those: a copy of the blog must write to nobody.
+ * This is separate from the settings, which are exported: a restored export must not send email.
  */
 
 import { z } from 'zod'
@@ -16,9 +16,9 @@ import { mergeRetractable, retractableSchema, type Retractable } from '../retrac
 export interface Announcement {
   /** The post's id. */
   readonly id: string
-  /** When a server first saw it in public; later than all announcements that this server knew of. */
+  /** When a server first saw the post as public. Later than every announcement known to that server. */
   readonly atMs: number
-  /** False: it was imported, dated back, or public before. */
+  /** False if the post was imported, backdated or previously public. */
   readonly isMailed: boolean
   /** When it became public. */
   readonly publishedMs?: number
@@ -54,9 +54,9 @@ export interface NodeWait {
 
 export interface NewsletterValue {
   readonly schema: 1
-  /** No post from before its clock is mailed. */
+  /** Posts published before this register's clock are not emailed. */
   readonly isOn: Retractable<Register<boolean>>
-  /** Old ones are left out when the value is written. */
+  /** Old announcements are pruned on write. */
   readonly posts: readonly Announcement[]
   readonly sending?: Register<SendingState>
   readonly nodeWait?: Register<NodeWait | null>
@@ -99,7 +99,7 @@ function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
   const renewedMs = lastTime(a.renewedMs, b.renewedMs)
   return withUnknown<Announcement>(a, b, {
     id: a.id,
-    // The earlier time: whoever got the post by either is not owed it again.
+    // Use the earlier time, so that a subscriber who got the post from either side does not get it again.
     atMs: Math.min(a.atMs, b.atMs),
     isMailed: a.isMailed && b.isMailed,
     ...(publishedMs !== undefined && { publishedMs }),

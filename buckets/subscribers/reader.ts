@@ -1,11 +1,10 @@
 /**
- * What the owner of a mail address has chosen about mail on answers to their comments, and how far a moderator with this
- * address was told of new comments.
+ * Notification state per email address: reply notification preferences and, for moderators, the new-comment watermark.
  *
  *     sites/<site>/readers/<hash of the address>   ReaderValue
  *
- * The address itself is not stored here: it is in the comments. It is in the bucket type `sites`, so that a cluster that
- * was set up earlier needs no new type.
+ * The address itself is stored only in comments. The `sites` bucket type is reused so that existing clusters need no
+ * new type.
  */
 
 import { z } from 'zod'
@@ -27,21 +26,21 @@ export interface PostChoice {
   readonly clock: number
 }
 
-/** Letters to a moderator about new comments. */
+/** The progress of new-comment notifications to a moderator. */
 export interface NewsProgress {
-  /** The moderator was told of the comments until then, ms. */
+  /** The watermark: the moderator has been notified of comments up to this time (ms). */
   readonly toldMs: number
-  /** The mail server did not take the next letter, about the comments until `untilMs`: it is sent again at `againMs`. */
+  /** An email covering comments up to `untilMs` that the mail server did not accept. It is retried at `againMs`. */
   readonly letter?: { readonly untilMs: number; readonly againMs: number }
 }
 
 export interface ReaderValue {
   readonly schema: 1
-  /** Whether any mail may go there. Absent: the owner has not answered yet. */
+  /** Whether the owner consents to email. Absent until they respond. */
   readonly wants?: Retractable<Register<boolean>>
-  /** When the owner was last asked, ms. */
+  /** When the last confirmation request was sent (ms). */
   readonly askedMs?: number
-  /** As many as there were letters at most: only these have the links. */
+  /** Per-post preferences. They are set through email links, so the number of emails bounds the list. */
   readonly posts?: readonly Retractable<PostChoice>[]
   readonly news?: Register<NewsProgress>
   /** Ids of the erasures of this person, sorted. */
@@ -102,7 +101,7 @@ export const readers: Bucket<ReaderValue> = {
 
 const hashPattern = /^[0-9a-f]{32}$/
 
-/** Stands for a mail address where the address must not be shown, as in a link. */
+/** An opaque id for an email address, for use in links and keys. */
 export function readerOf(mail: string): string {
   return sha256(`reader ${mailKey(mail)}`).slice(0, 32)
 }
@@ -111,7 +110,7 @@ export function isReader(text: string): boolean {
   return hashPattern.test(text)
 }
 
-/** @param reader - of `readerOf`. */
+/** @param reader - the result of `hashEmail`. */
 export function readerObject(reader: string): string {
   return `readers/${reader}`
 }

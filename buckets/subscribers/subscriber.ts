@@ -1,9 +1,9 @@
 /**
- * A mail address that gets new posts, or was asked whether it wants them.
+ * A confirmed or unconfirmed newsletter subscriber.
  *
  *     sites/<site>/subscribers/<hash of the address>   SubscriberValue
  *
- * Letters have no queue: a subscriber is owed the posts that were announced (`newsletter.ts`) after `toldMs`, and
+ * There is no email queue. A subscriber is due the posts announced (`newsletter.ts`) after the `toldMs` watermark, plus
  * those in `missed` that have a retry scheduled.
  */
 
@@ -27,7 +27,7 @@ import { mergeMissedPosts, missedPostSchema, type MissedPost } from './missed-po
 import { byErasure } from './reader.ts'
 
 export type Frequency = 'each' | 'weekly'
-/** `dropped`: the mail server has refused the address for good. */
+/** `left` means unsubscribed. `dropped` means that the mail server permanently rejected the address. */
 export type Subscription = Frequency | 'left' | 'dropped'
 
 const subscriptions = ['each', 'weekly', 'left', 'dropped'] as const
@@ -40,18 +40,18 @@ const strictness: Readonly<Record<Subscription, number>> = {
   left: 2,
 }
 
-/** The letter that asks the owner of the address to confirm it. */
+/** The double opt-in confirmation email. */
 export interface Question {
   readonly frequency: Frequency
-  /** When it is sent; null: the mail server has taken or refused it. */
+  /** When to send it, or null once the mail server has accepted or rejected it. */
   readonly dueMs: number | null
 }
 
-/** What became of the last letter with posts. */
+/** The outcome of the last newsletter email. */
 export interface Delivery {
   /** The time of a retry that an older server scheduled, or null. */
   readonly againMs: number | null
-  /** Why the mail server did not take it; empty: it did. */
+  /** The mail server's rejection message, or empty on success. */
   readonly reply: string
   /** The subscription before it was dropped. */
   readonly frequency?: Frequency
@@ -62,22 +62,22 @@ export interface SubscriberValue {
   /** Empty in a write that did not find the value, and after an erasure. */
   readonly email: string
   readonly createdMs?: number
-  /** Absent: the owner has not confirmed the address. */
+  /** Absent until the owner confirms the address. */
   readonly subscription?: Retractable<Register<Subscription>>
-  /** No post that was announced until then is owed. */
+  /** The delivery watermark: posts announced up to this time are no longer due. */
   readonly toldMs: number
-  /** When the form last named this address, the latest first. */
+  /** When the subscribe form was recently submitted with this address, newest first. */
   readonly askedMs: readonly number[]
   readonly question?: Register<Question>
   readonly delivery?: Register<Delivery>
   readonly missed?: readonly MissedPost[]
-  /** Posts published before the subscriber was imported are not owed. */
+  /** The import time. Posts published before it are not sent. */
   readonly importedMs?: number
   /** Ids of the erasures of this person that the value has seen, sorted. */
   readonly erasures?: readonly string[]
 }
 
-/** Questions that are remembered, and that an address gets in a month. */
+/** The maximum number of confirmation emails per address and month. */
 export const questionsMax = 3
 
 const schema: z.ZodType<SubscriberValue> = z.looseObject({
@@ -170,18 +170,19 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
   })
 }
 
-/** Subscribers by their state, the newest first. */
+/** Indexes subscribers by state, newest first. */
 export const subscriberField = 'subscriber_bin'
 /** The state under which a write is indexed that did not find the subscriber, and so has no email address. */
 export const partialState = 'partial'
-/** Subscribers by what is to be done for them, and a time. */
+/** Indexes subscribers by pending email task and time. */
 export const letterField = 'letter_bin'
 /** Active subscribers by the ids of the posts that they have missed. */
 export const missedField = 'missed_bin'
 
 /**
- * `each`, `weekly`: by `toldMs`. `again`: by `againMs`, in place of these. `question`: by `dueMs`. `unconfirmed`: by the
- * last question. `retry`: by the earliest `retryMs` in `missed`.
+ * The prefixes of the email task index. `each` and `weekly` sort by `toldMs`; `again` replaces them and sorts by
+ * `againMs`. `question` sorts by the confirmation's `dueMs`, `unconfirmed` by the last request, and `retry` by the
+ * earliest `retryMs` in `missed`.
  */
 export type LetterShelf = Frequency | 'again' | 'retry' | 'question' | 'unconfirmed'
 
@@ -221,7 +222,7 @@ export const subscribers: Bucket<SubscriberValue> = {
   indexes: indexTerms,
 }
 
-/** Changes when its owner chooses anything, but not with a letter. */
+/** Changes with every action by the subscriber, but not with deliveries. */
 export function subscriptionHash({
   email,
   createdMs = 0,
@@ -233,7 +234,7 @@ export function subscriptionHash({
 
 export const subscribersPrefix = 'subscribers'
 
-/** @param reader - of `readerOf`. */
+/** @param reader - the result of `hashEmail`. */
 export function subscriberObject(reader: string): string {
   return `${subscribersPrefix}/${reader}`
 }

@@ -1,12 +1,10 @@
 /**
- * Compares two texts word by word, for people to read.
+ * Word-level diff for display. Once the step budget is spent, a changed block is shown as fully replaced.
  *
- * Pure. The work is limited, as for merges: beyond the limit a stretch counts as replaced completely.
+ *     lines ──hunks──▶ blocks, equal or changed ──words──▶ pieces: same, gone, new
  *
- *     lines ──hunks──▶ stretches, alike or changed ──words──▶ pieces: same, gone, new
- *
- * Invariants: every line of each text is in exactly one stretch. Without the `new` pieces the result is the
- * text before, without the `gone` ones the text after. `gone` comes before `new`.
+ * Invariants: every line is in exactly one block. Omitting the `new` pieces gives the old text, and omitting the `gone`
+ * pieces gives the new text. `gone` precedes `new`.
  */
 
 import {
@@ -20,7 +18,7 @@ import {
   type Range,
 } from './hunks.ts'
 
-/** Changed lines beyond this length are not compared word by word. So many characters take 50 ms. */
+/** The character budget for word-level comparison, equivalent to about 50 ms. */
 const wordCharsMax = 100_000
 
 export interface Piece {
@@ -35,7 +33,7 @@ export interface Stretch {
   /** Line ranges [from, to) in each text. */
   readonly before: Range
   readonly after: Range
-  /** An equal stretch has a single `same`. */
+  /** An unchanged block has a single `same` piece. */
   readonly pieces: readonly Piece[]
 }
 
@@ -140,7 +138,7 @@ function joinNear(hunks: readonly Hunk[], words: TwoTexts): readonly Hunk[] {
   return joined
 }
 
-/** Returns a fast function that counts the tokens of a kind in a range. */
+/** Uses prefix sums to count the matching tokens in any range in constant time. */
 function counter(
   tokens: readonly string[],
   isOne: (token: string) => boolean,

@@ -28,7 +28,7 @@ export interface Budget {
   steps: number
 }
 
-/** So many steps take about 25 ms: seven hundred changes between two matched tokens. */
+/** About 25 ms of work, or 700 changes between two anchor tokens. */
 export const stepsMax = 500_000
 
 /** Maximum depth of recursion. */
@@ -39,7 +39,7 @@ interface Span {
   readonly side: Range
 }
 
-/** @returns undefined where the budget is not enough; nothing is left of it then. */
+/** Returns undefined, and empties the budget, if the diff needs too many steps. */
 export function diffTokens(
   base: readonly string[],
   side: readonly string[],
@@ -79,7 +79,7 @@ export function mapRange(hunks: readonly Hunk[], [from, to]: Range): Range {
   return [isMet ? start : from + shift, end + shift]
 }
 
-/** The part of each text between the tokens with which all of them begin and end. */
+/** The range of each text that remains after removing their common prefix and suffix. */
 export function middlesOf<Name extends string>(
   texts: Readonly<Record<Name, readonly string[]>>,
 ): Record<Name, Range> {
@@ -185,7 +185,7 @@ function longestAscent(
   return chain.reverse()
 }
 
-/** Takes the square of the number of edits from the budget, because Myers' algorithm needs so many steps. */
+/** Charges the budget the square of the edit count, which is the cost of Myers' algorithm. */
 function compareByMyers({ base, side }: Texts, span: Span, budget: Budget, hunks: Hunk[]): boolean {
   const changes = diffArrays(base.slice(...span.base), side.slice(...span.side), {
     maxEditLength: Math.floor(Math.sqrt(Math.max(0, budget.steps))),
@@ -230,7 +230,7 @@ function joinTouching(hunks: readonly Hunk[]): readonly Hunk[] {
  * releases of Node.js must split, and therefore merge, in the same way.
  */
 
-/** Lines with their line ends; joined they give the text. */
+/** Splits into lines, keeping the line endings. */
 export function splitLines(text: string): readonly string[] {
   const lines: string[] = []
   let from = 0
@@ -243,11 +243,11 @@ export function splitLines(text: string): readonly string[] {
   return lines
 }
 
-/** Line ends, blanks, words, single punctuation marks. Scripts without spaces (kana, Han) are split by character. */
+/** Matches newlines, spaces, words and single punctuation marks. Kana and Han are split by character. */
 const words =
   /\n|[ \t]+|[\u3000-\u9fff\uf900-\ufaff]|[\u{20000}-\u{3ffff}]|(?:[0-9A-Za-z_]|[\u0080-\u2fff\ua000-\ud7ff\ue000-\uf8ff\ufb00-\uffff]|[\u{10000}-\u{1ffff}]|[\u{e0000}-\u{10ffff}])+|[^]/gu
 
-/** Joined they give the text. */
+/** Lossless: joining the tokens gives the original text. */
 export function splitWords(text: string): readonly string[] {
   return text.match(words) ?? []
 }

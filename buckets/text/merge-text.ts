@@ -128,7 +128,7 @@ function isRewritten(
   return gone * 2 > count(words.base)
 }
 
-/** For each side: once for lines, and again for words (`hunks.ts`). */
+/** Creates a separate step budget for each side. */
 function budgets(): Budgets {
   return { earlier: { steps: stepsMax }, later: { steps: stepsMax } }
 }
@@ -175,7 +175,7 @@ export function threeWay(
   const byEarlier = diffTokens(base, earlier, budgets.earlier)
   const byLater = byEarlier && diffTokens(base, later, budgets.later)
   if (byEarlier === undefined || byLater === undefined) {
-    // Spend both, so that it does not matter which side was compared first.
+    // Empty both budgets, so that the order of the sides does not matter.
     budgets.earlier.steps = 0
     budgets.later.steps = 0
     return undefined

@@ -1,11 +1,11 @@
-/** The changes between two texts, word by word, so that what stands between two of them is left alone. Pure. */
+/** Word-level patches between two texts, which leave the text between changes untouched. */
 
 import { diffTokens, splitLines, splitWords, stepsMax, type Budget } from './hunks.ts'
 
 /** Characters [from, to) of the older text, in UTF-16 units, become `text`. */
 export type Patch = readonly [from: number, to: number, text: string]
 
-/** Ascending; applied from the last to the first they give `after`. */
+/** Returns patches in ascending order. Apply them from last to first. */
 export function wordPatches(before: string, after: string): readonly Patch[] {
   if (before === after) return []
   const budget = { steps: stepsMax }
@@ -13,7 +13,7 @@ export function wordPatches(before: string, after: string): readonly Patch[] {
   return lines.flatMap((patch) => patchesBy(splitWords, before, patch, budget))
 }
 
-/** Divides one patch into smaller ones; it stays whole where that is too much work. */
+/** Splits a patch into smaller ones, or returns it unchanged if the budget runs out. */
 function patchesBy(
   split: (text: string) => readonly string[],
   before: string,

@@ -1,6 +1,5 @@
 /**
- * The comments of a post as its page shows them: a listing, derived from the comments, with the post id as
- * its name. It has no mail addresses; moderators read the comments themselves.
+ * A post's comment thread: a listing derived from the comments and keyed by post id. It contains no email addresses.
  */
 
 import { z } from 'zod'
@@ -32,7 +31,7 @@ export const threadRowSchema: z.ZodType<ThreadRow> = z.looseObject({
   byAccount: z.literal(true).exactOptional(),
 })
 
-/** Index of threads that have entries, also if all were removed. */
+/** Indexes threads that have any entries, including tombstones. */
 export const filledField = 'filled_int'
 
 const codec: JsonCodec<Listing<ThreadRow>> = listingCodec('thread', threadRowSchema)

@@ -1,5 +1,5 @@
 /**
- * API tokens and sessions: one object each, so that revoking is a write of its own.
+ * API tokens and sessions. Each is a separate object, so that it can be revoked with a single write.
  *
  *     tokens/<site>/<SHA-256 of the token, hex>   TokenValue
  */
@@ -22,7 +22,7 @@ export interface KnownRevision {
   readonly clock: number
 }
 
-/** Posts whose revision a token remembers: some 60 kB. */
+/** The maximum number of posts tracked per token, about 60 kB. */
 const knownRevisionsMax = 500
 
 export interface TokenValue {
@@ -31,20 +31,20 @@ export interface TokenValue {
   readonly name: string
   readonly scope: Scope
   readonly createdAtMs: number
-  /** Sessions end; tokens may. */
+  /** Always set for sessions, optional for tokens. */
   readonly expiresAtMs?: number
   /** When it was revoked; cannot be undone. */
   readonly revokedAtMs?: number
   /** The id of the account of a session or an app, and its `generation` at that time. */
   readonly account?: string
   readonly generation?: string
-  /** When it was last used, exact to the hour. */
+  /** When it was last used, accurate to one hour. */
   readonly seenAtMs?: number
   /** The User-Agent of a session's browser. */
   readonly agent?: string
-  /** The address or name of the app that an account has let in, and what it may do. */
+  /** The URL or name of the authorised app, and its granted scopes. */
   readonly app?: { readonly client: string; readonly grants: readonly string[] }
-  /** An id for each time that the app's code was redeemed. With a second one the token is not valid. */
+  /** One id per redemption of the authorisation code. A second redemption invalidates the token. */
   readonly redemptions?: readonly string[]
   /** Newest first. */
   readonly known?: readonly KnownRevision[]
@@ -72,7 +72,7 @@ const tokenSchema: z.ZodType<TokenValue> = z.looseObject({
     .exactOptional(),
 })
 
-/** Takes the place of an erased person's API token, so that no old disk makes the token valid again. */
+/** The tombstone for an erased person's token, so that a stale replica cannot make it valid again. */
 export const erasedToken: TokenValue = {
   schema: 1,
   kind: 'token',
@@ -124,7 +124,7 @@ function appPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
   }
 }
 
-/** Fields of sessions. They never change, except the time of the last use. */
+/** Merges the session fields, of which only the time of last use ever changes. */
 function sessionPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
   const seenAtMs = lastTime(a.seenAtMs, b.seenAtMs)
   return {
@@ -166,14 +166,14 @@ export const tokens: Bucket<TokenValue> = {
   indexes: (value) => [{ field: kindField, value: kindTerm(value) }, ...sessionIndex(value)],
 }
 
-/** Index that tells tokens from sessions: `token`, `session`, or `ended` for both. */
+/** Indexes by kind: `token`, `session`, or `ended` once revoked. */
 export const kindField = 'kind_bin'
 
 function kindTerm({ kind, revokedAtMs }: TokenValue): string {
   return revokedAtMs === undefined ? kind : 'ended'
 }
 
-/** Index of the sessions of an account that may still be open: its name, and when the session ends at the latest. */
+/** Indexes unrevoked sessions by account name and expiry time. */
 export const sessionField = 'session_bin'
 
 /** @param endMs - epoch ms; padded, so that terms sort by it. */

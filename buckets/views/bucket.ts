@@ -1,11 +1,11 @@
 /**
- * The views of one day. Nothing of a visitor is in them.
+ * Daily page view counts. They contain no visitor data.
  *
  *     sites/<site>/views/<yyyy-mm-dd>   DayValue
  *
- * Each server process has a tally of its own, which only it writes and whose total only grows. So of two copies the one with
- * the larger total is the later one, and a put that is repeated, late or concurrent neither loses nor doubles a view.
- * Riak's counters would: an increment that has timed out may have been counted.
+ * This is a grow-only counter: each server process writes only its own tally, and the larger total wins a merge.
+ * Repeated, delayed and concurrent writes therefore neither lose nor double-count views. Riak counters cannot guarantee
+ * that, because a timed-out increment may have been applied.
  *
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "Conflict-free Replicated Data Types" (G-Counter).
  */
@@ -16,7 +16,7 @@ import { siteType } from '../bucket-types.ts'
 import { jsonCodec, type Bucket } from '../bucket.ts'
 import { largerJson, unionBy, withUnknown } from '../lattice.ts'
 
-/** Names with their views, the most first. */
+/** Names with their view counts, in descending order. */
 export type Ranking = readonly (readonly [name: string, views: number])[]
 
 /** What one process has counted on one day. */
@@ -25,9 +25,9 @@ export interface Tally {
   readonly id: string
   /** Views of all pages. */
   readonly total: number
-  /** The most read, by id. */
+  /** The most viewed posts, by id. */
   readonly posts: Ranking
-  /** The hosts from which most readers came. */
+  /** The top referrer hosts. */
   readonly referrers: Ranking
 }
 
@@ -57,7 +57,7 @@ export function mergeDays(a: DayValue, b: DayValue): DayValue {
   return withUnknown<DayValue>(a, b, { schema: 1, tallies })
 }
 
-/** In the bucket type `sites`, so that a cluster that was set up earlier needs no new type. */
+/** Reuses the `sites` bucket type, so that existing clusters need no new type. */
 export const viewDays: Bucket<DayValue> = {
   ...siteType,
   ...jsonCodec('views', daySchema),

@@ -1,9 +1,9 @@
 /**
- * Which pages of other sites were told of a post by Webmention, and which are still to be told.
+ * The outbox of a post's Webmentions.
  *
  *     sites/<site>/mentions/<post id>   SentMentionsValue
  *
- * One server at a time writes it, so the later write wins.
+ * Only one server writes it at a time, so last-write-wins is sufficient.
  */
 
 import { z } from 'zod'
@@ -13,17 +13,17 @@ import { clockSchema, jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later } from '../lattice.ts'
 
 export interface MentionProgress {
-  /** The address by which the others know the post. */
+  /** The post URL that was sent as the Webmention source. */
   readonly source: string
-  /** Hash of the text that they are told of; empty while readers cannot see the post. */
+  /** A hash of the announced content. Empty while the post is not public. */
   readonly version: string
-  /** Pages that this text links to. */
+  /** The URLs that this version links to. */
   readonly links: readonly string[]
-  /** Pages that are still to be told, also some that it no longer links to. */
+  /** The targets still to be notified, including removed links. */
   readonly waiting: readonly string[]
-  /** How often those were tried. */
+  /** The number of attempts for the waiting targets. */
   readonly tries: number
-  /** When there is something to do: the next try, or the publication of a scheduled post. */
+  /** The time of the next attempt, or of a scheduled post's publication. */
   readonly dueMs?: number
 }
 

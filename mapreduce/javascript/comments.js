@@ -1,6 +1,6 @@
 /**
- * Rows of a comment, in pieces (see `shared.js`). They name the text they were made of by its hash, and
- * ES5 has none built in.
+ * Maps a comment to its thread rows (see `shared.js`). Rows contain a content hash, and ES5 has no SHA-256, so it is
+ * implemented here.
  *
  * Source: `stored-values.ts`, `rows.ts`, the reference; FIPS 180-4 (SHA-256).
  */
@@ -26,7 +26,7 @@ function mapThreads(value, keyData, arg) {
   }
 }
 
-/** A comment whose registers hold nothing but what all languages write alike: they are hashed. */
+/** Rejects unknown fields in the text and decision, because all three languages must hash them identically. */
 function readComment(text) {
   var comment = readObject(text)
   must(comment.schema === 1 && isId(comment.id) && isId(comment.postId))
@@ -66,7 +66,7 @@ function commentRows(comment) {
   var moderation = comment.moderation
   var before = '{"author":' + quote(text.author) + ',"body":' + quote(text.body)
   var after = ',"email":' + quote(text.email) + ',"url":' + quote(text.url) + '}'
-  // A decision about another text than the current one decides nothing.
+  // A decision about an earlier version of the text does not apply.
   var isJudged = moderation.judged === sha256(before + after)
   var status = isJudged ? moderation.status : 'pending'
   var content = sha256(
@@ -90,7 +90,7 @@ function commentRows(comment) {
   var clock = Math.max(text.clock, moderation.clock)
   var sort = sortKey(comment.createdAtMs, comment.id)
   var isHeld = status === 'pending' || status === 'spam'
-  // Judged when it was made and not since: it never stood anywhere else.
+  // A comment that is unchanged since submission needs no tombstone in the other thread.
   var isUntouched = clock <= comment.createdAtMs + 1
   var rows = []
   if (status === 'approved' || !isUntouched) {
@@ -102,7 +102,7 @@ function commentRows(comment) {
   return rows
 }
 
-/** A text as RFC 8785 JSON. */
+/** Encodes a string as RFC 8785 JSON. */
 function quote(text) {
   var escapes = {
     '"': '\\"',
@@ -123,9 +123,9 @@ function quote(text) {
   )
 }
 
-/** Hashes a text's UTF-8. Hex. */
+/** The hex SHA-256 of a string's UTF-8 bytes. */
 function sha256(text) {
-  // Percent escapes are the one way to UTF-8 that every engine has built in.
+  // Percent-encoding is the only UTF-8 encoder that every engine has.
   var bytes = unescape(encodeURIComponent(text))
   var constants = sha256Constants()
   var state = constants.state
@@ -163,7 +163,7 @@ function sha256(text) {
   return hex
 }
 
-/** One block of 16 words into the state. */
+/** The compression function: mixes one 16-word block into the state. */
 function sha256Block(state, words, rounds) {
   var a = state[0]
   var b = state[1]
@@ -216,7 +216,7 @@ function sha256Block(state, words, rounds) {
   state[7] = (state[7] + h) | 0
 }
 
-/** The first bits of the roots of the first primes, as the standard defines them. */
+/** The initial hash value and round constants from FIPS 180-4. */
 function sha256Constants() {
   return {
     state: [

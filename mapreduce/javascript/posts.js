@@ -1,5 +1,5 @@
 /**
- * Rows of a post, in pieces (see `shared.js`).
+ * Maps a post to its listing and slug rows (see `shared.js`).
  *
  * Source: `stored-values.ts`, `rows.ts`, the reference.
  */
@@ -22,7 +22,7 @@ export const pieces = [
   claimRows
 ]
 
-/** @param wanted - '' for every row, else which places: 'tags', 'months'. */
+/** @param wanted - 'tags' or 'months' to filter by listing, or '' for all rows. */
 function mapPosts(value, keyData, arg, wanted) {
   try {
     var post = readPost(onlyText(value))
@@ -33,7 +33,7 @@ function mapPosts(value, keyData, arg, wanted) {
   }
 }
 
-/** A post with one whole head; several, or one by reference, take what is in `revisions`. */
+/** Accepts only a post with a single inline head. Any other needs the `revisions` bucket. */
 function readPost(text) {
   var post = readObject(text)
   must(post.schema === 1 && isId(post.id) && isList(post.heads) && post.heads.length === 1)
@@ -110,8 +110,8 @@ function isPlace(value) {
 }
 
 /**
- * Ms of a time as toISOString writes it, in the years 0000 to 9999; undefined for another. Older
- * engines parse no such dates themselves.
+ * Parses the toISOString format (years 0000 to 9999) to epoch ms, which older engines cannot do. Returns undefined for
+ * anything else.
  */
 function isoMs(text) {
   if (typeof text !== 'string') return undefined
@@ -133,7 +133,7 @@ function isoMs(text) {
   return seconds * 1000 + Number(match[7])
 }
 
-/** One row for every place the post stands in or ever stood in. */
+/** One row for each listing that contains or once contained the post. */
 function placeRows(post, wanted) {
   var rows = { list: [], byName: {}, atMs: null, sort: '' }
   for (var i = 0; i < post.places.length; i++) {
@@ -171,7 +171,7 @@ function authorKey(name) {
 
 function addPlace(rows, post, wanted, index, atMs, present) {
   if (!isWanted(index, wanted)) return
-  // Nearly all places of a post are of one time, and numbers are slow to write.
+  // Reuse the sort key: most entries of a post share one time, and formatting numbers is slow.
   if (atMs !== rows.atMs) {
     rows.atMs = atMs
     rows.sort = sortKey(atMs, post.id)

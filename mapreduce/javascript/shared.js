@@ -1,12 +1,12 @@
 /**
- * What every JavaScript phase needs: stored JSON read by rules that three languages keep alike.
+ * Helpers for all JavaScript phases. They validate stored JSON by the same rules as the TypeScript and Erlang versions.
  *
- * Pieces, taken as text and never called here: `job.ts` puts those of a phase inside one
- * function, because Riak 2.x is sent the text of a function with every job. So nothing is imported, and
- * all is ES5, without what SpiderMonkey 1.8 lacks of it (Object.keys, Array.isArray, ISO dates).
+ * These functions are never called directly. Riak 2.x receives source code with each job, so `job.ts` inlines them into
+ * one function. They must import nothing and use only the ES5 that SpiderMonkey 1.8 supports (no Object.keys,
+ * Array.isArray or ISO dates).
  *
- * Invariant: a map never fails and never guesses. What is not as it must be throws; the map's answer is
- * then one `unresolved` row, which the store reads itself.
+ * Invariant: a map function never fails and never guesses. For unexpected input it returns one `unresolved` row, and
+ * the store reads that object itself.
  *
  * Source: `stored-values.ts`, the reference.
  */
@@ -33,7 +33,9 @@ export const pieces = [
   padded
 ]
 
-/** Names the object. What Riak does not say of it the job does: key data, `[type, bucket]`. */
+/**
+ * Identifies the object. Where Riak omits the location, it comes from the key data and the `[type, bucket]` argument.
+ */
 function unresolved(value, keyData, arg) {
   var at = value || {}
   var given = isList(arg) ? arg : []
@@ -41,7 +43,7 @@ function unresolved(value, keyData, arg) {
   return ['unresolved', type, at.bucket || given[1] || '', at.key || keyData || '']
 }
 
-/** One replica with siblings, or with a tombstone, cannot tell what the object says. */
+/** Rejects siblings and tombstones, which cannot be resolved from one replica. */
 function onlyText(value) {
   must(value.values.length === 1)
   var only = value.values[0]
@@ -53,7 +55,7 @@ function must(isSo) {
   if (!isSo) throw new Error('left to the store')
 }
 
-/** Escaped surrogates may be halves; a replacement character may stand for bytes not UTF-8. */
+/** Rejects escaped surrogates, which may be unpaired, and replacement characters, which may hide invalid UTF-8. */
 function readObject(text) {
   must(typeof text === 'string' && text.indexOf('\ufffd') < 0)
   must(text.indexOf('\\u') < 0 || (text.indexOf('\\ud') < 0 && text.indexOf('\\uD') < 0))
@@ -62,7 +64,7 @@ function readObject(text) {
   return json
 }
 
-/** An object or a list is plain if it has no number beyond doubles and is not too deep. Every member passes here. */
+/** Whether an object or array is within the depth limit and has only finite numbers. This is a hot path. */
 function isPlain(value, depth) {
   if (depth === 0) return false
   if (isList(value)) {
@@ -77,7 +79,7 @@ function isPlain(value, depth) {
 }
 
 function isPlainMember(member, depth) {
-  // The difference of an infinite number from itself is none.
+  // Infinity minus itself is NaN.
   if (typeof member === 'number') return member - member === 0
   return typeof member !== 'object' || member === null || isPlain(member, depth - 1)
 }

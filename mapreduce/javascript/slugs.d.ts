@@ -1,2 +1,2 @@
-/** Functions that are taken as text. */
+/** Functions whose source text is inlined into a job. */
 export const pieces: readonly ((...given: readonly unknown[]) => unknown)[]

@@ -1,5 +1,5 @@
 /**
- * Rows of an address, in pieces (see `shared.js`).
+ * Maps a slug to its claim rows (see `shared.js`).
  *
  * Source: `stored-values.ts`, the reference.
  */

@@ -1,9 +1,9 @@
-/** Work that takes time: some of it at once, some ahead, with pauses, and tried again. Time comes from the clock port. */
+/** Concurrency, scheduling and retry helpers. All timing goes through the `Clock` port. */
 
 import { OperationError, StoreError, type StoreErrorCode } from './errors.ts'
 import type { Clock, Random, Timer } from './ports.ts'
 
-/** Works on at most `concurrencyMax` items at a time. @returns results in their order. @throws the first error. */
+/** Maps items with bounded concurrency, preserving their order. Rejects with the first error. */
 export async function eachBounded<T, R>(
   items: readonly T[],
   concurrencyMax: number,
@@ -21,7 +21,7 @@ export async function eachBounded<T, R>(
   return results
 }
 
-/** The items in their order, in lists of at most `countMax`. */
+/** Splits items into consecutive batches of at most `countMax`. */
 export function batchesOf<T>(items: readonly T[], countMax: number): readonly (readonly T[])[] {
   const batches: (readonly T[])[] = []
   for (let at = 0; at < items.length; at += countMax) batches.push(items.slice(at, at + countMax))
@@ -29,10 +29,8 @@ export function batchesOf<T>(items: readonly T[], countMax: number): readonly (r
 }
 
 /**
- * A stream of reads, a few of them ahead of who takes them.
- *
- * @param depth - reads under way or waiting to be taken, at most.
- * @returns results in the order of `items`. A failed read is thrown when its turn comes.
+ * Streams the results of `read` in order, prefetching up to `depth` of them. A failed read throws when the consumer
+ * reaches it.
  */
 export async function* ahead<T, R>(
   items: Iterable<T> | AsyncIterable<T>,
@@ -42,7 +40,7 @@ export async function* ahead<T, R>(
   const waiting: Promise<R>[] = []
   for await (const item of items) {
     const reading = read(item)
-    // Whoever ends early never takes it: its failure is nobody's then.
+    // Avoid an unhandled rejection if the consumer stops early.
     reading.catch(() => undefined)
     waiting.push(reading)
     if (waiting.length >= depth) yield (await waiting.shift()) as R
@@ -77,12 +75,12 @@ export class KeyedQueue {
   }
 }
 
-/** A stream whose next element can be looked at before it is taken. */
+/** A stream with one element of lookahead. */
 export interface Peekable<T> {
   /** @returns undefined at the end. */
   peek(): Promise<T | undefined>
   take(): void
-  /** Gives the stream back, wherever it is. */
+  /** Closes the underlying stream. */
   end(): Promise<void>
 }
 
@@ -104,10 +102,9 @@ export function peekable<T>(stream: AsyncGenerator<T>): Peekable<T> {
 }
 
 /**
- * Lets at most `count` pieces of work run at the same time; the others begin in the order they came. One that fails
- * holds up no other.
+ * A FIFO semaphore that runs at most `count` tasks concurrently.
  *
- * @param waitingMax - that wait for a turn; one more is refused with BLOG_OVERLOADED and `refusal`.
+ * @param waitingMax - the queue limit. Further tasks are rejected with BLOG_OVERLOADED and `overloadMessage`.
  */
 export function atATime(
   count: number,
@@ -121,7 +118,7 @@ export function atATime(
     if (underway >= count) {
       // defence: work-that-waits
       if (waiting.length >= waitingMax) throw new OperationError('BLOG_OVERLOADED', refusal)
-      // The one that ends hands over its turn: `underway` stays as it is.
+      // A finishing task passes its slot on, so `running` does not change.
       await new Promise<void>((resolve) => waiting.push(resolve))
     } else underway += 1
     try {
@@ -135,18 +132,18 @@ export function atATime(
   }
 }
 
-/** Work that a server does again and again. */
+/** A periodic background task. */
 export interface Recurring {
-  /** Idempotent. @param inMs - until the first time. */
+  /** Idempotent. @param delayMs - the delay before the first run. */
   start(inMs?: number): void
-  /** The next time is now, unless the work is under way. */
+  /** Runs the task immediately, unless it is already running. */
   hurry(): void
   isUnderWay(): boolean
-  /** Resolves when the work under way has ended. */
+  /** Resolves when the current run has finished. */
   stop(): Promise<void>
 }
 
-/** @param pauseMs - after each time. @param work - never rejects. */
+/** @param pauseMs - the delay after each run. @param work - must not reject. */
 export function recurring(
   clock: Clock,
   pauseMs: () => number,
@@ -188,7 +185,7 @@ export function sleep(clock: Clock, ms: number): Promise<void> {
   })
 }
 
-/** Three quarters of the time to all of it, by chance: servers that were started together do not work at once. */
+/** A random 75–100% of `ms`, so that servers started together do not run in lockstep. */
 export function jittered(random: Random, ms: number): number {
   return ms * (0.75 + (random.uint32() / 2 ** 32) * 0.25)
 }
@@ -196,10 +193,10 @@ export function jittered(random: Random, ms: number): number {
 export type Waited<T> = { readonly kind: 'done'; readonly value: T } | { readonly kind: 'trailing' }
 
 /**
- * Waits for work for a limited time; the work itself goes on.
+ * Waits up to `budgetMs` for a promise, without cancelling the work.
  *
- * @param onTrouble - called if the work fails, in time or later.
- * @returns `trailing` if the work was not done in time, or failed.
+ * @param onError - called if the work fails, even after the timeout.
+ * @returns `trailing` if the work timed out or failed.
  */
 export function waitAtMost<T>(
   clock: Clock,
@@ -223,14 +220,14 @@ export function waitAtMost<T>(
   })
 }
 
-/** For unexpected errors, when nothing awaits the promise any more. */
+/** Raises an unexpected error as an uncaught exception when no caller is left to handle it. */
 export function throwLater(error: unknown): void {
   queueMicrotask(() => {
     throw error
   })
 }
 
-/** Pauses between the tries of `retryWhileBusy`: a restarted node is back by the last one. */
+/** The backoff delays of `retryWhileBusy`, long enough in total for a node to restart. */
 const waitsMs = [250, 1_000, 4_000]
 
 const passingErrors: ReadonlySet<StoreErrorCode> = new Set([
@@ -242,11 +239,11 @@ const passingErrors: ReadonlySet<StoreErrorCode> = new Set([
 ])
 
 /**
- * Asks again where the store is busy or a node has just gone: for long work, such as an import.
+ * Retries transient store errors with backoff. Intended for long operations such as imports.
  *
- * @param ask - may be repeated.
- * @param isOver - whether the work was stopped: then the next failure is final.
- * @throws the error of the last try.
+ * @param operation - must be idempotent.
+ * @param isCancelled - if it returns true, the next failure is final.
+ * @throws the error of the last attempt.
  */
 export async function retryWhileBusy<T>(
   clock: Clock,
@@ -265,10 +262,10 @@ export async function retryWhileBusy<T>(
 }
 
 /**
- * Ends waits from outside.
+ * Cancels pending waits.
  *
- * `Promise.race` with a promise that stays open would do the same, but hold the result of every wait until then: a
- * million posts that are read one after the other would all stay in memory.
+ * `Promise.race` with a long-lived promise would retain every result until that promise settles, so reading a million
+ * posts in sequence would keep them all in memory.
  */
 export class Interruption {
   readonly #waits = new Set<() => void>()
@@ -278,7 +275,7 @@ export class Interruption {
     return this.#isOver
   }
 
-  /** Settles as the work does, or resolves with undefined as soon as waits are ended. */
+  /** Settles like `work`, or resolves with undefined when interrupted. */
   orSooner<T>(work: Promise<T>): Promise<T | undefined> {
     return new Promise((resolve, reject) => {
       const leave = (): void => resolve(undefined)
@@ -288,7 +285,7 @@ export class Interruption {
     })
   }
 
-  /** Ends all waits, and those that begin later. */
+  /** Interrupts all current and future waits. */
   end(): void {
     this.#isOver = true
     for (const leave of this.#waits) leave()
@@ -296,11 +293,11 @@ export class Interruption {
   }
 }
 
-/** Functions that are called whenever something has happened, in the order in which they were added. */
+/** A minimal event emitter. Listeners are called in registration order. */
 export class Listeners<News extends readonly unknown[] = []> {
   readonly #all = new Set<(...news: News) => void>()
 
-  /** @returns a function that removes it. */
+  /** @returns a function that removes the listener. */
   readonly add = (listener: (...news: News) => void): (() => void) => {
     this.#all.add(listener)
     return () => this.#all.delete(listener)

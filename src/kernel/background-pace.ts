@@ -1,15 +1,15 @@
-/** Pauses for work in the background of a server, so that pages are not slowed down. A command needs none. */
+/** Throttles a server's background work so that it does not slow down requests. CLI commands run unthrottled. */
 
 import { batchesOf, eachBounded, Interruption } from './async.ts'
 import { limits } from './limits.ts'
 import type { Clock, Timer } from './ports.ts'
 
-/** Does a piece of the work, then pauses. */
+/** Runs one unit of work, then pauses. */
 export type Pace = <T>(work: () => Promise<T>) => Promise<T>
 
 export const unpaced: Pace = (work) => work()
 
-/** Works on all items, a few at once, and pauses after each batch. @returns the results in the order of the items. */
+/** Maps items in concurrent batches, pausing after each batch. Preserves their order. */
 export async function eachPaced<T, R>(
   pace: Pace,
   items: readonly T[],
@@ -31,7 +31,7 @@ export async function* pacedPages<T>(pace: Pace, pages: AsyncGenerator<T>): Asyn
   }
 }
 
-/** Thrown by a pace that was stopped. The piece that was under way ends by itself. */
+/** Thrown after `stop()`. The current unit of work still runs to completion. */
 export class PaceStopped extends Error {
   constructor() {
     super('stopped')
@@ -41,14 +41,14 @@ export class PaceStopped extends Error {
 
 export interface StoppablePace {
   readonly pace: Pace
-  /** Ends the wait for the current piece, or its pause, at once. Idempotent. */
+  /** Immediately stops waiting for the current unit of work or pause. Idempotent. */
   readonly stop: () => void
 }
 
 /**
- * Pauses after each piece for as long as it took, at most `sweepRestMsMax`.
+ * Pauses after each unit of work for as long as it took, up to `sweepPauseMsMax`.
  *
- * @param asked - how many requests readers have made so far: where none came during a piece, it does not pause.
+ * @param requestCount - the number of requests served so far. The pause is skipped if none arrived during the work.
  */
 export function restingPace(clock: Clock, asked?: () => number): StoppablePace {
   let timer: Timer | undefined

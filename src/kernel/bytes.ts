@@ -1,11 +1,11 @@
-/** Order and equality of byte strings, as of binaries in Erlang: byte by byte, a prefix first. */
+/** Byte string helpers. Comparison is lexicographic, as for Erlang binaries. */
 
-/** Up to here a loop is quicker than `Buffer.compare`; at 8 KB it takes a hundred times as long. */
+/** Up to this length a loop is faster than `Buffer.compare`. At 8 KB it is a hundred times slower. */
 const loopBytesMax = 64
 
 export const noBytes: Uint8Array = new Uint8Array(0)
 
-/** @returns negative, 0 or positive, as a sort wants it. */
+/** A comparator for `Array.prototype.sort`. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   if (a === b) return 0
   const shared = Math.min(a.length, b.length)
@@ -17,7 +17,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
-/** A byte string as text, one character a byte. */
+/** Decodes bytes as one character per byte. */
 export function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
 }
@@ -27,7 +27,7 @@ export function toBytes(text: string): Buffer {
   return Buffer.from(text, 'latin1')
 }
 
-/** Bytes as text; '' for none. */
+/** Decodes UTF-8. Returns '' for undefined. */
 export function utf8(bytes: Uint8Array = noBytes): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString()
 }

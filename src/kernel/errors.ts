@@ -1,5 +1,5 @@
 /**
- * Operating errors: what a healthy program must expect from the cluster, the disk or a user.
+ * Operational errors: expected failures of the cluster, the disk or user input.
  *
  * Callers branch on `code`; codes are stable between majors, messages are not. `outcome` says whether the operation
  * certainly did not happen. When in doubt: `indefinite`. "Not found" is not an error: reads return `undefined`.
@@ -14,37 +14,37 @@ import type { Log, LogLevel } from './ports.ts'
 /** `definite`: it did not happen and never will. `indefinite`: it may have, or may yet, happen. */
 export type Outcome = 'definite' | 'indefinite'
 
-/** The one list of codes: `src/http/request/problem.ts` gives each a status, the README explains each. */
+/** All error codes. `src/http/request/problem.ts` maps each to an HTTP status. */
 export type StoreErrorCode =
-  /** Too few vnodes answered (r, w, pr, pw, dw). */
+  /** Too few vnodes responded (r, w, pr, pw, dw). */
   | 'BLOG_QUORUM_UNMET'
-  /** No answer within the deadline. */
+  /** No response arrived before the deadline. */
   | 'BLOG_TIMEOUT'
   /** No Riak node can be reached, or the connection broke. */
   | 'BLOG_UNAVAILABLE'
-  /** The node answered that it has too much to do. */
+  /** The node or this server is overloaded. */
   | 'BLOG_OVERLOADED'
   /** The bucket type does not exist, or is not active, on the cluster. */
   | 'BLOG_NO_BUCKET_TYPE'
-  /** Riak's security is on, and there is no user to sign in with, or the user lacks a right. */
+  /** Riak security is enabled, and no user is configured or the user lacks a permission. */
   | 'BLOG_SECURITY_ON'
   /** The storage backend of the cluster has no secondary indexes (bitcask). */
   | 'BLOG_NO_INDEXES'
-  /** Riak refused the request for another reason; its own text is in the message. */
+  /** Riak rejected the request for another reason, which the message quotes. */
   | 'BLOG_REFUSED_BY_RIAK'
-  /** A request the facade itself rejects before sending (a bad option or field). */
+  /** The client rejected an invalid option or field before sending the request. */
   | 'BLOG_BAD_REQUEST'
-  /** A stored value cannot be read by this version of the program. */
+  /** This version cannot parse a stored value. */
   | 'BLOG_UNREADABLE_VALUE'
-  /** An object would exceed the largest size that is stored. */
+  /** An object would exceed the size limit. */
   | 'BLOG_TOO_LARGE'
-  /** The store cannot say for certain that something does not exist: nodes are away or just returned. */
+  /** A "not found" result is unreliable, because nodes are down or have just recovered. */
   | 'BLOG_UNSETTLED'
   /** `If-Match` names something that is not a revision of the post. */
   | 'BLOG_NOT_A_REVISION'
   /** Input from a user that does not meet the schema. */
   | 'BLOG_INVALID_INPUT'
-  /** One Idempotency-Key, two different requests. */
+  /** An Idempotency-Key was reused for a different request. */
   | 'BLOG_KEY_REUSED'
 
 export interface StoreErrorOptions extends ErrorOptions {
@@ -54,7 +54,7 @@ export interface StoreErrorOptions extends ErrorOptions {
 export abstract class StoreError extends Error {
   abstract readonly code: StoreErrorCode
   abstract readonly outcome: Outcome
-  /** Address of the Riak node that answered so, broke off or owes the answer; undefined where nothing was sent. */
+  /** The address of the Riak node that failed, or undefined if nothing was sent. */
   readonly node: string | undefined
 
   constructor(message: string, options?: StoreErrorOptions) {
@@ -65,15 +65,15 @@ export abstract class StoreError extends Error {
 }
 
 /**
- * Too few vnodes answered. After a write it is `indefinite`: those that did answer keep the value,
- * and read repair may spread it later. Retry only with the same causal context.
+ * Too few vnodes responded. For a write the outcome is `indefinite`: the vnodes that responded keep the value, and read
+ * repair may spread it. Retry only with the same causal context.
  */
 export class QuorumUnmetError extends StoreError {
   readonly code = 'BLOG_QUORUM_UNMET'
   readonly outcome: Outcome
-  /** Vnodes the request asked for (r, w, pr, pw or dw). */
+  /** The number of vnodes required (r, w, pr, pw or dw). */
   readonly required: number
-  /** Vnodes that answered in time. */
+  /** The number of vnodes that responded in time. */
   readonly answered: number
 
   constructor(
@@ -81,7 +81,7 @@ export class QuorumUnmetError extends StoreError {
     options?: StoreErrorOptions,
   ) {
     super(
-      `${detail.operation}: ${detail.answered} of ${counted(detail.required, 'vnode')} answered`,
+      `${detail.operation}: ${detail.answered} of ${counted(detail.required, 'vnode')} responded`,
       options,
     )
     this.outcome = detail.operation === 'write' ? 'indefinite' : 'definite'
@@ -91,13 +91,13 @@ export class QuorumUnmetError extends StoreError {
 }
 
 /**
- * Why a cluster did not do a MapReduce job. `unknown-function`: no such module or function is loaded;
- * `no-javascript`: it does not run JavaScript (3.0 and later); `not-allowed`: security or a job class
- * forbids it; `failed`: it began, and a phase went wrong.
+ * Why a MapReduce job did not complete. `unknown-function`: the module or function is not loaded. `no-javascript`:
+ * JavaScript is unsupported (Riak 3.0 and later). `not-allowed`: security or a job class forbids it. `failed`: a phase
+ * failed.
  */
 export type JobRefusal = 'unknown-function' | 'no-javascript' | 'not-allowed' | 'failed'
 
-/** A MapReduce job that the cluster refused, or that failed in one of its phases. Jobs only read. */
+/** A MapReduce job was rejected or failed. Jobs only read, so the outcome is always definite. */
 export class JobRefusedError extends StoreError {
   readonly code = 'BLOG_REFUSED_BY_RIAK'
   readonly outcome = 'definite'
@@ -109,11 +109,11 @@ export class JobRefusedError extends StoreError {
   }
 }
 
-/** Any other operating error: the code says which. */
+/** Any other operational error, identified by its code. */
 export class OperationError extends StoreError {
   readonly code: StoreErrorCode
   readonly outcome: Outcome
-  /** What a page says of it; undefined: only the message is known. */
+  /** A translatable form of the message, if there is one. */
   readonly fault: Fault | undefined
 
   constructor(
@@ -130,7 +130,7 @@ export class OperationError extends StoreError {
   }
 }
 
-/** A disk takes no writes, and can be read. The message names the folder, and says why and what to do. */
+/** The disk is readable but not writable. The message gives the directory, the cause and the remedy. */
 export class DiskRefusalError extends OperationError {
   constructor(message: string, options?: StoreErrorOptions) {
     super('BLOG_UNAVAILABLE', message, 'definite', options)
@@ -141,7 +141,7 @@ export interface Issue extends Reason {
   readonly field: string
 }
 
-/** Input that does not meet its schema, field by field, so that a form can show each beside it. */
+/** Invalid input, with one issue per field so that forms can show errors inline. */
 export class InvalidInputError extends StoreError {
   readonly code = 'BLOG_INVALID_INPUT'
   readonly outcome = 'definite'
@@ -153,10 +153,10 @@ export class InvalidInputError extends StoreError {
   }
 }
 
-/** A write to an erased post: nothing is stored under its id again. */
+/** A write to an erased post, whose id can never be reused. */
 export class ErasedPostError extends InvalidInputError {
   constructor(id: string) {
-    const message = `post ${id} was erased; to publish this text all the same, put it into a new post`
+    const message = `post ${id} was erased; create a new post to publish this content`
     super([{ field: 'id', message }])
   }
 }
@@ -167,28 +167,28 @@ export function isOfOneObject(error: unknown): error is StoreError {
   return error.code === 'BLOG_UNREADABLE_VALUE' || error.code === 'BLOG_UNSETTLED'
 }
 
-/** For `.catch` where what cannot be proven to be absent may count as absent. */
+/** A `.catch` handler that treats an unreliable "not found" as "not found". */
 export function ignoreUnsettled(error: unknown): undefined {
   if (!(error instanceof StoreError) || error.code !== 'BLOG_UNSETTLED') throw error
 }
 
-/** What the system calls it, such as `ENOENT`; undefined for an error without a code. */
+/** The error's system code, such as `ENOENT`, if it has one. */
 export function systemCode(error: unknown): string | undefined {
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   return typeof code === 'string' ? code : undefined
 }
 
-/* In the codes of the system, and in the words that LevelDB passes on. */
+/* These patterns match both system error codes and LevelDB's messages. */
 export const diskReadOnly: RegExp = /\bEROFS\b|read-only file system/i
 export const noPermission: RegExp = /\b(?:EACCES|EPERM)\b|permission denied|not permitted/i
 export const diskFull: RegExp = /\b(?:ENOSPC|EDQUOT)\b|no space left|quota exceeded/i
 
-/** For `.catch` where there may be no such file. */
+/** A `.catch` handler that ignores a missing file. */
 export function ignoreMissing(error: unknown): undefined {
   if (systemCode(error) !== 'ENOENT') throw error
 }
 
-/** For work that is tried again later: logs a StoreError. Any other error is a bug, and is thrown on. */
+/** Logs a `StoreError` from work that will be retried. Any other error is a bug and is rethrown. */
 export function logStoreError(
   log: Log,
   level: LogLevel,
@@ -200,12 +200,12 @@ export function logStoreError(
   log.write(level, event, { ...fields, error: String(error) })
 }
 
-/** For `.catch` where the caller can go on without an answer. Any other error is a bug, and is thrown on. */
+/** A `.catch` handler that ignores a `StoreError`. Any other error is a bug and is rethrown. */
 export function ignoreStoreError(error: unknown): undefined {
   if (!(error instanceof StoreError)) throw error
 }
 
-/** An error in our own code, also in production: it is never caught. Faults of network, disk or user are `StoreError`s. */
+/** A programming error. Assertions also run in production and are never caught. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError'
 }

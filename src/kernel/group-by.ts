@@ -1,4 +1,4 @@
-/** As `Map.groupBy`, which Node has from version 21 on. */
+/** Equivalent to `Map.groupBy`, which requires Node.js 21. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {

@@ -1,6 +1,6 @@
 /**
- * Ids and hashes. Posts, comments and more have ULIDs (26 characters of Crockford's base 32), random or derived from a text:
- * a request that is repeated derives the same id again, and so does not make a second object.
+ * Ids and hashes. Ids are ULIDs (26 characters of Crockford base 32), either random or derived from a key. A retried
+ * request derives the same id, so it creates no duplicate.
  */
 
 import { createHash, hash } from 'node:crypto'
@@ -9,7 +9,9 @@ import type { Clock, Random } from './ports.ts'
 
 const crockford = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-/** Makes the string in one call: V8 keeps one that grew digit by digit as a chain of pieces, 500 bytes for 26 characters. */
+/**
+ * Builds the string in one call. V8 stores a concatenated string as a rope, which takes 500 bytes for 26 characters.
+ */
 function encode(bits: bigint): string {
   const digits = bits.toString(32).padStart(26, '0')
   return String.fromCharCode(
@@ -44,12 +46,12 @@ export function isHash(text: string): boolean {
   return hashPattern.test(text)
 }
 
-/** In hex, by Node.js: in JavaScript it takes ten times as long, and would hold up pages. A text is hashed as UTF-8. */
+/** Returns hex; strings are hashed as UTF-8. Uses `node:crypto`, which is ten times faster than pure JavaScript. */
 export function sha256(data: string | Uint8Array): string {
   return hash('sha256', data, 'hex')
 }
 
-/** For bytes that come in pieces. */
+/** Incremental SHA-256. */
 export class Sha256 {
   readonly #hash = createHash('sha256')
 
@@ -63,7 +65,7 @@ export class Sha256 {
   }
 }
 
-/** A strong tag of a text or of bytes, without its quotes. */
+/** A strong ETag value, without the quotes. */
 export function hashTag(of: string | Uint8Array): string {
   return hash('sha256', of, 'base64url').slice(0, 22)
 }

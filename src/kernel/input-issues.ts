@@ -1,4 +1,4 @@
-/** Reads the fields of an input, and collects what is wrong with them, so that a form can show all of it at once. */
+/** Validates input fields and collects all errors, so that a form can show them together. */
 
 import { InvalidInputError, type Issue } from './errors.ts'
 import { reason, type Reason } from './faults.ts'
@@ -6,17 +6,17 @@ import { limits } from './limits.ts'
 import { isBlank, oneLine, webAddress, withPlainLineEnds } from './text.ts'
 
 const utf8 = new TextEncoder()
-/** Control and line separator characters; half surrogate pairs, which have no UTF-8 form. */
+/** Control characters, line separators and lone surrogates. */
 const notInPath = /[\p{Surrogate}\p{Cc}\u2028\u2029]/u
 
-/** Such a text is rejected without being normalised, which takes a second for 6 MB. */
+/** Oversized input is rejected before normalisation, which takes a second for 6 MB. */
 const isFarTooLong = (text: string, limit: number): boolean =>
   text.length > Math.max(limits.formBytesMax, 2 * limit)
 
 export class Issues {
   readonly #issues: Issue[] = []
 
-  /** @param why - a text for what only programs get wrong. */
+  /** @param detail - a plain string for errors that only API clients can cause. */
   add(field: string, why: string | Reason): void {
     this.#issues.push({ field, ...(typeof why === 'string' ? { message: why } : why) })
   }
@@ -26,7 +26,7 @@ export class Issues {
     if (this.#issues.length > 0) throw new InvalidInputError(this.#issues)
   }
 
-  /** One line of text, tidied by `oneLine`; empty where nothing in it can be seen. */
+  /** Reads a single line, normalised by `oneLine`. Returns '' if it has no visible characters. */
   line(
     field: string,
     value: unknown,
@@ -46,7 +46,7 @@ export class Issues {
     return line
   }
 
-  /** A web address, or an empty text. @returns it with `https://`, which people leave out. */
+  /** Reads an optional URL, adding `https://` if the scheme is missing. */
   webAddress(field: string, value: unknown): string {
     const line = this.line(field, value, { charsMax: limits.urlCharsMax })
     const address = line === '' ? '' : webAddress(line)
@@ -56,7 +56,7 @@ export class Issues {
     return address ?? line
   }
 
-  /** An old address of a post. It is kept as it is: other sites link to it. */
+  /** Reads a post's former URL path. It is not slugified, because other sites link to it. */
   path(field: string, value: unknown, limit: { readonly charsMax: number }): string {
     const text = this.#text(field, value)
     if (text === undefined) return ''
@@ -67,7 +67,7 @@ export class Issues {
     return path
   }
 
-  /** Text of several lines. It may contain code, so that its characters are not normalised (NFC). */
+  /** Reads multi-line text. It may contain code, so it is not NFC-normalised. */
   block(
     field: string,
     value: unknown,
@@ -123,12 +123,12 @@ export class Issues {
 
   #text(field: string, value: unknown): string | undefined {
     if (typeof value === 'string') return value
-    this.add(field, 'must be a text')
+    this.add(field, 'must be a string')
     return undefined
   }
 }
 
-/** Characters roughly as people count them: code points. */
+/** Counts code points. */
 export function charCount(text: string): number {
   return Array.from(text).length
 }

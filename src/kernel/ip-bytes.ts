@@ -8,7 +8,7 @@ export function ipBytes(address: string): Uint8Array | undefined {
     const numbers = address.split('.').map(Number)
     return numbers.every((number) => number < 256) ? Uint8Array.from(numbers) : undefined
   }
-  // The URL parser writes every form of an address in one way, without dots.
+  // The URL parser normalises every IPv6 notation to hex groups.
   const url = /^[\da-f:.]+$/i.test(address) ? parseUrl(`http://[${address}]`) : undefined
   if (url === undefined) return undefined
   const [head = '', tail = ''] = url.hostname.slice(1, -1).split('::')

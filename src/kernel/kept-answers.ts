@@ -1,50 +1,50 @@
-/** Answers of the store that are wanted again and again. */
+/** Small in-memory caches. */
 
 import { LRUCache } from 'lru-cache'
 
 import type { Clock } from './ports.ts'
 
-/** What was used latest, by key: at most `max` entries. */
+/** Creates an LRU cache with at most `max` entries. */
 export function latestEntries<V extends object | string | number | boolean>(
   max: number,
 ): LRUCache<string, V> {
-  // Told as a size: by its option `max` the cache would reserve memory for all entries at once.
+  // Use `maxSize`, because the `max` option preallocates memory for every entry.
   return new LRUCache({ maxSize: max, sizeCalculation: () => 1 })
 }
 
 interface CacheEntry<T> {
-  readonly answer: Promise<T>
+  readonly result: Promise<T>
   readonly version: string
   readonly untilMs: number
 }
 
-/** Asks once, and keeps the answer for a while. A failure is not kept. */
+/** A TTL cache of promises. Concurrent callers share one load (single-flight), and failures are not cached. */
 export class KeptAnswers<T> {
   readonly #clock: Clock
   readonly #ms: number
   readonly #known: LRUCache<string, CacheEntry<T>>
 
-  /** @param keptFor.max - how many answers are kept. */
+  /** @param options.max - the maximum number of entries. @param options.ms - the time to live. */
   constructor(clock: Clock, keptFor: { readonly max: number; readonly ms: number }) {
     this.#clock = clock
     this.#ms = keptFor.ms
     this.#known = latestEntries(keptFor.max)
   }
 
-  /** @param version - of what is asked for: the answer for another one is not used. */
+  /** @param version - an entry cached under a different version is ignored. */
   of(key: string, ask: () => Promise<T>, version: string = ''): Promise<T> {
     const nowMs = this.#clock.monotonicMs()
     const before = this.#known.get(key)
-    if (before?.version === version && nowMs < before.untilMs) return before.answer
-    const kept = { answer: ask(), version, untilMs: nowMs + this.#ms }
+    if (before?.version === version && nowMs < before.untilMs) return before.result
+    const kept = { result: ask(), version, untilMs: nowMs + this.#ms }
     this.#known.set(key, kept)
-    kept.answer.catch(() => {
+    kept.result.catch(() => {
       if (this.#known.peek(key) === kept) this.#known.delete(key)
     })
-    return kept.answer
+    return kept.result
   }
 
-  /** Call it after a change. */
+  /** Invalidates one key. */
   drop(key: string): void {
     this.#known.delete(key)
   }

@@ -1,6 +1,6 @@
-/** Languages, as people write and read them. */
+/** BCP 47 language tags and their display names. */
 
-/** `pt-br` → `pt-BR`; undefined: no language is called so, as `german`, whose tag is `de`. */
+/** Canonicalises a tag: `pt-br` → `pt-BR`. Returns undefined for an invalid one such as `german`. */
 export function languageTag(written: string): string | undefined {
   try {
     const [tag] = Intl.getCanonicalLocales(written.trim())
@@ -10,10 +10,10 @@ export function languageTag(written: string): string | undefined {
   }
 }
 
-/** Its name in the language itself: `de` → `Deutsch`. */
+/** The language's native name: `de` → `Deutsch`. */
 export function languageName(tag: string): string {
   const name = new Intl.DisplayNames([tag], { type: 'language' }).of(tag) ?? tag
-  // Georgian has capitals for whole lines only.
+  // Georgian does not capitalise initial letters.
   return tag === 'ka' ? name : name.charAt(0).toLocaleUpperCase(tag) + name.slice(1)
 }
 
@@ -23,10 +23,10 @@ const usual =
   'zh-CN zh-TW'
 
 type Named = readonly (readonly [tag: string, name: string])[]
-/** Made when first asked for: the names take longer than a page. */
+/** Computed lazily, because it takes longer than rendering a page. */
 let named: Named | undefined
 
-/** Languages to choose from, each with its name, in the order of the names. A blog can have any other. */
+/** The languages offered in the settings, sorted by name. Any other valid tag is also accepted. */
 export function usualLanguages(): Named {
   named ??= usual
     .split(' ')

@@ -1,13 +1,13 @@
-/** Limits, sizes and times that several files share, with their units. One that a single file uses is a constant there. */
+/** Limits, sizes and durations shared by several files. Constants used by a single file are defined there. */
 
 export const limits = {
-  // What is stored
+  // Stored data
   /**
-   * Riak warns of objects above 5 MB, and refuses them above 50 MB. The longest text takes 1.8 MB if it is all quotation
-   * marks, and 5.5 MB if it is all control characters; where two are merged, twice that.
+   * Riak warns about objects above 5 MB and rejects them above 50 MB. The longest body takes 1.8 MB as JSON if it is
+   * all quotation marks, and 5.5 MB if it is all control characters. Two heads take twice that.
    */
   objectBytesMax: 16_777_216,
-  /** Riak recommends at most 1 MiB for an object: the longest texts of a larger post are in `revisions` alone. */
+  /** Riak recommends at most 1 MiB per object. Above this, a post's largest heads are stored only in `revisions`. */
   postBytesMax: 1_048_576,
   /** Listings are split into segments of this size. */
   segmentBytesMax: 65_536,
@@ -18,39 +18,38 @@ export const limits = {
   slugCharsMax: 120,
   tagsMax: 100,
   tagCharsMax: 100,
-  /** The author's name in a post, and the name of who saved it. */
+  /** Applies to the byline and to the name of a revision's author. */
   authorCharsMax: 200,
-  /** Old addresses of one post that redirect to it. */
+  /** Redirects from former URLs, per post. */
   aliasesMax: 100,
   aliasCharsMax: 1_000,
-  /** Relations that an author gives one post. */
+  /** Explicit relations per post. */
   relationsMax: 100,
   relationTypeCharsMax: 40,
-  /** Browsers and search engines accept addresses up to this length. */
+  /** The longest URL that browsers and search engines reliably accept. */
   urlCharsMax: 2_000,
-  /** A comment and its author's name. */
   commentBodyBytesMax: 32_768,
   commentAuthorCharsMax: 100,
-  /** Fields of one kind. */
+  /** Custom fields per content type. */
   kindFieldsMax: 50,
-  /** The highest number for spam that an earlier program blocked. */
+  /** The largest spam count that can be carried over from a previous blog. */
   spamBeforeMax: 1_000_000_000,
-  /** Files are stored in pieces of this size. */
+  /** The chunk size of stored files. */
   mediaChunkBytesMax: 983_040,
   /** The largest file that can be uploaded. */
   mediaBytesMax: 67_108_864,
 
   // Reading and writing
-  /** Objects that one operation reads at the same time, so that pages need not wait for others. */
+  /** Concurrent reads per operation, limited so that one operation cannot starve page requests. */
   storeConcurrency: 8,
-  /** Cache of parsed values for a command with its own embedded node, and for each further site of a server. */
+  /** The parsed-value cache size for a CLI command with an embedded node, and for each additional site. */
   parsedBytesAloneMax: 1_048_576,
   /** Cache of revision ids whose snapshots are stored, so that they are not stored again. */
   acknowledgedRemembered: 10_000,
-  /** An object with so many siblings is named in the log, once. Riak warns at the same number. */
+  /** An object with this many siblings is logged once. Riak warns at the same number. */
   siblingsMany: 25,
 
-  // Sweeps: every `…EveryMs`, objects that changed in the last `…WindowMs` are checked again
+  // Sweeps, which periodically recheck recently changed objects
   /** Keys on a page of an index query, and in a MapReduce job. */
   sweepPageKeys: 1_000,
   /** Cache of sources whose listings are up to date, so that unchanged ones are not read every minute. */
@@ -59,39 +58,39 @@ export const limits = {
   sweepBatch: 64,
   /** After each batch a sweep pauses for as long as the batch took, at most this long. */
   sweepRestMsMax: 1_000,
-  /** Time of the first sweep after the start. */
+  /** The delay between startup and the first sweep. */
   sweepFirstMs: 3_000,
-  /** A sweep begins this long before the end of the last one, for writes that were under way then. */
+  /** Consecutive sweeps overlap by this much, to cover writes that were in flight. */
   sweepOverlapMs: 600_000,
 
-  // The keeper, which verifies the listings every night
-  /** After two nights without a verification of the listings, it runs by day. */
+  // Nightly index verification
+  /** If verification has not run for two nights, it runs during the day. */
   keeperOverdueMs: 172_800_000,
-  /** If a server dies while it verifies or sends mail, another one takes over after this. */
+  /** The lease for verifying indexes or sending email. Another server takes over when it expires. */
   leaseMs: 600_000,
 
   // The embedded node
   /** The largest message. Riak also closes the connection for a larger one. */
   pbFrameBytesMax: 67_108_864,
-  /** Further connections are closed at once. */
+  /** Connections beyond this limit are closed immediately. */
   pbConnectionsMax: 8_192,
-  /** A client that reads nothing of its answer for this long is disconnected. */
+  /** A client that stops reading its response for this long is disconnected. */
   pbStallMsMax: 300_000,
   /** When a connection is closed, the client has this long to read the rest. */
   pbLingerMsMax: 10_000,
-  /** How long the answer to a wrong password takes, so that guessing is slow. */
+  /** The delay before rejecting a wrong password, to slow down guessing. */
   riakRefusalMs: 5_000,
-  /** The longest time for one command. */
+  /** The timeout for one control command. */
   controlMsMax: 60_000,
   /** Riak's object.siblings.maximum. */
   siblingsMax: 100,
   /** Riak's object.size.maximum. */
   riakObjectBytesMax: 52_428_800,
-  /** Maps within maps in a data type: each is read with several calls on the stack. */
+  /** The nesting limit for Riak maps, which are decoded recursively. */
   riakMapDepthMax: 32,
   /** The longest key of an object. */
   keyBytesMax: 65_536,
-  /** Values of all puts that are under way in a node; further ones are refused as `overload`. */
+  /** The total size of in-flight puts per node. Further puts are rejected with `overload`. */
   putBytesInFlightMax: 268_435_456,
 
   // MapReduce in the embedded node
@@ -100,45 +99,45 @@ export const limits = {
   /** The length of an error message. */
   javascriptErrorCharsMax: 1_000,
 
-  // Time
+  // Timeouts
   /** Riak's own default of 60 s would be too long for a page. */
   riakTimeoutMsDefault: 4_000,
-  /** If a vnode did not answer a read in time, "not found" is not reliable for this long. */
+  /** After a read times out, "not found" is treated as unreliable for this long. */
   doubtMs: 10_000,
-  /** While nodes are away, pages read from a quorum; after this they read with r=1. */
+  /** While nodes are down, pages try a quorum read for this long before falling back to r=1. */
   unsettledReadTimeoutMs: 300,
-  /** A request waits this long for the update of listings; after that it goes on in the background. */
+  /** How long a request waits for listing updates before they continue in the background. */
   derivedInlineMsMax: 300,
-  /** After a node went away or came back, "not found" is not reliable for this long. */
+  /** After a node fails or recovers, "not found" is treated as unreliable for this long. */
   unsettledMs: 300_000,
 
-  // Looks at the ring: whether any node of the cluster is away
-  /** Pause between two looks at the ring, each some dozen small requests. */
+  // Ring polling, which detects unreachable nodes
+  /** The interval between polls. Each poll makes a few dozen small requests. */
   ringLookMs: 5_000,
-  /** Keys of the first look: enough to meet each of 20 nodes with a probability of 98 %. */
+  /** Keys in the first poll: enough to reach each of 20 nodes with 98% probability. */
   ringFirstKeys: 24,
-  /** New keys in later looks, besides those that meet every known node. */
+  /** New keys in each later poll, in addition to those that cover the known nodes. */
   ringExploredKeys: 4,
   ringKeysMax: 32,
   /** Number of different keys: 1,024 are enough for a ring of 256. */
   ringCandidates: 1_024,
-  /** Time for a primary to answer. */
+  /** The response timeout for a primary. */
   ringProbeMs: 2_000,
 
-  // MapReduce jobs as the program sends them
-  /** After a refusal a kind of job is tried again after this, because the module may have been loaded. */
+  // MapReduce jobs
+  /** How long to wait before retrying a rejected kind of job, in case the module has been loaded since. */
   jobRefusalMs: 3_600_000,
 
   // Connections to the Riak nodes
   /** A request that should avoid a node waits this long for another one. */
   riakElsewhereMs: 100,
-  /** When all nodes are lost, a request has them asked again, and is refused if none answers in this time. */
+  /** When all nodes are down, a request triggers a probe and fails if no node responds within this time. */
   riakAskAgainMs: 500,
 
   // Checks of `ringpost doctor` and of a server with RIAK_NODES
-  /** A check of many objects stops after this, and reports what it saw. */
+  /** The time budget for scanning objects. The check then reports partial results. */
   checkWalkMs: 7_000,
-  /** Objects that the doctor names for each finding. */
+  /** Example objects listed per finding. */
   checkNamedMax: 5,
   /** Keys that are tried to find one on a certain node. */
   checkKeysTried: 100,
@@ -146,44 +145,44 @@ export const limits = {
   siblingsNote: 10,
 
   // Spam
-  /** Calls to Akismet at the same time; without a free one a comment is held at once. */
+  /** Concurrent Akismet calls. Beyond this, comments are held for moderation immediately. */
   akismetCallsMax: 16,
 
-  // Mail to the moderators
-  /** How often a server looks for new comments. */
+  // Email to moderators
+  /** How often a server polls for new comments. */
   mailLookMs: 60_000,
-  /** Until a letter that was not accepted is sent again, and until a mail server that is away is asked again; each pause doubles. */
+  /** The initial backoff for a deferred email or an unreachable mail server. It doubles with each attempt. */
   mailRetryMs: 300_000,
-  /** A mail server that is back is found within this. */
+  /** The maximum backoff for an unreachable mail server. */
   mailAwayMsMax: 3_600_000,
-  /** A letter that nobody took until then is given up: five days, as long as mail servers try (RFC 5321 §4.5.4.1). */
+  /** Undelivered email is abandoned after five days, as recommended by RFC 5321 §4.5.4.1. */
   letterMsMax: 432_000_000,
 
-  // Mail to readers about answers to their comments
-  /** Time before an address is asked again whether it wants mail. */
+  // Reply notifications
+  /** The minimum interval between confirmation requests to one email address. */
   answerQuestionMs: 86_400_000,
 
   // Accounts and sessions
   accountNameCharsMax: 40,
   /** Length makes a password hard to guess; rules about its characters do not. */
   passwordCharsMin: 10,
-  /** A session ends this long after it began. */
+  /** The maximum lifetime of a session. */
   sessionMs: 7_776_000_000,
-  /** The name of a session's browser, and the sessions in a list. */
+  /** The length of the User-Agent stored with a session. */
   sessionAgentCharsMax: 200,
 
   // The moderation queue
-  /** A search of the queue stops after so many comments, or this time, and says how far it came. */
+  /** A queue search stops after this many comments or this much time, and reports its progress. */
   queueSearchedMax: 2_000,
   queueSearchMs: 3_000,
-  /** The words in a search field above a list. */
+  /** The length of a search query in an admin list. */
   queueFindCharsMax: 200,
 
   // The editor
-  /** Posts on a page of the desk. */
+  /** The page size of the admin post list. */
   deskPagePosts: 50,
 
-  // Requests to the HTTP side
+  // HTTP requests
   /** JSON: a post whose characters are all escaped, with six bytes for each. */
   requestBytesMax: 6_291_456,
   /** The comment form, percent-encoded (three bytes for each). */
@@ -194,54 +193,53 @@ export const limits = {
   postFormBytesMax: 6_291_456,
   /** Everything but the files in an upload form. */
   uploadFormBytesMax: 65_536,
-  /** Most entries on a page of the API. */
+  /** The maximum API page size. */
   apiLimitMax: 100,
   /** The size of a page that links to a post here (Webmention). */
   mentionBytesMax: 2_097_152,
-  /** A linking page that is slower is given up. */
+  /** The timeout for fetching a Webmention source. */
   mentionMsMax: 10_000,
-  /** Linking pages that are fetched at once. */
+  /** Concurrent fetches of Webmention sources. */
   mentionsAtOnce: 4,
-  /** The longest mail address in RFC 5321. */
+  /** The longest email address allowed by RFC 5321. */
   emailCharsMax: 254,
-  /** Addresses that the rate limit remembers. */
+  /** IP addresses tracked by the rate limiter. */
   rateAddressesMax: 10_000,
 
   // Signing in
   loginFormBytesMax: 16_384,
 
-  // Connections to the pages, and to the HTTP port of the embedded node
-  /** Time for the headers of a request. */
+  // HTTP connections to the blog and to the embedded node
+  /** The timeout for receiving request headers. */
   httpHeadersMs: 15_000,
-  /** Time for a whole request. */
+  /** The timeout for receiving a complete request. */
   httpRequestMs: 60_000,
   /** Longer than that of common proxies (60 s): the proxy must close a connection first. */
   httpKeepAliveMs: 65_000,
 
   // Search
   searchQueryCharsMax: 200,
-  /** Results on all pages together. */
+  /** Total results across all pages. */
   searchResultsMax: 1_000,
-  /** The longest time for a search. */
   searchAnswerMsMax: 2_000,
   /** Posts that are indexed together; a search waits for them. */
   searchBatchPosts: 16,
   /** Length of the excerpt around the words that were found. */
   searchExcerptChars: 240,
-  /** For an excerpt, texts are searched in pieces of this size. */
+  /** The size of the passages that are scanned to choose an excerpt. */
   searchPassageChars: 500,
 
   // Several sites on one server
-  /** Further sites that have a search thread at the same time. */
+  /** Additional sites that may have a search thread at the same time. */
   sitesSearchingMax: 4,
-  /** Each sleeping site is looked after this often. */
+  /** The maintenance interval for idle sites. */
   siteRoundMs: 3_600_000,
 
-  /** The same post is read once in this time, however many sites show it. */
+  /** How long a crosspost's source is cached, shared across sites. */
   crosspostFreshMs: 1_000,
   /** Posts on a page of `/admin/library`. */
   libraryPosts: 20,
-  /** Sites whose posts a server has open to read, in addition to those that somebody visits. */
+  /** Sites kept open only for reading their posts, in addition to those serving requests. */
   sitesReadMax: 32,
 
   // Pages
@@ -250,41 +248,41 @@ export const limits = {
   listingPosts: 30,
   /** Comments on a page of a post. */
   pageComments: 500,
-  /** Smaller pictures are sent as they are. */
+  /** Smaller images are served without resizing. */
   scaledBytesMin: 40_960,
-  /** A page is current for this long where nothing tells of changes. */
+  /** The page cache TTL when no change notifications are available. */
   pageFreshMs: 5_000,
-  /** A missing page is looked for again after this. */
+  /** The cache TTL for a missing page. */
   missingPageFreshMs: 1_000,
   /** Listings may be updated this long after a write. */
   pageUnrestMs: 2_000,
 
   // Exports
-  /** Size of the pieces that are read, written and compressed. */
+  /** The block size for reading, writing and compressing. */
   exportBlockBytes: 65_536,
   /** Files in an export. */
   exportFilesMax: 4_000_000,
-  /** Missing objects that are named in the manifest of an export. */
+  /** Missing objects listed in an export's manifest. */
   exportGapsNamed: 100,
-  /** Damaged records and files that are named. */
+  /** Corrupt records and files listed in a report. */
   bringNamedMax: 100,
-  /** `ringpost doctor` reports an older export. */
+  /** `ringpost doctor` reports the latest export if it is older than this. */
   exportAgeNoteMs: 604_800_000,
 
   // Imports
-  /** A file that is imported in the browser. */
+  /** The largest import file that can be uploaded in the browser. */
   importFileBytesMax: 1_073_741_824,
   /** A post of a WordPress export without its comments. */
   wxrItemCharsMax: 33_554_432,
   /** All comments of one post, which are held in memory: some 300,000 of usual length. */
   wxrCommentsCharsMax: 268_435_456,
-  /** Old addresses of tags, which the settings of a blog hold. */
+  /** Tag redirects stored in the site settings. */
   tagAddressesMax: 2_000,
-  /** All texts that several posts of an export share (patterns), and a post with those that it contains. */
+  /** The total size of an export's reusable blocks (patterns), and of a post after expanding them. */
   wxrSharedCharsMax: 2_097_152,
   /** An export that is one JSON document, such as that of Ghost, needs about three times as much memory. */
   jsonExportBytesMax: 268_435_456,
-  /** A text without embedded files; HTML may be twice as long as the post. */
+  /** A post body without embedded files. Its HTML may be twice as long as the resulting Markdown. */
   importTextCharsMax: 2_097_152,
   /** Redirects of a download. */
   fetchRedirectsMax: 5,

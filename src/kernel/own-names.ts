@@ -1,32 +1,32 @@
-/** Names in the history for what the program itself did. No account and no token may have one of them. */
+/** The actor names recorded for automatic changes. Accounts and tokens may not use them. */
 
 export const ownNames = {
   /** A comment's author, within the edit window. */
   author: 'author',
   /** The spam check's verdict. */
   check: 'check',
-  /** A save of `ringpost import`. */
+  /** A write by `ringpost import`. */
   importer: 'import',
   merge: 'merge',
-  /** A command in the terminal. */
+  /** A CLI command. */
   operator: 'operator',
-  /** A comment that a server holds back, because it has no verdict. */
+  /** The server, when it holds a comment that has no spam verdict. */
   server: 'server',
-  /** Another address for a post whose own was taken. */
+  /** Automatic renaming after a slug collision. */
   slugs: 'slugs',
-  /** The one-time link that makes the first account. */
+  /** The one-time link that creates the first account. */
   setUp: 'set-up',
 } as const
 
-/** Not used by the program, but a moderator would take them for its names. */
+/** Unused, but easily mistaken for system names. */
 const alike = ['akismet', 'ringpost']
 
 const taken: ReadonlySet<string> = new Set([...Object.values(ownNames), ...alike])
 
-/** For finding accounts that are older than a reserved name. */
+/** Used to find accounts created before their name was reserved. */
 export const reservedNames: readonly string[] = [...taken].sort()
 
-/** @param name - in any case, of an account or a token. */
+/** Checks an account or token name, ignoring case. */
 export function isReservedName(name: string): boolean {
   return taken.has(name.normalize('NFKC').trim().toLowerCase())
 }

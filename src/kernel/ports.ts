@@ -16,7 +16,7 @@ export interface Clock {
   monotonicMs(): number
   /** Run `task` once, not before `delayMs` (≥ 0) have passed. Does not keep the process alive. */
   after(delayMs: number, task: () => void): Timer
-  /** Run `task` after everything that waits now, such as requests and answers. Long work pauses in this way. */
+  /** Runs `task` after pending I/O callbacks. Long-running work uses this to yield to the event loop. */
   afterTurn(task: () => void): void
 }
 
@@ -30,7 +30,7 @@ export interface Random {
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
 export interface Log {
-  /** `event` is always the same sentence; what varies goes into `fields`. Secrets are never logged. */
+  /** `event` is a constant message; variable data goes in `fields`. Secrets are never logged. */
   write(level: LogLevel, event: string, fields?: Readonly<Record<string, unknown>>): void
 }
 
@@ -44,7 +44,7 @@ export interface DiskRange {
   readonly gte: Uint8Array
   readonly lt: Uint8Array
 
-  /** Entries at most; default unlimited. */
+  /** The maximum number of entries. Unlimited by default. */
   readonly limit?: number
   /** Values are not needed, and may be empty. */
   readonly keysOnly?: boolean
@@ -66,7 +66,7 @@ export interface Disk {
   close(): Promise<void>
 }
 
-/** A file that is always read and replaced as a whole. */
+/** A file that is read in full and replaced atomically. */
 export interface WholeFile {
   /** In shared memory, so that it can be passed to a thread. @returns undefined if there is no file. */
   read(): Promise<Uint8Array | undefined>
@@ -74,22 +74,22 @@ export interface WholeFile {
   replace(bytes: Uint8Array): Promise<void>
 }
 
-/** A file that is only added to. What it has taken outlasts the process, but not a power cut. */
+/** An append-only file. Its contents survive a process crash, but not a power failure. */
 export interface Journal {
   append(text: string): void
   close(): void
   remove(): void
 }
 
-/** Nothing here throws: a disk that fails is logged. */
+/** Journal operations never throw. Disk errors are logged. */
 export interface Journals {
-  /** Makes it, or goes on with it. */
+  /** Opens a journal for appending, creating it if necessary. */
   begin(name: string): Journal
-  /** Those that were not removed. */
+  /** Reads all journals that have not been removed. */
   left(): readonly { readonly name: string; readonly text: string }[]
 }
 
-/** What a TLS server shows to its clients, and whose certificates it takes from them. All in PEM. */
+/** A TLS server's certificate and key, and the CA for client certificates, all in PEM. */
 export interface TlsIdentity {
   readonly cert: string
   readonly key: string
@@ -99,31 +99,31 @@ export interface TlsIdentity {
 /** A byte stream, such as a TCP connection. */
 export interface Connection {
   readonly remote: string
-  /** Called with each chunk, which the receiver may keep and change. Set it once, at once. */
+  /** Registers the data handler, which takes ownership of each chunk. Call it once, immediately. */
   onData(receive: (chunk: Uint8Array) => void): void
   /** Called once, when either side has closed or the stream broke. */
   onClose(closed: () => void): void
   /** Queue bytes. Returns false when the peer reads too slowly: stop until `onDrain`. */
   write(bytes: Uint8Array): boolean
   onDrain(drained: () => void): void
-  /** Stop, or go on, delivering data (back pressure towards the sender). */
+  /** Pauses or resumes data delivery, for backpressure. */
   pause(): void
   resume(): void
   /** Send what is queued, then close. */
   end(): void
-  /** Close at once. */
+  /** Closes immediately, discarding queued data. */
   destroy(): void
   /**
-   * Waits for the client to begin TLS. Bytes go through the connection that is returned from then on. Absent: this stream
-   * cannot be encrypted.
+   * Waits for the client's TLS handshake. Use the returned connection afterwards. Absent if the stream does not support
+   * TLS.
    *
-   * @throws Error if the client does not agree, or shows a certificate that `ca` has not signed.
+   * @throws Error if the handshake fails or the client certificate is not signed by `ca`.
    */
   startTls?(identity: TlsIdentity): Promise<TlsConnection>
 }
 
 export interface TlsConnection extends Connection {
-  /** The common name in the client's certificate, if it has shown one. */
+  /** The common name of the client certificate, if one was presented. */
   readonly commonName: string | undefined
 }
 
@@ -136,35 +136,35 @@ export interface Listening {
 
 export interface HttpRequest {
   readonly method: string
-  /** The request line's target as it came: path and query, percent-encoded. */
+  /** The raw request target: path and query, percent-encoded. */
   readonly target: string
-  /** As received, in order, names in their own case. */
+  /** Raw headers, with their original order and case. */
   readonly headers: readonly (readonly [name: string, value: string])[]
-  /** The receiver may keep and change it. */
+  /** The handler takes ownership of this buffer. */
   readonly body: Uint8Array
   readonly remote: string
-  /** It came over TLS. */
+  /** Whether the request arrived over TLS. */
   readonly isSecure?: boolean
-  /** Called once if the client closes the connection before the answer was written. */
+  /** Called once if the client disconnects before the response is written. */
   onAbort(aborted: () => void): void
 }
 
 export interface HttpAnswer {
   readonly status: number
-  /** Default: the status's usual words. */
+  /** Defaults to the standard reason phrase. */
   readonly reason?: string
-  /** In this order, in this case; `Content-Length` is added for bytes, chunks otherwise. */
+  /** Order and case are preserved. Buffers get a `Content-Length`, and streams use chunked encoding. */
   readonly headers: readonly (readonly [name: string, value: string])[]
-  /** A stream is read as fast as the client reads, and ended by `return()` if the client leaves. */
+  /** A stream respects backpressure, and is closed with `return()` if the client disconnects. */
   readonly body: Uint8Array | AsyncIterable<Uint8Array>
 }
 
 export interface HttpNetwork {
   /**
-   * Requests of one connection are answered in order, and longer bodies than `bodyBytesMax` with 413.
+   * Handles each connection's requests in order. Bodies larger than `bodyBytesMax` get a 413.
    *
-   * @param at - with `tls`, the same port also speaks HTTPS; it is called when the first client does.
-   * @throws OperationError `BLOG_UNAVAILABLE` if the address is in use; the message names it.
+   * @param at - with `tls`, the port also accepts HTTPS. The function is not called until a TLS client connects.
+   * @throws OperationError `BLOG_UNAVAILABLE` if the address is in use.
    */
   listenHttp(
     at: {
@@ -180,25 +180,25 @@ export interface HttpNetwork {
 /** A thread. Messages are copied by structured clone. */
 export interface Thread {
   post(message: unknown): void
-  /** Set once, at once after the start. */
+  /** Call it once, immediately after starting the thread. */
   onMessage(receive: (message: unknown) => void): void
   /** Called once, whether it failed, was terminated, or ended by itself. */
   onEnd(ended: (reason: string) => void): void
-  /** Ends it at once. Idempotent. */
+  /** Stops the thread immediately. Idempotent. */
   terminate(): Promise<void>
 }
 
 export interface Threads {
-  /** The thread does not keep the process alive. @param file - its program, which gets `data`. */
+  /** The thread does not keep the process alive. @param file - the worker module, which receives `data`. */
   start(
     file: URL,
     limits: { readonly stackMiB: number; readonly heapMiB: number; readonly data: unknown },
   ): Thread
 }
 
-/** Password hashes that are slow to guess. They are calculated on other threads, a few at a time. */
+/** Slow password hashing, run off the main thread with limited concurrency. */
 export interface Passwords {
-  /** @returns hash, salt and parameters in one text, for `verify`. */
+  /** @returns the hash, salt and parameters as one string, for `verify`. */
   hash(password: string): Promise<string>
   /**
    * @param encoded - the result of `hash`. For anything else the password is wrong, and the check takes as long.
@@ -210,60 +210,55 @@ export interface Passwords {
   ): Promise<{ readonly isRight: boolean; readonly isDated: boolean }>
 }
 
-/** Why a password is easy to guess, and what helps; undefined for a good one. @param known - names and addresses. */
+/** Explains why a password is weak, or returns undefined. @param known - the user's names and email addresses. */
 export type JudgePassword = (
   password: string,
   known: readonly string[],
 ) => Promise<string | undefined>
 
-/** Makes smaller copies of pictures. Call `scale` for one picture at a time: it takes much memory. */
+/** Resizes images. Call `scale` for one image at a time, because it uses a lot of memory. */
 export interface Pictures {
-  /** False where the library for it is missing. */
+  /** False if the image library is unavailable. */
   canScale(): Promise<boolean>
   /**
    * @param bytes - a JPEG, PNG, WebP or AVIF.
-   * @returns a WebP of this width, or of its own if that is smaller; upright and without metadata.
-   * @throws Error for a picture that is damaged, has too many pixels or takes too long.
+   * @returns an auto-oriented WebP without metadata. It is never enlarged.
+   * @throws Error if the image is corrupt, has too many pixels or takes too long.
    */
   scale(bytes: Uint8Array, width: number): Promise<Uint8Array>
 }
 
 /** Why a file was not fetched. */
 export interface NotFetched {
-  /** For people: the end of a sentence that begins with the address. */
+  /** A human-readable reason, shown after the URL. */
   readonly reason: string
-  /** No answer came at all. */
+  /** No response was received. */
   readonly isUnreachable: boolean
-  /** What its server answered, where that was not 200. */
+  /** The HTTP status, if it was not 200. */
   readonly status?: number
 }
 
 export interface FetchOptions {
-  /** Until it is given up, with all redirects. */
+  /** The total timeout, including redirects. */
   readonly wholeMs?: number
-  /** The media types that are wanted, as in `Accept`. */
+  /** The `Accept` header. */
   readonly accept?: string
-  /** Its `User-Agent`. */
+  /** The `User-Agent` header. */
   readonly agent?: string
-  /** Gives it up. */
   readonly signal?: AbortSignal
-  /**
-   * Called before the bytes are read.
-   *
-   * @param address - where redirects led. @param type - `Content-Type`, or empty. @param links - the headers `Link`.
-   */
+  /** Called before the body is read, with the final URL and the `Content-Type` (or '') and `Link` headers. */
   readonly onAnswer?: (address: string, type: string, links?: string) => void
 }
 
 /** Downloads from the public internet, never from this machine or its network. */
 export interface Downloads {
-  /** @param address - http or https. @param bytesMax - a longer file is refused. */
+  /** @param url - http or https. @param bytesMax - larger files are rejected. */
   get(address: string, bytesMax: number, options?: FetchOptions): Promise<Uint8Array | NotFetched>
 }
 
-/** Also sends forms there. */
+/** Adds form submission to `Downloads`. */
 export interface PublicWeb extends Downloads {
-  /** @returns undefined where its server has accepted the form. */
+  /** @returns undefined if the server accepted the form. */
   post(
     address: string,
     form: URLSearchParams,
@@ -279,7 +274,7 @@ export interface Network {
   ): Promise<Listening>
 }
 
-/** A network in which this program also connects to others, as the nodes of a cluster do. */
+/** A network that also makes outgoing connections, for cluster nodes. */
 export interface PeerNetwork extends Network {
   /** @throws OperationError `BLOG_UNAVAILABLE` without a connection within `timeoutMs`. */
   connect(at: {

@@ -1,27 +1,26 @@
-/** Names of sites, and the host names by which readers reach them. */
+/** Site names and host names. */
 
 import { parseUrl } from './text.ts'
 
-/** The first site of a server, unless `RINGPOST_SITE` names another. */
+/** The name of the primary site, unless `RINGPOST_SITE` is set. */
 export const unnamedSite = 'blog'
 
 /** The name of a site, which is also its bucket in Riak. */
 export const siteNamePattern: RegExp = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
 
 /**
- * The host name as addresses spell it: without port, small letters, ASCII.
+ * Returns the lowercase ASCII host name without the port, or undefined if there is none.
  *
- * Cookies do not know ports, so two ports of a host are never two sites.
+ * Cookies are not isolated by port, so two ports on one host are never separate sites.
  *
- * @param host - the header `Host`, or a web address.
- * @returns undefined where it names none.
+ * @param host - a `Host` header or a URL.
  */
 export function hostNameOf(host: string): string | undefined {
   const name = parseUrl(host.includes('://') ? host : `http://${host}`)?.hostname
   return name === undefined || name === '' ? undefined : name.replace(/\.$/, '')
 }
 
-/** Whether the name is an IP address, or this machine's own name for itself: no site can be told by it. */
+/** Whether the name is an IP address or `localhost`, which cannot identify a site. */
 export function isBareHost(name: string): boolean {
   return name === 'localhost' || name.startsWith('[') || /^\d+\.\d+\.\d+\.\d+$/.test(name)
 }

@@ -1,12 +1,12 @@
-/** Plain texts: lines as people type them, words to search for, addresses, numbers in words, and escaping for HTML. */
+/** String helpers: normalisation, search terms, URLs, email addresses, number formatting and HTML escaping. */
 
 import { decodeHTMLStrict } from 'entities/decode'
 
 /**
- * Tidies a text of one line: a title, tag, name or address.
+ * Normalises single-line input such as a title, tag, name or URL.
  *
- * Removes control characters and lone surrogates, makes line breaks and runs of blanks one space, and composes letters
- * (NFC), so that texts that look the same are equal.
+ * Removes control characters and lone surrogates, collapses whitespace, and applies NFC so that strings that look the
+ * same are equal.
  */
 export function oneLine(text: string): string {
   return text
@@ -16,12 +16,12 @@ export function oneLine(text: string): string {
     .trim()
 }
 
-/** Each line ends with a line feed. A vertical tab is the line break within a paragraph of Word and PowerPoint. */
+/** Converts line endings to LF, including the vertical tab that Word and PowerPoint use for line breaks. */
 export function withPlainLineEnds(text: string): string {
   return text.replace(/\r\n?|\v/g, '\n')
 }
 
-/** Percent and plus decoded, one character a byte; a percent sign that begins no byte stands for itself. */
+/** Decodes percent escapes and `+`, one character per byte. Invalid escapes are left unchanged. */
 export function unquote(text: string): string {
   return text
     .replaceAll('+', ' ')
@@ -34,12 +34,12 @@ export function upperFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/** Each text once, without empty ones. */
+/** Removes duplicates and empty strings. */
 export function unique(texts: readonly string[]): string[] {
   return [...new Set(texts)].filter((text) => text !== '')
 }
 
-/** What stands between separators, without blanks around it; empty parts do not count. */
+/** Splits and trims, dropping empty parts. */
 export function trimmedParts(text: string, separator: string | RegExp): readonly string[] {
   return text
     .split(separator)
@@ -47,31 +47,31 @@ export function trimmedParts(text: string, separator: string | RegExp): readonly
     .filter((part) => part !== '')
 }
 
-/** Whether a text shows nothing: characters such as a zero-width space or a braille blank do not count. */
+/** Whether the text has no visible characters. Zero-width spaces and the braille blank count as invisible. */
 export function isBlank(text: string): boolean {
   return !/[^\s\u2800\p{Cc}\p{Surrogate}\p{Default_Ignorable_Code_Point}]/u.test(text)
 }
 
-/** The words typed into a search field above a list: the entries that contain all of them are shown. */
+/** Splits a list filter query into normalised terms. */
 export function wordsOf(find: string): readonly string[] {
   return folded(find)
     .split(/\s+/)
     .filter((word) => word !== '')
 }
 
-/** @param words - of `wordsOf`. */
+/** @param words - the result of `parseSearchTerms`. */
 export function containsAll(texts: readonly string[], words: readonly string[]): boolean {
   if (words.length === 0) return true
   const text = folded(texts.join('\n'))
   return words.every((word) => text.includes(word))
 }
 
-/** Without case and accents: "zoe" finds "Zoë". */
+/** Removes case and accents, so that "zoe" matches "Zoë". */
 function folded(text: string): string {
   return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 }
 
-/** As `decodeURIComponent`; undefined where a percent sign escapes nothing. */
+/** Like `decodeURIComponent`, but returns undefined for an invalid escape. */
 export function decodedUri(text: string): string | undefined {
   try {
     return decodeURIComponent(text)
@@ -80,13 +80,13 @@ export function decodedUri(text: string): string | undefined {
   }
 }
 
-/** As `decodedUri`; a text that cannot be decoded stays as it is. */
+/** Like `decodeURIComponent`, but returns invalid input unchanged. */
 export function decodeUri(text: string): string {
   return decodedUri(text) ?? text
 }
 
 export function parseUrl(text: string, base?: string | URL): URL | undefined {
-  // Not `URL.canParse`: after some thousand calls Node 20 returns false for texts with letters such as ü.
+  // Avoid `URL.canParse`: after a few thousand calls, Node.js 20 returns false for input with characters such as ü.
   try {
     return new URL(text, base)
   } catch {
@@ -94,14 +94,16 @@ export function parseUrl(text: string, base?: string | URL): URL | undefined {
   }
 }
 
-/** `mara.example.org/about`: names with dots between them, the last one of letters. */
+/** A URL without a scheme, such as `mara.example.org/about`. */
 const withoutScheme =
   /^(?:[\p{L}\p{N}][\p{L}\p{M}\p{N}-]*\.)+\p{L}[\p{L}\p{M}\p{N}-]+(?::\d{1,5})?(?:[/?#]\S*)?$/u
 
-/** Adds `https://` where it is missing. @returns undefined for anything else: `javascript:…`, a mail address, words. */
+/**
+ * Returns an HTTP(S) URL, adding `https://` if it is missing. Returns undefined for anything else, e.g. `javascript:…`.
+ */
 export function webAddress(written: string): string | undefined {
   const typed = oneLine(written)
-  // For commenters who name none, the error of `new URL` would cost an import 1 % of its time.
+  // Many commenters give no URL, and letting `new URL` throw for each would cost 1% of an import's time.
   if (typed === '') return undefined
   const whole = typed.replace(/^\/\//, 'https://')
   const text = withoutScheme.test(whole) ? `https://${whole}` : whole
@@ -113,24 +115,23 @@ export function webAddress(written: string): string | undefined {
   return /^https?:\/\/\S+$/i.test(text) ? text : href
 }
 
-/** A web address, or a path of this site. */
+/** Accepts an HTTP(S) URL or a site-relative path. */
 export function webOrOwnAddress(written: string): string | undefined {
   return oneLine(written).startsWith('/') ? ownAddress(written) : webAddress(oneLine(written))
 }
 
-/** A path of this site. */
+/** Accepts only a site-relative path. */
 export function ownAddress(written: string): string | undefined {
   const typed = oneLine(written)
-  // Two slashes lead to another site, which is not meant here.
+  // Reject protocol-relative URLs, which point to another host.
   return /^\/(?![/\\])\S*$/.test(typed) ? typed : undefined
 }
 
-/** Whether only programs of this machine reach this host. */
 export function isLoopback(host: string): boolean {
   return /^(?:127\.|::1$|localhost$)/.test(host)
 }
 
-/** A rough check: only a letter can tell whether the address exists. */
+/** A rough syntax check. Only sending an email proves that the address exists. */
 export function isMailAddress(text: string): boolean {
   return /^[^\s@\p{Cc}]+@[^\s@\p{Cc}]+$/u.test(text)
 }
@@ -144,12 +145,12 @@ export function isPlainMailAddress(text: string): boolean {
   )
 }
 
-/** The same for every spelling of one mail address. */
+/** Normalises an email address for comparison. */
 export function mailKey(mail: string): string {
   return mail.normalize('NFKC').trim().toLowerCase()
 }
 
-/** As mails quote: each line after `> `. @param charsMax - the rest is left out. */
+/** Quotes text with `> ` for an email, truncated to `charsMax`. */
 export function quoted(text: string, charsMax: number): string {
   const shown = text.length > charsMax ? `${text.slice(0, charsMax).trimEnd()} …` : text.trim()
   return shown.replace(/^/gm, '> ')
@@ -176,7 +177,7 @@ const letters: Readonly<Record<string, string>> = {
 }
 const foldedLetters = new RegExp(`[${Object.keys(letters).join('')}]`, 'g')
 
-/** Accents, and vowel points that Hebrew and Arabic can do without. Elsewhere a mark makes another word. */
+/** Accents and optional Hebrew and Arabic vowel points. In other scripts, combining marks change the word. */
 const marks = /[\u0300-\u036f\u0591-\u05bd\u05bf\u05c1\u05c2\u064b-\u065f\u0670]/g
 
 const outsideAscii = /[^\u0000-\u007f]/
@@ -197,7 +198,7 @@ export function grouped(count: number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 }
 
-/** `1 comment`, `2 comments`. @param one - the word for one of them. */
+/** `1 comment`, `2 comments`. */
 export function counted(count: number, one: string, several = `${one}s`): string {
   return `${grouped(count)} ${count === 1 ? one : several}`
 }

@@ -1,11 +1,11 @@
 /**
- * Moments and what a clock on a wall shows then, in the time zone of a site.
+ * Converts between instants and local time in a site's time zone.
  *
- *     moment (ms, UTC) ──wallMs──▶ the clock's time, as if it were UTC ──getUTC…──▶ day, month, hour
- *                      ◀─momentIn─ `2013-03-11T16:00:00`
+ *     instant (epoch ms) ──wallMs──▶ local time, expressed as UTC ──getUTC…──▶ day, month, hour
+ *                        ◀─localTimeToUtc─ `2013-03-11T16:00:00`
  *
- * Pure. When clocks go back, a time comes twice: the first is meant. When they go forward, a time is left out: it is
- * counted on from before, so 02:30 is 03:30.
+ * An ambiguous local time (clocks go back) resolves to its first occurrence. A skipped one (clocks go forward) uses the
+ * earlier offset, so 02:30 becomes 03:30.
  */
 
 export const monthNames: readonly string[] = [
@@ -17,33 +17,33 @@ export const weekdayNames: readonly string[] = [
 ]
 
 export const dayMs = 86_400_000
-/** Formatters take long to make, and one is enough for each zone that is in use. */
+/** Formatters are expensive to create, so they are cached per zone. */
 const formatsMax = 128
 const formats = new Map<string, Intl.DateTimeFormat>()
 
-/** @param zone - an IANA name; one that is not known here is taken for UTC: no page may fail for it. */
+/** @param zone - an IANA name. Unknown zones fall back to UTC, so that rendering never fails. */
 export function wallMs(ms: number, zone: string): number {
   return ms + (offsetAt(zone, ms) ?? 0)
 }
 
-/** Whether an IANA name is known here. */
+/** Whether the runtime recognises an IANA zone name. */
 export function isZone(zone: string | undefined): zone is string {
   return zone !== undefined && zone !== '' && offsetAt(zone, 0) !== undefined
 }
 
-/** Three letters that many zones share, such as CST, or that know no summer, such as EST, are no name of one. */
+/** The accepted three-letter names. Others are ambiguous (CST) or ignore daylight saving time (EST). */
 const ownLetters = new Set(['UTC', 'GMT', 'CET', 'EET', 'MET', 'WET'])
 
-/** A name as people type it, in the letters in which it is known; undefined where it is none. */
+/** Corrects the case of an entered zone name. Returns undefined if it is invalid. */
 export function zoneName(typed: string): string | undefined {
   const isLetters = /^[a-z]{3}$/i.test(typed) && !ownLetters.has(typed.toUpperCase())
   if (isLetters || !/^[a-z]/i.test(typed) || !isZone(typed)) return undefined
   const known = formatOf(typed, 'longOffset')?.resolvedOptions().timeZone
-  // Others are old names of today's: Asia/Kolkata is known as Asia/Calcutta.
+  // `Intl` may resolve to an outdated alias, such as Asia/Calcutta for Asia/Kolkata. Keep the input then.
   return known?.toLowerCase() === typed.toLowerCase() ? known : typed
 }
 
-/** Names that Node still lists, and by which nobody looks for these places today. */
+/** Outdated names that Node.js still lists, with their current equivalents. */
 const renamedZones: Readonly<Record<string, string>> = {
   'America/Godthab': 'America/Nuuk',
   'Asia/Calcutta': 'Asia/Kolkata',
@@ -53,15 +53,15 @@ const renamedZones: Readonly<Record<string, string>> = {
   'Europe/Kiev': 'Europe/Kyiv',
 }
 
-/** Time zones to choose from, by name. */
+/** The time zones offered in the settings, sorted. */
 export function usualZones(): readonly string[] {
   const named = Intl.supportedValuesOf('timeZone').map((zone) => renamedZones[zone] ?? zone)
   return [...new Set(['UTC', ...named])].sort()
 }
 
 /**
- * @param written - `2013-03-11T16:00:00`, with or without seconds and fractions.
- * @returns ISO 8601 UTC; undefined for a zone that is not known, and for what is no time.
+ * @param localTime - `2013-03-11T16:00:00`; seconds and fractions are optional.
+ * @returns ISO 8601 UTC, or undefined if the zone or time is invalid.
  */
 export function momentIn(zone: string, written: string): string | undefined {
   const wall = Date.parse(`${written}Z`)
@@ -72,18 +72,18 @@ export function momentIn(zone: string, written: string): string | undefined {
   return new Date(wall - (isLater ? after : before)).toISOString()
 }
 
-/** What people there put behind a time, as far as English readers know it: `UTC`, `GMT+9`, `EST`. */
+/** The English abbreviation shown after a time: `UTC`, `GMT+9`, `EST`. */
 export function zoneLetters(zone: string, ms: number): string {
   if (zone === 'UTC' || !isZone(zone) || Number.isNaN(ms)) return 'UTC'
   return zoneText(zone, 'short', ms) ?? zone
 }
 
-/** `yyyy-mm` of a moment. */
+/** The local `yyyy-mm` of an instant. */
 export function monthIn(zone: string, ms: number): string {
   return new Date(wallMs(ms, zone)).toISOString().slice(0, 7)
 }
 
-/** When a month begins and ends there, epoch ms. @param month - `yyyy-mm`. */
+/** The start and end of a local month, in epoch ms. @param month - `yyyy-mm`. */
 export function boundsIn(
   zone: string,
   month: string,
@@ -94,12 +94,12 @@ export function boundsIn(
   return { fromMs: beginOf(`${month}-01`), untilMs: beginOf(next.toISOString().slice(0, 10)) }
 }
 
-/** How far a zone's clocks are before UTC, ms; undefined for a zone that is not known. */
+/** The UTC offset in ms, or undefined for an unknown zone. */
 function offsetAt(zone: string, ms: number): number | undefined {
   if (zone === 'UTC') return 0
   const text = Number.isNaN(ms) ? undefined : zoneText(zone, 'longOffset', ms)
   if (text === undefined) return undefined
-  // `GMT`, `GMT+05:30`; before there were zones, with seconds.
+  // `GMT` or `GMT+05:30`. Historical offsets may include seconds.
   const [hours = 0, minutes = 0, seconds = 0] = text.match(/\d+/g)?.map(Number) ?? []
   return (/[-−]/.test(text) ? -1_000 : 1_000) * (hours * 3_600 + minutes * 60 + seconds)
 }

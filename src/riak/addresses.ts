@@ -1,4 +1,4 @@
-/** Addresses of Riak nodes as an operator writes them: `RIAK_NODES=10.0.0.1:8087,[::1]:8087,riak3`. */
+/** Parses Riak node addresses: `RIAK_NODES=10.0.0.1:8087,[::1]:8087,riak3`. */
 
 import { isIPv6 } from 'node:net'
 import { OperationError } from '../kernel/errors.ts'
@@ -33,7 +33,7 @@ function parseAddress(text: string): NodeAddress {
   return { host, port }
 }
 
-/** @returns each address once. @throws OperationError `BLOG_BAD_REQUEST` on an empty list or a wrong address. */
+/** Removes duplicates. @throws OperationError `BLOG_BAD_REQUEST` for an empty list or an invalid address. */
 export function parseAddresses(texts: readonly string[]): readonly NodeAddress[] {
   const byName = new Map<string, NodeAddress>()
   for (const text of texts) {
@@ -41,7 +41,7 @@ export function parseAddresses(texts: readonly string[]): readonly NodeAddress[]
     byName.set(showAddress(address), address)
   }
   if (byName.size === 0) {
-    throw new OperationError('BLOG_BAD_REQUEST', 'no address of a Riak node was given')
+    throw new OperationError('BLOG_BAD_REQUEST', 'no Riak node address was given')
   }
   return [...byName.values()]
 }

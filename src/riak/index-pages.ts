@@ -1,4 +1,4 @@
-/** Walking keys of a bucket by an index, a page at a time: no list-keys, no full scan at once. */
+/** Paginated iteration over secondary indexes, which avoids Riak's expensive list-keys operation. */
 
 import type { IndexPage, IndexQuery, RiakKv } from './riak-kv.ts'
 import { pacedPages, unpaced, type Pace } from '../kernel/background-pace.ts'
@@ -11,7 +11,7 @@ export function pageKeys(
   return pageIndex(riak, { ...of, field: '$bucket', equals: of.bucket })
 }
 
-/** Keys of one value of an index, or of a range, each once a page: siblings, or two vnodes, may name one twice. */
+/** Yields the keys matching a term or range. Each page is deduplicated, because siblings or vnodes may repeat a key. */
 export async function* pageIndex(
   riak: Pick<RiakKv, 'queryIndex'>,
   of: Pick<IndexQuery, 'type' | 'bucket' | 'field'> &
@@ -21,13 +21,13 @@ export async function* pageIndex(
     yield [...new Set(entries.map(({ key }) => key))]
 }
 
-/** Keys that changed since, with the term that says when: a sibling each may name one key twice. */
+/** Yields the keys changed since `sinceMs`, with their change times. A key may appear once per sibling. */
 export async function* pageChanges(
   riak: RiakKv,
   of: { readonly type: string; readonly bucket: string },
   sinceMs: number,
 ): AsyncGenerator<readonly { readonly key: string; readonly changedMs: number }[]> {
-  // A clock that ran ahead is still met.
+  // No upper bound, so that writes from a fast clock are included.
   const range = { from: String(Math.max(0, sinceMs)), to: String(Number.MAX_SAFE_INTEGER) }
   const query = { ...of, field: 'changed_int', ...range, returnTerms: true }
   for await (const entries of pageEntries(riak, query)) {
@@ -47,7 +47,10 @@ export async function* pageEntries(
   } while (continuation !== undefined)
 }
 
-/** Keys without any of these index entries: older versions wrote none. @param how.isWanted - leaves out others. */
+/**
+ * Finds keys that have none of these index entries, as written by older versions. @param options.isWanted - filters
+ * keys.
+ */
 export async function unindexedKeys(
   riak: RiakKv,
   of: Pick<IndexQuery, 'type' | 'bucket'>,
@@ -59,7 +62,7 @@ export async function unindexedKeys(
 ): Promise<readonly string[]> {
   const { isWanted = () => true, pace = unpaced } = how
   const unindexed = new Set<string>()
-  // First all keys, then the index: so what is written in between is not reported.
+  // Read the keys before the index, so that objects written in between are not reported.
   for await (const keys of pacedPages(pace, pageKeys(riak, of))) {
     for (const key of keys) if (isWanted(key)) unindexed.add(key)
   }

@@ -1,14 +1,14 @@
 /**
  * Decides which nodes of RIAK_NODES belong to the cluster that has the blog, by comparing their rings.
  *
- *     d1 says: d1 d2 d3 d1 d2 …  ┐ the same ring: members
- *     d3 says: d1 d2 d3 d1 d2 …  ┘
- *     d2 says: d2 d2 d2 d2 d2 …    a stranger: no other node ever gets what it stores
+ *     d1 reports: d1 d2 d3 d1 d2 …  ┐ the same ring: members
+ *     d3 reports: d1 d2 d3 d1 d2 …  ┘
+ *     d2 reports: d2 d2 d2 d2 d2 …    foreign: its writes never reach another node
  *
- * A Riak node whose disk was emptied starts under its old name as a cluster of its own. It even gets the bucket types from
+ * A node with a wiped disk restarts under its old name as a single-node cluster. It even receives the bucket types from
  * the others, and acknowledges every write.
  *
- * Rings that differ in a few partitions belong to one cluster: a member has not heard of the last change yet.
+ * Rings that differ in only a few partitions count as one cluster, because gossip takes time to spread.
  *
  * Invariant: at least one node is a member.
  *
@@ -16,19 +16,19 @@
  * ignored), riak_core_node_watcher.erl (a node tells only its own ring that it is up).
  */
 
-/** What a node answered. */
+/** One node's view of the cluster. */
 export interface RingReport {
-  /** Its own name. */
+  /** The node's name. */
   readonly node: string
-  /** Partition → its owner, for the keys that all nodes were asked about; empty if it has no preflists (Riak 2.0). */
+  /** The owner of each sampled partition. Empty if the node has no preflist API (Riak 2.0). */
   readonly owners: ReadonlyMap<number, string>
-  /** Bucket types of the blog that it does not know. */
+  /** The blog's bucket types that the node is missing. */
   readonly lacks: readonly string[]
-  /** Whether it has anything of the blog; undefined if that is not known. */
+  /** Whether the node has any of the blog's data, if known. */
   readonly hasData?: boolean | undefined
 }
 
-/** Undefined for a member; else the reason why it gets no requests, as a half sentence that begins with "it". */
+/** Undefined for a member. Otherwise the reason for its exclusion, as a clause starting with "it". */
 export type Verdict = string | undefined
 
 /** Two nodes of one cluster name the same owner for at least this share of the partitions. */
@@ -41,7 +41,7 @@ export function membersOf({ owners }: RingReport): readonly string[] {
 function isAlike(a: RingReport, b: RingReport): boolean {
   const both = [...a.owners].filter(([partition]) => b.owners.has(partition))
   if (a.owners.size === 0 || b.owners.size === 0) return true
-  // The rings of a node that is alone and of a cluster in which it owns nearly everything are similar.
+  // Without this check, a single-node ring would resemble a cluster in which that node owns most partitions.
   if ((membersOf(a).length === 1) !== (membersOf(b).length === 1)) return false
   const same = both.filter(([partition, owner]) => b.owners.get(partition) === owner)
   return both.length > 0 && same.length >= alikeShare * both.length
@@ -59,8 +59,8 @@ export function clustersOf<T extends RingReport>(reports: readonly T[]): readonl
 }
 
 /**
- * The cluster with the higher weight is taken for the blog's. What counts, in this order: it has the bucket types, more
- * nodes that answer, data of the blog, more members. If all are equal, the first one is taken.
+ * The highest-scoring cluster is assumed to be the blog's. The criteria, in order: has the bucket types, responding
+ * nodes, has blog data, ring members. Ties go to the first cluster.
  */
 function weightOf(cluster: readonly RingReport[]): readonly number[] {
   const nodes = new Set(cluster.map(({ node }) => node)).size
@@ -95,6 +95,6 @@ function describeStranger(report: RingReport, members: readonly string[]): strin
   const own = membersOf(report)
   const others = `the others are ${members.join(', ')}`
   return own.length === 1 && own[0] === report.node
-    ? `it is a cluster of its own, as a node is whose disk was emptied; ${others}`
-    : `it is of another cluster (${own.join(', ')}); ${others}`
+    ? `it is a single-node cluster, possibly after losing its disk; ${others}`
+    : `it belongs to another cluster (${own.join(', ')}); ${others}`
 }

@@ -1,8 +1,8 @@
 /**
- * What the program can ask of Riak. `client/connect-riak.ts` implements it over Protocol Buffers.
+ * The Riak client interface. `client/connect-riak.ts` implements it over Protocol Buffers.
  *
- * Every call ends within its deadline, with a value or a `StoreError`, whose `outcome` says whether a write may have
- * happened. What is not found is `undefined`.
+ * Every call settles within its deadline, with a value or a `StoreError` whose `outcome` says whether a write may have
+ * happened. Missing objects are returned as `undefined`.
  */
 
 import type { Location } from '../kernel/location.ts'
@@ -13,7 +13,7 @@ declare const brand: unique symbol
 /** Riak's vector clock: a read returns it, and the next write of the object sends it back. Only Riak reads it. */
 export type CausalContext = Uint8Array & { readonly [brand]: 'CausalContext' }
 
-/** Riak's words, or a number of vnodes. */
+/** A symbolic quorum or a number of vnodes. */
 export type Quorum = 'one' | 'quorum' | 'all' | 'default' | number
 
 export interface IndexEntry {
@@ -54,7 +54,7 @@ export interface Fetched {
 export interface CallOptions {
   /** Riak's `timeout`; the call itself ends at most `riakGraceMs` later. Default: `riakTimeoutMsDefault`. */
   readonly timeoutMs?: number
-  /** A node (`StoreError.node`) that is asked only if no other is free. */
+  /** A node (`StoreError.node`) to use only if no other is free. */
   readonly avoid?: string | undefined
 }
 
@@ -64,15 +64,15 @@ export interface GetOptions extends CallOptions {
   readonly basicQuorum?: boolean
   /** Default true, as in Riak. */
   readonly notFoundOk?: boolean
-  /** Without the values: the siblings have empty ones. */
+  /** Fetch only metadata. Siblings have empty values. */
   readonly head?: boolean
   /** For a deleted object, return its context instead of `undefined`. Default true: the next put must cover it. */
   readonly deletedContext?: boolean
-  /** What an earlier read found: returned as it is, and not sent again, where the object has not changed since. */
+  /** A previous result, for a conditional get. It is returned as is if the object is unchanged. */
   readonly known?: Fetched
-  /** Asks one node after the other until one finds it: a node that is cut off from the others finds only its own. */
+  /** Try each node until one finds the object. A partitioned node sees only its own replicas. */
   readonly everywhere?: boolean
-  /** Asks only the node that owns the key's first replica: what lies on its own disk. Fails while it is away. */
+  /** Read only the first primary replica. Fails while its node is down. */
   readonly firstOwnerOnly?: boolean
 }
 
@@ -86,11 +86,11 @@ export interface PutOptions extends CallOptions {
   readonly returnBody?: boolean
   readonly ifNoneMatch?: boolean
   readonly ifNotModified?: boolean
-  /** Stores on nodes that own the key, and on none that stands in for one that is away. */
+  /** Write only to primaries, never to fallbacks (`sloppy_quorum=false`). */
   readonly ownersOnly?: boolean
   /**
-   * If the connection breaks before the answer, send the same bytes again through another node. Only for values
-   * whose merge makes a second copy harmless. Default false: the put fails with the outcome `indefinite`.
+   * Retry on another node if the connection breaks. Use it only if a duplicate sibling merges harmlessly. By default,
+   * the put fails with the outcome `indefinite`.
    */
   readonly isRepeatable?: boolean
 }
@@ -109,7 +109,7 @@ export interface IndexQuery extends CallOptions {
   readonly from?: string
   readonly to?: string
   readonly returnTerms?: boolean
-  /** Entries per page; they are sorted then. */
+  /** The page size. Paginated results are sorted. */
   readonly maxResults?: number
   readonly continuation?: Uint8Array | undefined
 }
@@ -121,7 +121,7 @@ export interface IndexPage {
   readonly continuation: Uint8Array | undefined
 }
 
-/** The bucket properties that the program uses. */
+/** The bucket properties that Ringpost uses. */
 export interface BucketProps {
   readonly n_val?: number
   readonly allow_mult?: boolean
@@ -155,7 +155,7 @@ export type JobBucket = { readonly type: string; readonly bucket: string } & (
 /** The function of a phase: Erlang on the cluster, or JavaScript (Riak 2.x only). */
 export type JobFunction = {
   readonly arg?: JsonValue
-  /** Whether its results are part of the answer. Default: only for the last phase. */
+  /** Whether to return this phase's results. By default, true only for the last phase. */
   readonly keep?: boolean
 } & (
   | { readonly language: 'erlang'; readonly module: string; readonly function: string }
@@ -163,7 +163,7 @@ export type JobFunction = {
   | { readonly language: 'javascript'; readonly name: string }
 )
 
-/** A map is called once for each input, at a node that has it; a reduce with batches, and with its own results. */
+/** A map runs once per input, on a node that holds it. A reduce runs on batches, including its own output. */
 export type MapReducePhase = { readonly map: JobFunction } | { readonly reduce: JobFunction }
 
 /** The map function also gets `keyData`; for a missing object an Erlang function gets nothing else, not even the key. */
@@ -184,7 +184,7 @@ export interface NodeHealth {
   readonly isDown: boolean
   /** Why its last probe failed; empty while it is up. */
   readonly reason: string
-  /** It answers, but gets no requests: it belongs to another cluster than the others. */
+  /** The node responds but is excluded, because it belongs to a different cluster. */
   readonly isStranger?: boolean
 }
 
@@ -195,11 +195,11 @@ export interface RiakHealth {
   readonly changedAtMs: number
   /** Absent where the backend has no addresses. */
   readonly nodes?: readonly NodeHealth[]
-  /** Why the disk of an embedded node took no write; absent once it has taken one. */
+  /** Why an embedded node's disk is not writable. Cleared by the next successful write. */
   readonly refusal?: string
 }
 
-/** How long a node's last answers took, measured here, ms; absent after too few answers. */
+/** A node's recent latencies in ms, measured by the client. Absent if there are too few samples. */
 export interface NodeTimes {
   readonly address: string
   readonly reads?: AnswerTimes
@@ -208,7 +208,7 @@ export interface NodeTimes {
 
 export interface AnswerTimes {
   readonly median: number
-  /** 95 of 100 answers were quicker. */
+  /** The 95th percentile. */
   readonly slow: number
 }
 
@@ -239,10 +239,10 @@ export interface RiakKv {
   /**
    * `timeoutMs` is `jobTimeoutMsDefault` by default.
    *
-   * @returns the results of the last phase that keeps them, in any order.
-   * @throws JobRefusedError with a `reason`, where the cluster cannot run it or a phase fails;
-   *   OperationError `BLOG_TOO_LARGE` over `jobAnswerBytesMax`, `BLOG_UNREADABLE_VALUE` for results
-   *   that are no list (Riak makes an object of a list of pairs), `BLOG_TIMEOUT`.
+   * @returns the results of the last phase with `keep`, in any order.
+   * @throws JobRefusedError if the cluster cannot run the job or a phase fails.
+   * @throws OperationError `BLOG_TOO_LARGE` above `jobResultBytesMax`, `BLOG_UNREADABLE_VALUE` if the results are not a
+   *   list (Riak turns a list of pairs into an object), or `BLOG_TIMEOUT`.
    */
   mapReduce(job: MapReduceJob): Promise<readonly JsonValue[]>
   /**
@@ -254,9 +254,9 @@ export interface RiakKv {
   updateCounter(at: Location, amount: number, options?: CallOptions): Promise<number>
   /** @returns undefined if the counter does not exist. */
   fetchCounter(at: Location, options?: CallOptions): Promise<number | undefined>
-  /** How many nodes are usable, and since when (monotonic ms): so the store knows whether to believe "not found". */
+  /** How many nodes are usable, and since when. The store uses this to decide whether to trust "not found". */
   health(): RiakHealth
-  /** For each node; absent if the backend has no addresses. */
+  /** Latencies per node. Absent if the backend has no addresses. */
   times?(): readonly NodeTimes[]
   /** Requests sent so far, by kind. */
   counts(): Readonly<Record<string, number>>
@@ -264,23 +264,20 @@ export interface RiakKv {
   stop(): Promise<void>
 }
 
-/** How the program signs in to a cluster whose security is on (`riak admin security enable`). */
+/** Credentials for a cluster with security enabled (`riak admin security enable`). */
 export interface RiakLogin {
   readonly user: string
-  /** Empty where the certificate or the address of this machine is enough. */
+  /** Empty for certificate or trusted-address authentication. */
   readonly password: string
-  /** The authorities that may have signed the nodes' certificates (PEM). Default: those that Node.js knows. */
+  /** The CAs trusted for node certificates (PEM). Defaults to those of Node.js. */
   readonly ca?: string
-  /** Our own certificate and its key (PEM), for nodes that ask for one. */
+  /** The client certificate and key (PEM), for nodes that require one. */
   readonly certificate?: { readonly cert: string; readonly key: string }
-  /** Also talk without TLS to a node whose security is off: for the hour in which it is switched on. */
+  /** Allow plaintext connections to nodes without security. Intended for use while enabling it. */
   readonly mayBePlain: boolean
 }
 
-/**
- * The kinds of requests, as `counts()` names them. Without an answer, a write may have changed something. A short read
- * that is late is asked of a second node.
- */
+/** The call types, as named by `counts()`. A write may take effect without a response. Short reads are hedged. */
 export const callKinds = {
   ping: 'read',
   serverInfo: 'read',
@@ -308,7 +305,7 @@ export const noCalls = Object.fromEntries(
   Object.keys(callKinds).map((kind) => [kind, 0]),
 ) as Readonly<Record<CallKind, number>>
 
-/** Why a connection failed, where neither the system nor TLS has a code for it. `doctor` picks its advice by these. */
+/** Connection failures that have no system or TLS error code. `doctor` matches on these to choose its advice. */
 export const connectFailures = {
   otherProtocol: 'it speaks HTTP or something else, not Protocol Buffers',
   securityOff: 'its security is off, and RIAK_USER is for nodes where it is on',

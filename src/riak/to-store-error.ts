@@ -1,9 +1,9 @@
 /**
- * Turns Riak's error texts into errors with a code. In Protocol Buffers every error has the number 0; only its text,
- * mostly an Erlang term, tells them apart.
+ * Maps Riak's error messages to `StoreError`s. Over Protocol Buffers every error has code 0, so only the text (usually
+ * an Erlang term) distinguishes them.
  *
- * The `outcome` of a write is `definite` only if Riak refuses it before it stores anything. After any other error some
- * vnodes may have the value, for Riak does not roll back.
+ * A write's `outcome` is `definite` only if Riak rejects it before storing anything. After any other error, some vnodes
+ * may have the value, because Riak does not roll back.
  *
  * Source: basho/riak_kv src/riak_kv_put_fsm.erl, riak_kv_get_fsm.erl, riak_kv_pb_object.erl; captures
  * of a Riak 3.2.3 (order of the numbers in `…_unsatisfied`: wanted, got).
@@ -31,8 +31,8 @@ interface Meaning {
   readonly pattern: RegExp
   readonly code: StoreErrorCode
   /** Comes before Riak's own text in the message. */
-  readonly sentence: string
-  /** Some vnodes may have stored the write. Without it, Riak refuses the write before it stores anything. */
+  readonly description: string
+  /** Some vnodes may have stored the write. If absent, Riak rejects it before storing anything. */
   readonly mayBeStored?: true
 }
 
@@ -40,131 +40,131 @@ const meanings: readonly Meaning[] = [
   {
     pattern: /^(?:timeout|\{error,timeout\}|request timed out)/,
     code: 'BLOG_TIMEOUT',
-    sentence: 'Riak had no answer in time',
+    description: 'Riak timed out',
     mayBeStored: true,
   },
   {
     // `mailbox_overload`: a vnode of an index query or a job has too many messages waiting.
     pattern: /^overload|^\{error,overload\}|mailbox_overload/,
     code: 'BLOG_OVERLOADED',
-    sentence: 'Riak has too much to do',
+    description: 'Riak is overloaded',
     mayBeStored: true,
   },
   {
-    // An embedded node says so; other nodes have stored the value, if they could.
+    // Sent only by embedded nodes. Other nodes may have stored the value.
     pattern: /^disk_failure\b/,
     code: 'BLOG_UNAVAILABLE',
-    sentence: 'the disk of the Riak node takes no writes',
+    description: 'the disk of the Riak node is not writable',
     mayBeStored: true,
   },
   {
     pattern: /^all_nodes_down/,
     code: 'BLOG_UNAVAILABLE',
-    sentence: 'no Riak node that holds this key is up',
+    description: 'no Riak node that holds this key is up',
   },
   {
-    // A starting node answers pings seconds before it knows get, put and the other requests of `riak_kv`.
+    // A starting node responds to pings seconds before the `riak_kv` service is registered.
     pattern: /^Unknown message code: (?:9|11|13|15|17|19|21|25|50|80|82)$/,
     code: 'BLOG_UNAVAILABLE',
-    sentence: 'this Riak node is starting, and takes no requests yet',
+    description: 'this Riak node is starting and does not accept requests yet',
   },
   {
     pattern: /insufficient_vnodes/,
     code: 'BLOG_QUORUM_UNMET',
-    sentence: 'some partitions have no vnode that is up',
+    description: 'some partitions have no vnode that is up',
   },
   {
     // The last one is part of the crash report of an index query in 3.2.
     pattern:
       /^no_type$|^(?:Invalid|Unknown) bucket type|^No bucket-type named|no bucket type|\{error,no_type\}/,
     code: 'BLOG_NO_BUCKET_TYPE',
-    sentence: 'the bucket type does not exist or is not active',
+    description: 'the bucket type does not exist or is not active',
   },
   {
     pattern: /^\{(?:n|r|pr|w|dw|pw|rw|node_confirms)_val_violation,/,
     code: 'BLOG_BAD_REQUEST',
-    sentence: 'more vnodes were asked for than hold the key',
+    description: 'the quorum exceeds the number of replicas',
   },
   {
     pattern: /^\{too_large,/,
     code: 'BLOG_TOO_LARGE',
-    sentence: 'the object is larger than Riak stores',
+    description: 'the object exceeds the Riak size limit',
   },
   {
     pattern: /^\{too_many_siblings,/,
     code: 'BLOG_REFUSED_BY_RIAK',
-    sentence: 'the object has too many siblings',
+    description: 'the object has too many siblings',
   },
   {
     pattern: /^(?:match_found|modified|notfound)$/,
     code: 'BLOG_REFUSED_BY_RIAK',
-    sentence: 'the condition of the write is not met',
+    description: 'the condition of the write is not met',
   },
   {
-    // Only a query shows it: a put with an index succeeds there, and its entry is dropped.
+    // Only queries fail. A put succeeds and silently drops its index entries.
     pattern: /indexes_not_supported/,
     code: 'BLOG_NO_INDEXES',
-    sentence: 'the storage backend has no indexes (use leveled or leveldb)',
+    description: 'the storage backend has no indexes (use leveled or leveldb)',
   },
   {
-    // A job class that is off in riak.conf. Its name is `{riak_kv,secondary_index}`, or another.
+    // A job class that is disabled in riak.conf, such as `{riak_kv,secondary_index}`.
     pattern: /^Operation '.*secondary_index.*' is not enabled/,
     code: 'BLOG_NO_INDEXES',
-    sentence: 'queries of secondary indexes are switched off',
+    description: 'secondary index queries are disabled',
   },
   {
     pattern: /^Operation '.*' is not enabled/,
     code: 'BLOG_REFUSED_BY_RIAK',
-    sentence: 'requests of this kind are switched off',
+    description: 'this type of request is disabled',
   },
   {
-    // The answer to every request, pings included. A TLS tunnel does not help: TLS begins inside the protocol.
+    // Returned for every request, including pings. A TLS tunnel does not help, because the protocol uses STARTTLS.
     pattern: /^Security is enabled, please/,
     code: 'BLOG_SECURITY_ON',
-    sentence:
+    description:
       'security is on: give Ringpost a user (RIAK_USER, docs/cluster.md), or switch it off (riak admin ' +
       'security disable)',
   },
   {
     pattern: /^Permission denied/,
     code: 'BLOG_SECURITY_ON',
-    sentence: 'the user of RIAK_USER lacks a right (cluster/grants.sh grants all that are needed)',
+    description: 'RIAK_USER lacks a permission (cluster/grants.sh grants all that are needed)',
   },
   {
     pattern: /precommit_fail|^PUT aborted by pre-commit hook|^Invalid bucket properties/,
     code: 'BLOG_REFUSED_BY_RIAK',
-    sentence: 'Riak refused the write',
+    description: 'Riak rejected the write',
   },
   {
     pattern: /^(?:Key|Bucket|Type) cannot be zero-length/,
     code: 'BLOG_BAD_REQUEST',
-    sentence: 'a name is empty',
+    description: 'a name is empty',
   },
 ]
 
-/** Errors of a MapReduce job; for any other text a phase failed. */
+/** Known MapReduce errors. Any other message means that a phase failed. */
 const jobRefusals: readonly {
   readonly pattern: RegExp
   readonly reason: JobRefusal
-  readonly sentence: string
+  readonly description: string
 }[] = [
   {
     pattern:
       /insecure_module_path|^Permission denied|not_allowed|^Operation '.*' is not enabled|^Unknown message code/,
     reason: 'not-allowed',
-    sentence: 'the job is not allowed',
+    description: 'the job is not allowed',
   },
   {
     // Riak names a phase by its number, or, if it is not the last one, by its place in the pipe.
     pattern: /^Phase (?:\d+|\{\w+,\d+\}): (?:invalid module named in|.* which is not exported)/s,
     reason: 'unknown-function',
-    sentence: 'no such function is loaded',
+    description: 'no such function is loaded',
   },
   {
-    // 3.x does not refuse a reduce in JavaScript, but crashes with the phase in its report.
+    // Riak 3.x crashes on a JavaScript reduce, and includes the phase in the crash report.
     pattern: /^Phase (?:\d+|\{\w+,\d+\}): The PhaseSpec part of|\{js(?:fun|anon),/s,
     reason: 'no-javascript',
-    sentence: 'the cluster runs no JavaScript',
+    description: 'the cluster does not support JavaScript',
   },
 ]
 
@@ -172,7 +172,7 @@ const jobRefusals: readonly {
 function toJobError(text: string, node: string | undefined): StoreError | undefined {
   const known = jobRefusals.find(({ pattern }) => pattern.test(text))
   if (known !== undefined) {
-    const message = `mapReduce: ${known.sentence}: ${cut(text)}`
+    const message = `mapReduce: ${known.description}: ${cut(text)}`
     return new JobRefusedError(known.reason, message, { node })
   }
   if (meanings.some(({ pattern }) => pattern.test(text))) return undefined
@@ -192,13 +192,13 @@ function failureIn(text: string): string {
   }
 }
 
-/** @returns the line of riak.conf that allows what Riak refused in this text as a job class that is off. */
+/** Returns the riak.conf line that enables the job class named in an "Operation … is not enabled" error. */
 export function settingFor(text: string): string | undefined {
   const found = /Operation '\{(\w+),(\w+)\}' is not enabled/.exec(text)
   return found === null ? undefined : `cluster.job.${found[1]}.${found[2]} = enabled`
 }
 
-/** What an embedded node says of a disk that takes no writes. */
+/** Extracts the reason from an embedded node's `disk_failure` error. */
 export function diskRefusal(text: string): { readonly refusal: string } | undefined {
   const [, refusal] = /^disk_failure: (.*)/s.exec(text) ?? []
   return refusal === undefined ? undefined : { refusal }
@@ -210,9 +210,9 @@ function cut(text: string): string {
 
 /**
  * @param text - `errmsg` as Riak sent it.
- * @param call - which request it answers.
- * @param from - `node`: its address. `mayBeStored`: the same write was sent before and its answer lost, so that a
- *   refusal does not prove that nothing was stored.
+ * @param call - the kind of request that failed.
+ * @param from - the node's address, and whether an earlier attempt may have stored the write. In that case a rejection
+ *   does not prove that nothing was stored.
  */
 export function toStoreError(
   text: string,
@@ -231,10 +231,10 @@ export function toStoreError(
   const meaning = meanings.find(({ pattern }) => pattern.test(text))
   const isRefusedFirst = meaning !== undefined && !meaning.mayBeStored && from.mayBeStored !== true
   const outcome: Outcome = operation === 'read' || isRefusedFirst ? 'definite' : 'indefinite'
-  const sentence = `${meaning?.sentence ?? 'Riak refused the request'}: ${cut(text)}`
+  const description = `${meaning?.description ?? 'Riak rejected the request'}: ${cut(text)}`
   return new OperationError(
     meaning?.code ?? 'BLOG_REFUSED_BY_RIAK',
-    `${call}: ${diskRefusal(text)?.refusal ?? sentence}`,
+    `${call}: ${diskRefusal(text)?.refusal ?? description}`,
     outcome,
     { node },
   )

@@ -1,8 +1,8 @@
 /**
  * The `HttpNetwork` port on Node's HTTP server, with limits on connections, headers, bodies and slow clients.
  *
- * Invariants: the requests of one connection are answered one after the other, in their order; the bodies in memory
- * never exceed `riakHttpHeldBytesMax` together; closing does not wait for idle connections.
+ * Invariants: each connection's requests are handled in order. Buffered bodies never exceed `riakHttpHeldBytesMax` in
+ * total. Closing does not wait for idle connections.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
@@ -18,18 +18,18 @@ export const riakHttpHeaderBytesMax = 65_536
 /** Bodies of all requests in memory. */
 const riakHttpHeldBytesMax = 268_435_456
 const riakHttpConnectionsMax = 1_024
-/** Requests that a connection may send before it was answered; more end the connection. */
+/** The limit of pipelined requests. A connection that exceeds it is closed. */
 export const riakHttpPipelinedMax = 256
 
 export interface HttpOptions {
   readonly log?: Log
-  /** Default `riakHttpConnectionsMax`; further ones are closed at once. */
+  /** Defaults to `riakHttpConnectionsMax`. Further connections are closed immediately. */
   readonly connectionsMax?: number
   /** Timeouts for slow clients, ms; for tests. */
   readonly headersMs?: number
   readonly requestMs?: number
   readonly keepAliveMs?: number
-  /** How long closing waits for requests that are under way. */
+  /** How long closing waits for in-flight requests. */
   readonly lingerMs?: number
 }
 
@@ -46,7 +46,7 @@ export function httpNetwork(options: HttpOptions = {}): HttpNetwork {
 
 /** The requests of one connection. */
 interface Turns {
-  /** Settles when the last request that arrived has been answered; never rejects. */
+  /** Resolves when the last queued request has been handled. Never rejects. */
   last: Promise<void>
   waiting: number
 }
@@ -58,7 +58,7 @@ class HttpListener {
   readonly #answer: HttpHandler
   readonly #sockets = new Map<Socket, Turns>()
   readonly #budget: BodyBudget = { heldBytes: 0 }
-  /** Connections that have not said yet whether they speak TLS. */
+  /** Connections that have sent nothing yet, so their protocol is unknown. */
   readonly #silent: ReadonlySet<Socket>
   #isClosing = false
   #closing: Promise<void> | undefined
@@ -151,7 +151,7 @@ class HttpListener {
     })
     if (read.kind === 'gone') return
     if (read.kind === 'refused') {
-      this.#options.log?.write('warn', 'a request was refused for its size', {
+      this.#options.log?.write('warn', 'a request was rejected as too large', {
         status: read.status,
       })
       await sendAnswer(outgoing, refusal(read.status), { isLast: true, isUnread: true })
@@ -170,8 +170,8 @@ class HttpListener {
           else aborts.push(aborted)
         },
       }
-      const answer = await this.#answer(request)
-      await sendAnswer(outgoing, answer, { isLast: this.#isClosing, isUnread: false })
+      const response = await this.#answer(request)
+      await sendAnswer(outgoing, response, { isLast: this.#isClosing, isUnread: false })
     } finally {
       read.release()
     }
@@ -207,12 +207,12 @@ function refusal(status: 413 | 503): HttpAnswer {
 const handshake = 22
 
 /**
- * HTTPS on the port of an HTTP server: the first byte of a connection tells which one the client speaks.
+ * Serves HTTPS on an HTTP server's port, by sniffing each connection's first byte. The certificate is loaded only when
+ * a TLS client connects.
  *
- * Only a client that speaks TLS costs a certificate.
+ * Call it after registering all `connection` listeners.
  *
- * Call it after all listeners of `connection`, which get HTTP.
- * @returns connections on which nothing has arrived.
+ * @returns the connections that have sent nothing yet.
  */
 function alsoOverTls(server: Server, identity: () => Promise<TlsIdentity>): ReadonlySet<Socket> {
   const silent = new Set<Socket>()

@@ -1,4 +1,4 @@
-/** Writes an HTTP answer as fast as the client reads it. */
+/** Writes HTTP responses with backpressure, and reads request bodies within size limits. */
 
 import type { ServerResponse, IncomingMessage } from 'node:http'
 import { setTimeout } from 'node:timers/promises'
@@ -8,9 +8,9 @@ import type { HttpAnswer } from '../kernel/ports.ts'
 import { noBytes } from '../kernel/bytes.ts'
 
 export interface SendOptions {
-  /** Close the connection after the answer. */
+  /** Close the connection after the response. */
   readonly isLast: boolean
-  /** The request was not read to its end. */
+  /** The request body was not fully read. */
   readonly isUnread: boolean
 }
 
@@ -19,7 +19,7 @@ function limitSilence(outgoing: ServerResponse): void {
   outgoing.socket?.setTimeout(limits.pbStallMsMax)
 }
 
-/** Resolves when the last byte has been handed to the system, or the client has gone. Never rejects. */
+/** Resolves when the response is flushed or the client disconnects. Never rejects. */
 export async function sendAnswer(
   outgoing: ServerResponse,
   answer: HttpAnswer,
@@ -40,7 +40,7 @@ export async function sendAnswer(
     outgoing.end()
     await left
   } catch {
-    // The headers were sent already: only a broken connection tells the client that the answer is incomplete.
+    // The headers are already sent, so only a broken connection can signal an incomplete response.
     socket?.destroy()
   }
 }
@@ -84,16 +84,16 @@ async function sendPieces(
       if (next.value.length === 0 || outgoing.write(next.value)) continue
       limitSilence(outgoing)
       await leaving.orSooner(new Promise((resolve) => outgoing.once('drain', resolve)))
-      // The next piece may take longer.
+      // Producing the next chunk may take longer than the stall timeout.
       outgoing.socket?.setTimeout(0)
     }
   } finally {
-    // Without `await`: it may wait for a piece that never comes.
+    // Not awaited, because it may be blocked on a chunk that never comes.
     iterator.return?.().catch(() => undefined)
   }
 }
 
-/** Reads and drops the rest of the request for a while: if the connection were closed now, the answer could be lost. */
+/** Drains the request for a while, because closing the connection now could discard the response. */
 async function dropUnread(
   outgoing: ServerResponse,
   body: Uint8Array,
@@ -112,7 +112,7 @@ export interface BodyBudget {
 }
 
 type ReadBody =
-  /** Call `release` when the request was answered. */
+  /** Call `release` after responding. */
   | { readonly kind: 'whole'; readonly body: Uint8Array; readonly release: () => void }
   /** Too long (413), or too many bodies in memory (503). */
   | { readonly kind: 'refused'; readonly status: 413 | 503 }
@@ -122,7 +122,7 @@ type ReadBody =
 interface BodyBounds {
   readonly bytesMax: number
   readonly heldBytesMax: number
-  /** Called before the body is read: the place for `100 Continue`. */
+  /** Called before the body is read, to send `100 Continue`. */
   readonly onStart: () => void
 }
 

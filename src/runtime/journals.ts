@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { systemCode } from '../kernel/errors.ts'
 import type { Journals, Log } from '../kernel/ports.ts'
 
-/** @param folder - is made with the first journal. */
+/** @param folder - created with the first journal. */
 export function journalsIn(folder: string, log: Log): Journals {
   let hasWarned = false
   const tried = <T>(act: () => T): T | undefined => {

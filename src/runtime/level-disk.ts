@@ -1,17 +1,16 @@
 /**
  * The `Disk` port on LevelDB. One process at a time can open a folder.
  *
- * Reads of a few values are synchronous: a value in memory takes some microseconds, a switch to another thread fifty.
- * If such reads are slow on average, because they come from the disk or values are large, reads go to LevelDB's threads
- * for some time.
+ * Small reads are synchronous: a cached value takes a few microseconds, while a thread switch takes fifty. If they
+ * become slow on average (cache misses or large values), reads move to LevelDB's threads for a while.
  *
- * An import mostly reads keys that do not exist. After some hundred such reads LevelDB merges a file with the next level,
- * so that an import of 100,000 posts would write everything twenty times. A disk that was empty when it was opened keeps a
- * filter of the keys that were written since (`WrittenKeys`), and does not ask LevelDB for others.
+ * An import mostly reads missing keys. A few hundred misses trigger a seek compaction, so importing 100,000 posts would
+ * rewrite everything twenty times. A store that was empty when opened therefore keeps a Bloom filter of written keys
+ * (`WrittenKeys`) and skips LevelDB for all others.
  *
- * If a write fails, because the disk is full for example, half of it may be in LevelDB's log. LevelDB goes on writing
- * behind it, and finds none of that when it is opened the next time. So it gets no more writes until it was opened again,
- * which begins a new log. The next write does that, if the folder can be written. Until then it can be read.
+ * A failed write, e.g. on a full disk, may leave a partial record in LevelDB's log, and anything appended after it
+ * would be lost on recovery. The store therefore becomes read-only until it is reopened with a new log. The next write
+ * attempts that.
  */
 
 import { DiskRefusalError } from '../kernel/errors.ts'
@@ -28,23 +27,23 @@ import {
 } from './open-level.ts'
 import { noBytes } from '../kernel/bytes.ts'
 
-/** Up to so many values are read synchronously, more in LevelDB's threads. */
+/** Reads of up to this many keys are synchronous. */
 const diskReadsAtOnceMax = 8
 /** If synchronous reads take longer on average, reads go to LevelDB's threads for a while. */
 const diskSlowReadMicros = 200
-/** Reads stay with those threads for this many times the average. */
+/** Reads stay asynchronous for this multiple of the average read time. */
 const diskSlowReadRest = 1_000
-/** After the disk was full, LevelDB is opened again at most so often. */
+/** The minimum interval between attempts to reopen LevelDB. */
 const diskOpenPauseMs = 1_000
 
 export interface LevelDiskOptions extends LevelOptions {
   /** If synchronous reads take longer on average, they move to LevelDB's threads. Default `diskSlowReadMicros`. */
   readonly slowReadMs?: number
-  /** Told when the folder takes no more writes, and when it does again. */
+  /** Logs when the directory becomes unwritable and when it recovers. */
   readonly log?: Log
 }
 
-/** A scan reads so many entries ahead: at first few, because it may stop early, then more. */
+/** A scan's read-ahead starts small, because it may stop early, and then grows. */
 const readAheadEntriesMin = 16
 const readAheadEntriesMax = 512
 const readAheadBytes = 262_144
@@ -53,7 +52,8 @@ const readAheadBytes = 262_144
 const readShare = 1 / 32
 
 /**
- * Opens the folder, if it holds a store also where it is full or read-only: then writes are refused until it takes them.
+ * Opens the store. An existing store on a full or read-only disk opens for reading, and rejects writes until the disk
+ * recovers.
  *
  * @throws as `openLevel`.
  */
@@ -87,28 +87,28 @@ class LevelDisk implements Disk {
   /** Until then reads are asynchronous, monotonic ms. */
   private slowUntilMs = 0
   private isClosed = false
-  /** What `openedAs` said when this process opened the folder. */
+  /** The manifest name when this process opened the store. */
   private openedAs: string
-  /** Why the folder takes no writes. */
-  private refusal: Error | undefined
-  /** When it was last tried to open it again, monotonic ms. */
+  /** Why the store is not writable. */
+  private writeError: Error | undefined
+  /** The time of the last attempt to reopen, in monotonic ms. */
   private openedAtMs = -Infinity
   private opening: Promise<void> | undefined
 
-  /** @param refusal - `db` is a view of the folder. */
+  /** @param writeError - if set, `db` is a read-only view. */
   constructor(
     options: LevelDiskOptions,
     db: Db,
     openedAs: string,
     written?: WrittenKeys,
-    refusal?: Error,
+    writeError?: Error,
   ) {
     this.options = options
     this.slowReadMs = options.slowReadMs ?? diskSlowReadMicros / 1_000
     this.db = db
     this.openedAs = openedAs
     this.written = written
-    if (refusal !== undefined) this.refuse(refusal)
+    if (writeError !== undefined) this.refuse(writeError)
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
@@ -149,13 +149,13 @@ class LevelDisk implements Disk {
 
   async write(changes: readonly DiskChange[], options: { readonly sync: boolean }): Promise<void> {
     for (let tries = 1; ; tries++) {
-      if (this.refusal !== undefined) await this.openAgain()
-      if (this.refusal === undefined) {
+      if (this.writeError !== undefined) await this.openAgain()
+      if (this.writeError === undefined) {
         await this.put(changes, options).catch((error: unknown) => this.refuse(asError(error)))
       }
-      const { refusal } = this
-      if (refusal === undefined) return
-      if (tries === 2) throw refusal
+      const { writeError } = this
+      if (writeError === undefined) return
+      if (tries === 2) throw writeError
     }
   }
 
@@ -163,9 +163,9 @@ class LevelDisk implements Disk {
     const { folder, log } = this.options
     const known = writeRefusal(folder, error)
     const message = known === undefined ? error.message : `${known.what}; ${known.advice}`
-    if (message === this.refusal?.message) return
-    log?.write('error', 'the disk takes no writes', { reason: message })
-    this.refusal = known === undefined ? error : new DiskRefusalError(message, { cause: error })
+    if (message === this.writeError?.message) return
+    log?.write('error', 'the disk is not writable', { reason: message })
+    this.writeError = known === undefined ? error : new DiskRefusalError(message, { cause: error })
   }
 
   private async put(changes: readonly DiskChange[], options: { readonly sync: boolean }) {
@@ -178,7 +178,7 @@ class LevelDisk implements Disk {
     await batch.write({ sync: options.sync })
   }
 
-  /** Tries it once in `diskOpenPauseMs` at most. Reads and writes wait for it. */
+  /** Reopens at most once per `diskOpenPauseMs`. Concurrent reads and writes share the attempt. */
   private openAgain(): Promise<void> {
     this.opening ??= this.reopen().finally(() => {
       this.opening = undefined
@@ -186,7 +186,7 @@ class LevelDisk implements Disk {
     return this.opening
   }
 
-  /** Closes what can be read only where the folder can be written. */
+  /** Keeps the current handle open for reads until the directory is known to be writable. */
   private async reopen(): Promise<void> {
     const isRested = performance.now() - this.openedAtMs > diskOpenPauseMs
     if (this.isClosed || !isRested) return
@@ -199,8 +199,8 @@ class LevelDisk implements Disk {
       if (db.location === folder) await db.close()
       this.db = await openLevel(options)
       this.openedAs = await openedAs(folder)
-      this.refusal = undefined
-      log?.write('info', 'the disk takes writes again', { folder })
+      this.writeError = undefined
+      log?.write('info', 'the disk is writable again', { folder })
       if (db.location !== folder) await closeView(db)
     } catch (error) {
       this.refuse(asError(error))
@@ -233,9 +233,9 @@ class LevelDisk implements Disk {
   }
 }
 
-/** This process must start again: what it remembers of the store, such as ids that it may use, would be wrong. */
+/** A restart is required, because cached state such as reserved ids may be out of date. */
 function changedByOthers(folder: string): DiskRefusalError {
-  const message = `another program has written to ${folder} since it took no writes: start this one again`
+  const message = `another process wrote to ${folder} while it was not writable: restart this process`
   return new DiskRefusalError(message)
 }
 

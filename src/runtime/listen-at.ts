@@ -5,7 +5,7 @@ import type { AddressInfo, Server } from 'node:net'
 import { OperationError, systemCode } from '../kernel/errors.ts'
 import type { Listening } from '../kernel/ports.ts'
 
-/** @returns where it listens. @throws OperationError `BLOG_UNAVAILABLE` */
+/** @returns the bound address. @throws OperationError `BLOG_UNAVAILABLE` */
 export function listenAt(
   server: Server,
   { host, port }: { readonly host: string; readonly port: number },

@@ -1,9 +1,9 @@
-/** The log: one JSON object a line, on standard error. */
+/** Structured logging: one JSON object per line, on standard error. */
 
 import { destination, pino, type DestinationStream } from 'pino'
 import type { Log, LogLevel } from '../kernel/ports.ts'
 
-/** Text that waits while the log cannot be written. Later lines are lost. */
+/** The buffer size while the log is not writable. Further lines are dropped. */
 const logWaitingBytesMax = 1_048_576
 
 export interface LogOptions {
@@ -22,7 +22,7 @@ function serialisable(fields: Readonly<Record<string, unknown>>): Record<string,
   return Object.fromEntries(entries) as Record<string, unknown>
 }
 
-/** Escapes characters that JSON allows, but a terminal takes for commands or line ends. */
+/** Escapes characters that are valid in JSON but that a terminal treats as control codes or line breaks. */
 function escaped(to: DestinationStream): DestinationStream {
   const code = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
   return {
@@ -33,8 +33,7 @@ function escaped(to: DestinationStream): DestinationStream {
 }
 
 /**
- * Lines that cannot be written, such as on a full disk, are written with the next one that can. The program goes on: it has
- * more to do than to say so.
+ * Lines that fail to write, e.g. on a full disk, are retried with the next line. Logging errors never stop the process.
  */
 function standardError(): DestinationStream {
   const to = destination({ fd: 2, sync: true, maxLength: logWaitingBytesMax })

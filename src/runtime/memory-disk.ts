@@ -1,10 +1,10 @@
 /**
- * An ordered store in memory, for tests and throw-away nodes. What is closed is gone.
+ * An ordered in-memory store, for tests and temporary nodes.
  *
  *     blocks   [ aa … ac ] [ ad … b0 ] [ b1 … ]      each sorted, at most 128 entries, none empty
  *
- * A block is replaced, never changed, so that a scan can go on reading the list of blocks as it was.
- * Keys are kept as latin1 strings: those compare by byte, and faster than buffers.
+ * Blocks are copy-on-write, so a scan reads a consistent snapshot. Keys are latin1 strings, which compare bytewise and
+ * faster than buffers.
  */
 
 import { setImmediate } from 'node:timers/promises'
@@ -13,7 +13,7 @@ import type { Disk, DiskChange, DiskRange } from '../kernel/ports.ts'
 import { latin1, noBytes } from '../kernel/bytes.ts'
 
 const blockEntriesMax = 128
-/** A long scan lets other work of the event loop run after so many entries. */
+/** A long scan yields to the event loop after this many entries. */
 const entriesBetweenPauses = 2_000
 
 interface Block {
@@ -21,7 +21,7 @@ interface Block {
   readonly values: readonly Uint8Array[]
 }
 
-/** The first position at which `isBelow` is false: it is true for all before. */
+/** Binary search for the first index at which `isBelow` is false. */
 function firstNotBelow(length: number, isBelow: (at: number) => boolean): number {
   let low = 0
   let high = length
@@ -101,7 +101,7 @@ export class MemoryDisk implements Disk {
     )
   }
 
-  /** @param value - empty: the key is deleted. */
+  /** @param value - one element to store, or none to delete the key. */
   private set(name: string, value: readonly Uint8Array[]): void {
     const index = this.blockOf(name)
     const old = this.blocks[index] ?? { keys: [], values: [] }

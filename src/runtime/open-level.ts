@@ -1,9 +1,8 @@
 /**
- * Opens LevelDB: the folder itself, or a view of a folder that cannot be written.
+ * Opens LevelDB, either directly or as a read-only view.
  *
- * LevelDB writes when it opens a folder: what its log holds becomes a new file. Where the disk is full or read-only, it opens
- * a temporary folder of links to the store's files instead. LevelDB never changes a file that is complete, so the store stays
- * as it is.
+ * LevelDB writes on open, to turn its log into a table. On a full or read-only disk, a temporary directory of symlinks
+ * to the store's files is opened instead. LevelDB never modifies a finished file, so the store is unaffected.
  */
 
 import {
@@ -22,16 +21,16 @@ import { join, resolve } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { diskFull, diskReadOnly, noPermission, OperationError } from '../kernel/errors.ts'
 
-/** After the disk was full, LevelDB is opened again only where this much is free beyond what it writes then. */
+/** The free space required to reopen LevelDB, beyond what log recovery writes. */
 const diskRoomBytesMin = 8_388_608
 
-/** Settings for LevelDB's memory, in bytes if nothing else is said. */
+/** LevelDB memory settings, in bytes unless stated otherwise. */
 interface DiskMemory {
-  /** For blocks that were read. */
+  /** The block cache. */
   readonly cache: number
   /** Writes are collected up to this size, then written to a file; meanwhile a second buffer is used. */
   readonly writeBuffer: number
-  /** Size of a file: a merge maps a dozen of them into memory. */
+  /** The table file size. A compaction maps about a dozen files into memory. */
   readonly file: number
   /** Number of files that stay mapped into memory. */
   readonly openFiles: number
@@ -44,7 +43,7 @@ const serverMemory: DiskMemory = {
   file: 16 * 1_048_576,
   openFiles: 1_000,
 }
-/** A command reads little twice: an export of 1,300 files takes a tenth longer with 200 open files than with 300. */
+/** CLI commands rarely reread data. An export of 1,300 files is 10% slower with 200 open files than with 300. */
 const commandMemory: DiskMemory = {
   cache: 8 * 1_048_576,
   writeBuffer: 16 * 1_048_576,
@@ -55,12 +54,12 @@ const commandMemory: DiskMemory = {
 export interface LevelOptions {
   /** Created if it is missing. */
   readonly folder: string
-  /** What opens it. Default: a server. */
+  /** Selects the memory settings. Defaults to `server`. */
   readonly lifetime?: 'server' | 'command'
   readonly writeBufferBytes?: number
 }
 
-/** Each open file's index, a key a block, stays in memory: 2 % of the store, four times that with LevelDB's 4 KiB. */
+/** Table indexes hold one key per block in memory: 2% of the store at this size, 8% at the default 4 KiB. */
 const blockBytes = 16 * 1_024
 
 export type Db = ClassicLevel<Uint8Array, Uint8Array>
@@ -102,32 +101,36 @@ function openingError(folder: string, error: unknown): OperationError {
 }
 
 const refusals: readonly (readonly [RegExp, reason: string, advice: string])[] = [
-  [diskFull, 'its disk is full', 'make 200 MB of room'],
-  [diskReadOnly, 'its disk is read-only', 'see in dmesg why, and mount it writable'],
-  [noPermission, 'its owner is another user', 'give it to the user of this program (chown -R)'],
+  [diskFull, 'its disk is full', 'free 200 MB of disk space'],
+  [diskReadOnly, 'its disk is read-only', 'check dmesg for the cause and remount it read-write'],
+  [
+    noPermission,
+    'it is owned by another user',
+    'change its owner to the user that runs Ringpost (chown -R)',
+  ],
 ]
 
-/** Why a folder takes no writes, and what to do. */
+/** Why a directory is not writable, and how to fix it. */
 export interface WriteRefusal {
   readonly what: string
   readonly advice: string
 }
 
-/** @param error - of the system or of LevelDB. @returns undefined if the folder is not the reason. */
+/** @param error - a system or LevelDB error. @returns undefined if it has another cause. */
 export function writeRefusal(folder: string, error: unknown): WriteRefusal | undefined {
   const refusal = refusals.find(([pattern]) => pattern.test(String(error)))
   if (refusal === undefined) return undefined
   const [, reason, advice] = refusal
   return {
-    what: `${folder} takes no writes: ${reason}`,
-    advice: `${advice}; then writes go on by themselves`,
+    what: `${folder} is not writable: ${reason}`,
+    advice: `${advice}; writes will resume automatically`,
   }
 }
 
-/** A view gets more files than this only by merging files, which would copy the store. */
+/** A view creates more files than this only through compaction, which would copy the store. */
 const viewFilesMax = 16
 
-/** Opens a view of the folder, for reading. @throws Error if there is no room for it either. */
+/** Opens a read-only view. @throws Error if there is no temporary space for it either. */
 export async function openView(options: LevelOptions): Promise<Db> {
   let view = ''
   let failure: unknown
@@ -149,8 +152,8 @@ export async function openView(options: LevelOptions): Promise<Db> {
 }
 
 /**
- * A file that was being written when the disk failed is no part of the store: LevelDB gives its name to a new one, and cannot
- * write that through the link.
+ * Skips files that were incomplete when the disk failed. LevelDB reuses their names and cannot write through the
+ * symlink.
  */
 async function openPastUnfinished(options: LevelOptions, links: readonly string[]): Promise<Db> {
   try {
@@ -166,7 +169,7 @@ async function openPastUnfinished(options: LevelOptions, links: readonly string[
   }
 }
 
-/** LevelDB merges no more files after it has failed to write one: here a folder has the name of the next. */
+/** LevelDB stops compacting after a write error, so occupy the next table file names with directories. */
 async function forbidMerges(view: string): Promise<void> {
   const last = Math.max(...(await readdir(view)).map((name) => Number(/\d+/.exec(name)?.[0] ?? 0)))
   for (let next = last + 1; next <= last + viewFilesMax; next++) {
@@ -174,18 +177,18 @@ async function forbidMerges(view: string): Promise<void> {
   }
 }
 
-/** @param db - a view, which is closed and removed. */
+/** Closes a view and removes its directory. */
 export async function closeView(db: Db): Promise<void> {
   await db.close()
   await rm(db.location, { recursive: true, force: true })
 }
 
-/** The name of the file that LevelDB began when it opened the folder: another one means that somebody has opened it since. */
+/** The current manifest name. It changes every time a process opens the store. */
 export function openedAs(folder: string): Promise<string> {
   return readFile(join(folder, 'CURRENT'), 'latin1')
 }
 
-/** Opening it writes what its logs hold into new files. @throws Error if that must fail. */
+/** Throws unless the directory is writable and has room for log recovery. */
 export async function assertWritable(folder: string): Promise<void> {
   const probe = join(folder, 'write-probe')
   try {
@@ -199,5 +202,5 @@ export async function assertWritable(folder: string): Promise<void> {
   const { bavail, bsize } = await statfs(folder)
   const logBytes = facts.reduce((sum, { size }) => sum + size, 0)
   if (bavail * bsize > logBytes + diskRoomBytesMin) return
-  throw new Error('ENOSPC: there is no room to open the store')
+  throw new Error('ENOSPC: not enough space to open the store')
 }

@@ -1,6 +1,6 @@
 /**
- * Tells how soon a password would be guessed. zxcvbn knows what people choose: leaked passwords, names,
- * words, rows of keys, dates, and disguised forms of them. It is also given names and addresses of the owner.
+ * Estimates password strength with zxcvbn, which detects leaked passwords, names, words, keyboard patterns, dates and
+ * their variants. The user's own names and email addresses are added to its dictionary.
  *
  * Its dictionaries take some 60 MB. They are loaded when first needed, in a thread that ends afterwards
  * (`src/bootstrap/machine.ts`).
@@ -10,12 +10,12 @@
 
 import { limits } from '../kernel/limits.ts'
 
-/** Scores go up to 4. This one is enough against guesses at the login, and against a stolen hash. */
+/** On a scale of 0 to 4. A score of 3 resists both online guessing and attacks on a stolen hash. */
 const scoreMin = 3
-/** Characters at the beginning and the end of a password in which words, names and rows of keys are searched. */
+/** The number of characters analysed at each end of a password. */
 export const passwordCharsJudged = 32
 
-/** Well-known examples, and the name of this program. */
+/** Well-known example passwords and the product name. */
 const knownEverywhere = ['ringpost', 'correcthorsebatterystaple', 'correct horse battery staple']
 
 async function openJudge() {
@@ -26,7 +26,7 @@ async function openJudge() {
   ])
   const { warnings } = english.translations
   const personal =
-    'It is made of a well-known example, or of a name or an address of yours or this blog’s.'
+    'It is based on a well-known example, or on your name, email address or blog title.'
   return new ZxcvbnFactory({
     dictionary: { ...common.dictionary, ...english.dictionary },
     graphs: common.adjacencyGraphs,
@@ -37,8 +37,8 @@ async function openJudge() {
 let judge: ReturnType<typeof openJudge> | undefined
 
 /**
- * @param known - names and addresses of the owner, and the blog's title.
- * @returns sentences that say why the password is weak, and what helps; undefined for a strong one.
+ * @param known - the user's names and email addresses, and the blog title.
+ * @returns a warning with suggestions, or undefined if the password is strong.
  */
 export async function weaknessOf(
   password: string,
@@ -52,7 +52,7 @@ export async function weaknessOf(
   // defence: weak-passwords
   if (best === undefined || best.score >= scoreMin) return undefined
   const { warning, suggestions } = best.feedback
-  return [warning ?? 'It would soon be guessed.', ...new Set(suggestions)].join(' ')
+  return [warning ?? 'It is too easy to guess.', ...new Set(suggestions)].join(' ')
 }
 
 /** The check takes time that grows with the square of the length, so only both ends of a long password are checked. */

@@ -1,13 +1,12 @@
 /**
- * Downloads files and sends forms, only on the public internet.
+ * An HTTP client restricted to the public internet, to prevent SSRF.
  *
- *     address ──▶ its name is looked up ──▶ every address public? ──▶ connected to just these ──▶ bytes
- *        ▲                                                                              │
- *        └───────────────────────────── a redirect (five at most) ◀─────────────────────┘
+ *     URL ──▶ DNS lookup ──▶ all IP addresses public? ──▶ connect to those only ──▶ body
+ *      ▲                                                          │
+ *      └───────────────── redirect (at most five) ◀───────────────┘
  *
- * Invariant: every address is checked before a socket is opened to it. The connection's own DNS lookup does this, so that
- * a name cannot lead elsewhere afterwards (DNS rebinding). No cookies, credentials or referrer are sent, and no proxy is
- * used.
+ * Invariant: every IP address is checked before a socket is opened. The check runs in the connection's own DNS lookup,
+ * which prevents DNS rebinding. No cookies, credentials or referrer are sent, and no proxy is used.
  */
 
 import { lookup } from 'node:dns/promises'
@@ -23,9 +22,9 @@ import type { FetchOptions, NotFetched, PublicWeb } from '../kernel/ports.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { ipBytes } from '../kernel/ip-bytes.ts'
 
-/** Time for a download. */
+/** The total timeout of a download. */
 const fetchMs = 120_000
-/** Time without any data. */
+/** The inactivity timeout. */
 const fetchSilentMs = 15_000
 
 interface Address {
@@ -34,14 +33,14 @@ interface Address {
 }
 
 export interface DownloadOptions extends FetchOptions {
-  /** Tests choose the addresses of names, and what counts as public. */
+  /** Overrides for DNS resolution and the public address check, for tests. */
   readonly resolve?: (host: string) => Promise<readonly Address[]>
   readonly isAllowed?: (address: string) => boolean
-  /** Default `fetchSilentMs`; that of `wholeMs` is `fetchMs`. */
+  /** The inactivity timeout. Defaults to `fetchIdleMs`. */
   readonly silentMs?: number
 }
 
-/** An error whose message is the reason for people. */
+/** An error with a user-facing message. */
 class Refusal extends Error {
   readonly status: number | undefined
 
@@ -52,7 +51,7 @@ class Refusal extends Error {
 }
 
 interface Exchange extends DownloadOptions {
-  /** It is sent by POST, also where a redirect leads. */
+  /** Sent with POST, including after a redirect. */
   readonly form?: URLSearchParams
 }
 
@@ -63,7 +62,8 @@ export function publicDownloads(options: DownloadOptions = {}): PublicWeb {
     try {
       return await follow(address, bytesMax, signal, all)
     } catch (error) {
-      // Naming `late` keeps it: Node.js 20 collects a timeout that only `AbortSignal.any` refers to.
+      // This reference keeps `timeout` alive. Node.js 20 garbage-collects a signal that only `AbortSignal.any` refers
+      // to.
       return notFetched(error, late.aborted ? late : signal)
     }
   }
@@ -81,16 +81,19 @@ function notFetched(error: unknown, signal: AbortSignal): NotFetched {
     const { message: reason, status } = error
     return { reason, isUnreachable: false, ...(status === undefined ? {} : { status }) }
   }
-  if (signal.aborted) return { reason: 'it took too long', isUnreachable: true }
+  if (signal.aborted) return { reason: 'the request timed out', isUnreachable: true }
   const code = systemCode(error)
   const reasons: Readonly<Record<string, string>> = {
-    ENOTFOUND: 'there is no server of that name',
-    EAI_AGAIN: 'the name of its server could not be looked up',
-    ECONNREFUSED: 'its server does not answer',
-    ECONNRESET: 'its server broke off',
+    ENOTFOUND: 'the host was not found',
+    EAI_AGAIN: 'the DNS lookup failed',
+    ECONNREFUSED: 'the connection was refused',
+    ECONNRESET: 'the connection was reset',
   }
   const message = error instanceof Error ? error.message : String(error)
-  return { reason: reasons[code ?? ''] ?? `it failed (${code ?? message})`, isUnreachable: true }
+  return {
+    reason: reasons[code ?? ''] ?? `the request failed (${code ?? message})`,
+    isUnreachable: true,
+  }
 }
 
 async function follow(
@@ -114,7 +117,7 @@ async function follow(
       continue
     }
     try {
-      if (status !== 200) throw new Refusal(`its server answers ${status}`, status)
+      if (status !== 200) throw new Refusal(`the server returned ${status}`, status)
       const { 'content-type': type = '', link = [] } = response.headers
       options.onAnswer?.(at.href, type, [link].flat().join(', '))
       return await read(response, bytesMax)
@@ -122,32 +125,32 @@ async function follow(
       response.destroy()
     }
   }
-  throw new Refusal(`it is moved more than ${limits.fetchRedirectsMax} times`)
+  throw new Refusal(`more than ${limits.fetchRedirectsMax} redirects`)
 }
 
-/** @throws Refusal for an address that may not be fetched. */
+/** @throws DownloadError for a URL that may not be fetched. */
 function allowedUrl(address: string, base: URL | undefined, options: DownloadOptions): URL {
   const url = parseUrl(address, base)
-  if (url === undefined) throw new Refusal('it is no address')
+  if (url === undefined) throw new Refusal('the URL is invalid')
   if (url.protocol !== 'http:' && url.protocol !== 'https:') {
-    throw new Refusal(`it leads to ${url.protocol}, not to http or https`)
+    throw new Refusal(`the URL uses ${url.protocol}, not http or https`)
   }
-  if (url.username !== '' || url.password !== '') throw new Refusal('it has a password in it')
-  // An IP address needs no lookup, which would check it. `URL` has normalised forms such as `0x7f.1`.
+  if (url.username !== '' || url.password !== '') throw new Refusal('the URL contains credentials')
+  // IP literals bypass the DNS lookup, so check them here. `URL` has normalised forms such as `0x7f.1`.
   const host = url.hostname.replace(/^\[|\]$/g, '')
   if (isIP(host) !== 0) assertAllowed(host, options)
   return url
 }
 
 function assertAllowed(address: string, { isAllowed = isPublicAddress }: DownloadOptions): void {
-  if (!isAllowed(address)) throw new Refusal(`${address} is not an address of the public internet`)
+  if (!isAllowed(address)) throw new Refusal(`${address} is not a public IP address`)
 }
 
 function lookupOf(options: DownloadOptions): LookupFunction {
   const resolve = options.resolve ?? ((host: string) => lookup(host, { all: true }))
   const checked = async (host: string): Promise<[Address, ...Address[]]> => {
     const [first, ...others] = await resolve(host)
-    if (first === undefined) throw new Refusal('its server has no address')
+    if (first === undefined) throw new Refusal('the host has no IP address')
     for (const { address } of [first, ...others]) assertAllowed(address, options)
     return [first, ...others]
   }
@@ -177,7 +180,7 @@ function ask(url: URL, signal: AbortSignal, options: Exchange): Promise<Incoming
       },
     })
     request.on('timeout', () => {
-      request.destroy(new Error(`its server was silent for ${silentMs / 1_000} s`))
+      request.destroy(new Error(`no data received for ${silentMs / 1_000} s`))
     })
     request.on('error', reject)
     request.on('response', resolve)
@@ -189,7 +192,7 @@ const unzipped = promisify(unzip)
 const inflated = promisify(inflateRaw)
 const unbrotlied = promisify(brotliDecompress)
 
-/** Some servers pack what was asked for as it is. */
+/** Some servers compress the body despite `Accept-Encoding: identity`. */
 async function unpacked(bytes: Buffer, encoding: string, bytesMax: number): Promise<Uint8Array> {
   const bounds = { maxOutputLength: bytesMax }
   switch (encoding.trim().toLowerCase()) {
@@ -199,12 +202,12 @@ async function unpacked(bytes: Buffer, encoding: string, bytesMax: number): Prom
     case 'x-gzip':
       return unzipped(bytes, bounds)
     case 'deflate':
-      // Some leave out the frame that the standard wants, which begins so (RFC 1950 §2.2).
+      // Some servers omit the zlib header (RFC 1950 §2.2) and send raw deflate data.
       return ((bytes[0] ?? 0) & 0x0f) === 8 ? unzipped(bytes, bounds) : inflated(bytes, bounds)
     case 'br':
       return unbrotlied(bytes, bounds)
     default:
-      throw new Refusal(`its server packs it as “${encoding}”`)
+      throw new Refusal(`unsupported content encoding “${encoding}”`)
   }
 }
 
@@ -223,7 +226,7 @@ async function read(response: IncomingMessage, bytesMax: number): Promise<Uint8A
     return await unpacked(Buffer.concat(parts), encoding, bytesMax)
   } catch (error) {
     if (systemCode(error) === 'ERR_BUFFER_TOO_LARGE') throw tooLarge()
-    throw error instanceof Refusal ? error : new Refusal('what its server sends cannot be unpacked')
+    throw error instanceof Refusal ? error : new Refusal('the response cannot be decompressed')
   }
 }
 
@@ -261,19 +264,18 @@ const special6 = subnets('ipv6', [
   ['3fff::', 20],
 ])
 
-/** How a machine that has IPv6 alone reaches IPv4 servers: their address is in the last 32 bits (RFC 6052 §2.1). */
+/** The NAT64 prefix. The last 32 bits are an IPv4 address (RFC 6052 §2.1). */
 const translated = subnets('ipv6', [['64:ff9b::', 96]])
 
 /**
- * Which IP addresses belong to the public internet. An imported file may only make this program fetch from those.
- * Source: IANA IPv4 and IPv6 Special-Purpose Address Registries.
+ * Whether an IP address is on the public internet. Returns false for anything that is not an IP address.
  *
- * @returns false for anything that is not an IP address.
+ * Source: IANA IPv4 and IPv6 Special-Purpose Address Registries.
  */
 export function isPublicAddress(address: string): boolean {
   const family = isIP(address)
   if (family === 4) return !special4.check(address, 'ipv4')
-  // `%` is followed by a network interface of this machine.
+  // `%` introduces a zone id, which names a local interface.
   if (family !== 6 || address.includes('%')) return false
   if (translated.check(address, 'ipv6')) {
     return isPublicAddress(ipBytes(address)?.subarray(12).join('.') ?? '')

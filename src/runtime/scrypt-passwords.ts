@@ -16,9 +16,9 @@ import { atATime } from '../kernel/async.ts'
 import type { Random, Passwords } from '../kernel/ports.ts'
 import { promisify } from 'node:util'
 
-/** Passwords that are hashed at the same time. Each needs 32 MiB and one of the four threads that the disk uses too. */
+/** Each hash needs 32 MiB and one of the four libuv threads, which also serve file I/O. */
 export const passwordsAtOnce = 2
-/** Passwords that may wait to be hashed; further ones are refused as overload. */
+/** The queue limit. Further requests are rejected with BLOG_OVERLOADED. */
 export const passwordsWaiting = 32
 
 /** Memory: 128 · N · r bytes. */
@@ -41,7 +41,7 @@ const saltBytes = 16
 const hashBytes = 32
 const pattern = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d{1,2})\$([\w+/]{6,86})\$([\w+/]{43})$/
 
-/** @param cost - of new hashes; those with a lower one are `isDated`. */
+/** @param cost - the cost of new hashes. Existing hashes with a lower cost are reported as `isDated`. */
 export function scryptPasswords(random: Random, cost: ScryptCost = usualCost): Passwords {
   const inTurn = atATime(passwordsAtOnce, passwordsWaiting, 'too many passwords are being checked')
   const derive = (password: string, salt: Buffer, at: ScryptCost): Promise<Buffer> =>
@@ -76,7 +76,7 @@ function encode({ cost: { ln, r, p }, salt, hash }: Hash): string {
   return `$scrypt$ln=${ln},r=${r},p=${p}$${text(salt)}$${text(hash)}`
 }
 
-/** @returns undefined if it is not a hash of this program, or would take too much memory. */
+/** @returns undefined if the format is unknown or the cost would need too much memory. */
 function decode(encoded: string): Hash | undefined {
   const match = pattern.exec(encoded)
   if (match === null) return undefined

@@ -1,16 +1,16 @@
 /**
- * Smaller copies of pictures, by sharp, which has libvips in it.
+ * Resizes images with sharp (libvips).
  *
- * It is loaded when first needed. Where npm has no build of it for this machine, the program runs without, and readers
- * get pictures as they were uploaded.
+ * sharp is optional and loaded lazily. Without it, images are served as uploaded.
  *
- * Pictures are foreign data: only four formats are read, within bounds of pixels and seconds, on a thread of libuv. Metadata is not copied, so that no place or owner is either.
+ * Images are untrusted input: only four formats are decoded, with pixel and time limits, on a libuv thread. Metadata is
+ * stripped, including location and owner.
  */
 
 import type SharpFunction from 'sharp'
 import type { Log, Pictures } from '../kernel/ports.ts'
 
-/** Pictures with more pixels are sent as they are: a progressive JPEG of this size takes 150 MB to read. */
+/** Larger images are served unchanged. Decoding a progressive JPEG of this size takes 150 MB. */
 export const scaledPixelsMax = 52_000_000
 const scaleMsMax = 20_000
 
@@ -34,7 +34,7 @@ export function sharpPictures(log: Log, open: () => Promise<Sharp> = load): Pict
 
   const loaded = (): Promise<Sharp | undefined> =>
     (loading ??= open().catch((error: unknown) => {
-      log.write('warn', 'pictures are sent as they were uploaded: sharp cannot be loaded', {
+      log.write('warn', 'images are served without resizing: sharp cannot be loaded', {
         error: String(error),
         help: 'npm install --include=optional sharp',
       })
@@ -52,7 +52,7 @@ export function sharpPictures(log: Log, open: () => Promise<Sharp> = load): Pict
         limitInputPixels: scaledPixelsMax,
         sequentialRead: true,
       })
-      // A PNG is often a screenshot: letters need sharper colours than a photo.
+      // A PNG is often a screenshot, and text needs sharper colour edges than a photo.
       const isDrawn = bytes[0] === 0x89
       return picture
         .timeout({ seconds: scaleMsMax / 1_000 })

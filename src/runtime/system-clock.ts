@@ -2,7 +2,7 @@
 
 import type { Clock, Timer } from '../kernel/ports.ts'
 
-/** Node runs timers with a longer delay at once. For a moment that is past it does so, too, but warns of it. */
+/** Node.js fires a timer immediately, with a warning, if its delay is longer than this or negative. */
 const delayMsMax = 2 ** 31 - 1
 
 export function systemClock(): Clock {

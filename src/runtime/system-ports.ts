@@ -29,7 +29,7 @@ export interface SystemPorts {
   openDisk(folder: string, lifetime: 'server' | 'command'): Promise<Disk>
 }
 
-/** Everything for a server whose log is saved; only warnings at a terminal and in short commands. */
+/** `info` for a server whose log is redirected, and `warn` on a terminal or for CLI commands. */
 export function usualLogLevel(isServer: boolean): LogLevel {
   return isServer && !process.stderr.isTTY ? 'info' : 'warn'
 }

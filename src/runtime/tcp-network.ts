@@ -9,11 +9,11 @@ import { limits } from '../kernel/limits.ts'
 import type { Connection, PeerNetwork } from '../kernel/ports.ts'
 import { listenAt } from './listen-at.ts'
 
-/** TCP keep-alive of silent connections. */
+/** The TCP keep-alive delay for idle connections. */
 const pbKeepAliveMs = 300_000
 
 export interface TcpOptions {
-  /** For each listener; further connections are closed at once. */
+  /** The limit per listener. Further connections are closed immediately. */
   readonly connectionsMax?: number
 }
 
@@ -72,7 +72,7 @@ export function tcpNetwork(options: TcpOptions = {}): PeerNetwork {
           socket.destroy()
           reject(new OperationError('BLOG_UNAVAILABLE', `${host}:${port} ${reason}`))
         }
-        const late = (): void => fail('does not answer')
+        const late = (): void => fail('timed out')
         const refused = (error: Error): void => fail(`cannot be reached: ${error.message}`)
         socket.setTimeout(timeoutMs, late)
         socket.once('error', refused)

@@ -1,8 +1,7 @@
 /**
- * The server's side of TLS on a connection that was accepted without it.
+ * Upgrades an accepted connection to TLS 1.2, the version that Riak uses.
  *
- * Version 1.2, as a Riak node speaks it. A client may show a certificate; one that `ca` has not signed ends the
- * connection.
+ * A client certificate is optional, but one that `ca` has not signed closes the connection.
  *
  * Source: basho/riak_api src/riak_api_ssl.erl `options/0`.
  */
@@ -13,7 +12,7 @@ import type { TlsIdentity } from '../kernel/ports.ts'
 
 const version = 'TLSv1.2'
 
-/** @throws Error if the client does not agree. */
+/** @throws Error if the handshake fails. */
 export function secureSocket(socket: Socket, identity: TlsIdentity): Promise<TLSSocket> {
   const options = { requestCert: true, rejectUnauthorized: false, minVersion: version } as const
   const server = createServer({ ...identity, ...options, maxVersion: version })
@@ -23,7 +22,7 @@ export function secureSocket(socket: Socket, identity: TlsIdentity): Promise<TLS
       reject(error)
     }
     socket.once('close', () => {
-      fail(new Error('the client closed the connection before TLS had begun'))
+      fail(new Error('the client disconnected before the TLS handshake completed'))
     })
     server.once('tlsClientError', fail)
     server.once('secureConnection', (secured) => {
@@ -31,7 +30,7 @@ export function secureSocket(socket: Socket, identity: TlsIdentity): Promise<TLS
       if (hasCertificate && !secured.authorized) fail(secured.authorizationError)
       else resolve(secured)
     })
-    // The server does not listen: it only takes this one connection.
+    // This server never listens. It handles only this connection.
     server.emit('connection', socket)
   })
 }

@@ -1,4 +1,4 @@
-/** The `WholeFile` port: writes a new file, syncs it to disk, and renames it. */
+/** The `AtomicFile` port: writes a temporary file, syncs it and renames it. */
 
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -7,10 +7,10 @@ import { atATime } from '../kernel/async.ts'
 import type { WholeFile } from '../kernel/ports.ts'
 import { ignoreMissing, systemCode } from '../kernel/errors.ts'
 
-/** Written in pieces of this size: each is copied from shared memory, and a longer copy would delay pages. */
+/** Each chunk is copied from shared memory, and a larger copy would block the event loop. */
 const pieceBytes = 1_048_576
 
-/** Only its owner may read it. @param path - its folder is created if it is missing. */
+/** The file is readable only by its owner. Its directory is created if necessary. */
 export function wholeFile(path: string): WholeFile {
   const inTurn = atATime(1)
   return {
@@ -55,7 +55,7 @@ async function replaceFile(path: string, bytes: Uint8Array): Promise<void> {
   await syncFolder(dirname(path))
 }
 
-/** Syncs the names in a folder to disk. */
+/** Syncs a directory's entries to disk. */
 export async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r')
   try {

@@ -4,12 +4,14 @@ import { Worker } from 'node:worker_threads'
 
 import type { Thread, Threads } from '../kernel/ports.ts'
 
-/** The sources need a loader if Node does not strip types itself. Threads do not inherit it: they register it. */
+/**
+ * TypeScript sources need a loader unless Node.js strips types. Workers do not inherit it, so each registers its own.
+ */
 function programOf(file: URL): URL {
   const { typescript } = process.features as { typescript?: unknown }
   const stripsTypes = typescript !== undefined && typescript !== false
   if (!file.pathname.endsWith('.ts') || stripsTypes) {
-    // A thread inherits `node --input-type=module -e …`, with which Node.js refuses to begin with a file.
+    // A worker inherits `--input-type`, with which Node.js rejects a file as the entry point.
     const isFromText = process.execArgv.some((flag) => flag.startsWith('--input-type'))
     return isFromText ? moduleOf(`await import(${JSON.stringify(file.href)})`) : file
   }

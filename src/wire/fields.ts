@@ -1,17 +1,17 @@
 /**
- * Riak's Protocol Buffers messages: the numbers and wire types of their fields, and what TypeScript makes of them.
+ * Riak's Protocol Buffers schema: field numbers, wire types and the derived TypeScript types.
  *
- * A table rather than Riak's own .proto files: the types below are derived from it, and a start parses nothing.
+ * A table replaces Riak's .proto files, so that types can be derived from it and nothing is parsed at startup.
  *
- * Proto2 semantics: a field that is not on the wire is `undefined`, also where the schema calls it required (Riak's own
- * decoder does not check that; a get without a key is answered "not found"). Repeated fields are always there after
- * decoding, and may be left out when encoding. `bytes` are views into the frame they came from: copy what outlives it.
- * Quorum fields are uint32 with four words at the top of the range (`encodeQuorum`).
+ * Proto2 semantics apply. An absent field is `undefined`, even if the schema marks it as required (Riak does not check
+ * either: a get without a key returns "not found"). Repeated fields are always present after decoding and optional when
+ * encoding. `bytes` fields are views into their frame, so copy any that outlive it. Quorums are uint32, with four
+ * symbolic values at the top of the range (`encodeQuorum`).
  *
  * Source: basho/riak_pb src/riak.proto, riak_kv.proto, riak_dt.proto.
  */
 
-/** Enums are `uint32`; `sint64` travels zig-zag. */
+/** Enums are `uint32`. `sint64` uses ZigZag encoding. */
 interface Scalars {
   readonly bytes: Uint8Array
   readonly uint32: number
@@ -24,7 +24,7 @@ interface Scalars {
 export const fieldTable = {
   RpbErrorResp: {
     errmsg: [1, 'bytes'],
-    /** Always 0 from a real Riak; only the text tells. */
+    /** Riak always sends 0, so only `errmsg` identifies the error. */
     errcode: [2, 'uint32'],
   },
   RpbPingReq: {},
@@ -79,7 +79,7 @@ export const fieldTable = {
   RpbPutResp: {
     content: [1, 'RpbContent', 'repeated'],
     vclock: [2, 'bytes'],
-    /** Only where the node made the key. */
+    /** Set only if the node generated the key. */
     key: [3, 'bytes'],
   },
   RpbDelReq: {
@@ -181,7 +181,7 @@ export const fieldTable = {
     context: [1, 'bytes'],
     /** COUNTER 1, SET 2, MAP 3, HLL 4, GSET 5. */
     type: [2, 'uint32'],
-    /** Missing: not found. */
+    /** Absent if the object was not found. */
     value: [3, 'DtValue'],
   },
   DtUpdateReq: {
@@ -220,7 +220,7 @@ export const fieldTable = {
     allow_mult: [2, 'bool'],
     last_write_wins: [3, 'bool'],
     precommit: [4, 'RpbCommitHook', 'repeated'],
-    /** `precommit` counts only with it: an empty list is not on the wire. */
+    /** Distinguishes an empty `precommit` list from an absent one. */
     has_precommit: [5, 'bool'],
     postcommit: [6, 'RpbCommitHook', 'repeated'],
     has_postcommit: [7, 'bool'],
@@ -329,7 +329,7 @@ type FieldValue<T> = T extends keyof Scalars
     ? Message<T>
     : never
 
-/** A message of the table, also one that only travels inside others: `Message<'RpbContent'>`. */
+/** The type of any message in the table, including nested ones: `Message<'RpbContent'>`. */
 export type Message<M extends keyof FieldTable> = {
   readonly [F in keyof FieldTable[M]]?:
     | (FieldTable[M][F] extends readonly [number, infer T, 'repeated']

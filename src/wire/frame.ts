@@ -3,11 +3,10 @@
  *
  *     │ length: uint32 big endian │ code: 1 byte │ body: length - 1 bytes │
  *
- * Pure and incremental: `push` each piece from the socket, then call `next` until it returns `more`. A frame that
- * came in one piece is a view of that piece; one that came in several is copied into a buffer that grows with what
- * has arrived, not with the length that the client claims.
+ * Call `push` with each chunk, then `next` until it returns `more`. A frame within one chunk is returned as a view. A
+ * fragmented frame is copied into a buffer that grows with the data received, not with the declared length.
  *
- * Invariant: never holds more than one frame of `frameBytesMax` and the last piece pushed.
+ * Invariant: the decoder holds at most one frame of `frameBytesMax`, plus the last chunk.
  *
  * Source: basho/riak_api src/riak_api_pb_server.erl `decode_buffer/2` (erlang:decode_packet, 4).
  */
@@ -16,15 +15,15 @@ import { assert } from '../kernel/errors.ts'
 
 export type FrameEvent =
   | { readonly kind: 'frame'; readonly code: number; readonly body: Uint8Array }
-  /** No whole frame has arrived. */
+  /** The next frame is incomplete. */
   | { readonly kind: 'more' }
-  /** Length 0, so not even a code. Riak closes the connection without an answer. */
+  /** A zero-length frame. Riak closes the connection without responding. */
   | { readonly kind: 'empty' }
-  /** Longer than allowed: later frames can no longer be found. */
+  /** The frame exceeds the limit. The stream cannot be resynchronised. */
   | { readonly kind: 'too-long'; readonly frameBytes: number }
 
 const lengthBytes = 4
-/** First size of the buffer for a frame in pieces; it doubles as needed. */
+/** The initial size of the reassembly buffer, which doubles as needed. */
 const gatherBytesMin = 512
 const more: FrameEvent = { kind: 'more' }
 const nothing = new Uint8Array(0)
@@ -35,12 +34,12 @@ export class FrameDecoder {
   #buffer: Uint8Array = nothing
   #start = 0
   #end = 0
-  /** Whether `#buffer` was allocated here and may be written to; the socket's pieces may not. */
+  /** Whether `#buffer` was allocated here. Chunks from the socket must not be modified. */
   #isOwn = false
 
   /** @param frameBytesMax - the largest length field accepted (code and body). */
   constructor(frameBytesMax: number) {
-    assert(frameBytesMax > 0, 'a frame has at least its code')
+    assert(frameBytesMax > 0, 'frameBytesMax must be positive')
     this.#frameBytesMax = frameBytesMax
   }
 
@@ -49,7 +48,7 @@ export class FrameDecoder {
     return this.#end - this.#start
   }
 
-  /** The decoder keeps `piece`. */
+  /** The decoder retains `chunk` without copying it. */
   push(piece: Uint8Array): void {
     if (this.heldBytes === 0) {
       this.#buffer = piece
@@ -82,7 +81,7 @@ export class FrameDecoder {
       body: this.#buffer.subarray(bodyStart, frameEnd),
     }
     this.#start = frameEnd
-    // Returned frames lie before `#start`, so the next piece never overwrites them.
+    // Returned frames lie before `#start`, so the next chunk never overwrites them.
     if (this.#start === this.#end) this.#forget()
     return frame
   }

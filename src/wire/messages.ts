@@ -62,10 +62,10 @@ export const messageCodes = {
   RpbStartTls: 255,
 } as const
 
-/** A message that travels on its own, in a frame. */
+/** The name of a top-level message. */
 export type MessageName = keyof typeof messageCodes
 
-/** Messages that travel in a frame of their own. */
+/** Top-level message types, by name. */
 export type Messages = { readonly [M in MessageName]: Message<M> }
 
 const names: ReadonlyMap<number, MessageName> = new Map(
@@ -115,7 +115,7 @@ class BigintReader extends protobuf.BufferReader {
 }
 
 class BigintWriter extends protobuf.BufferWriter {
-  /** A larger number is written as its low 64 bits, which is all that a decoder keeps of Riak's own. */
+  /** Larger values are truncated to 64 bits, which is also all that a decoder keeps of Riak's big integers. */
   varint64(value: bigint): this {
     const bytes: number[] = []
     let rest = ((value % span64) + span64) % span64
@@ -148,7 +148,7 @@ Object.assign(BigintWriter.prototype, {
 const frameHeaderBytes = 5
 const emptyHeader = new Uint8Array(frameHeaderBytes)
 
-/** Each type's encoder and decoder are compiled when its first message comes: a start compiles none. */
+/** protobufjs compiles each encoder and decoder on first use, so startup compiles none. */
 function buildTypes(): ReadonlyMap<MessageName, protobuf.Type> {
   const root = new protobuf.Root()
   for (const [name, fields] of Object.entries(fieldTable)) {
@@ -173,11 +173,11 @@ const types = buildTypes()
 
 function typeOf(name: MessageName): protobuf.Type {
   const type = types.get(name)
-  if (type === undefined) throw new TypeError(`no message is called ${name}`)
+  if (type === undefined) throw new TypeError(`unknown message type ${name}`)
   return type
 }
 
-/** One whole frame: length, code, body. @returns a buffer that the caller may keep. */
+/** Encodes the length, code and body. The caller owns the returned buffer. */
 export function encodeFrame<N extends MessageName>(name: N, message: Messages[N]): Buffer {
   const writer = new BigintWriter()
   writer.raw(emptyHeader)
@@ -191,8 +191,8 @@ export function encodeFrame<N extends MessageName>(name: N, message: Messages[N]
 }
 
 /**
- * @param body - what follows the code in the frame; the result's `bytes` fields look into it.
- * @throws MalformedMessageError where the body cannot be read; never anything else.
+ * @param body - the frame after its code. The result's `bytes` fields are views into it.
+ * @throws MalformedMessageError for any invalid body.
  */
 export function decodeMessage<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
   try {
@@ -202,7 +202,7 @@ export function decodeMessage<N extends MessageName>(name: N, body: Uint8Array):
   }
 }
 
-// Quorum words travel as uint32 at the top of the range (riak_pb_kv_codec.erl `encode_quorum/1`).
+// Symbolic quorums are encoded at the top of the uint32 range (riak_pb_kv_codec.erl `encode_quorum/1`).
 
 const quorumWords = {
   one: 4_294_967_294,
@@ -220,7 +220,7 @@ export function decodeQuorum(value: number): WireQuorum {
   return words.get(value as (typeof quorumWords)[Word]) ?? value
 }
 
-/** @param value - a number in [0, 2^32 - 6], or a word. */
+/** @param value - a number in [0, 2^32 - 6], or a symbolic quorum. */
 export function encodeQuorum(value: WireQuorum): number {
   return typeof value === 'number' ? value : quorumWords[value]
 }

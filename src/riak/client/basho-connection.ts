@@ -1,11 +1,10 @@
 /**
- * The connection class of basho-riak-client with four repairs. To a node whose security is on it signs in first
- * (`sign-in.ts`).
+ * The connection class of basho-riak-client, with authentication (`authenticate.ts`) and four patches:
  *
- * - An answer that cannot be decoded closes the connection. In the client the error is uncaught and ends the process.
- * - `close` destroys the socket. The client only sends FIN, so that a node that hangs keeps the socket and the process.
- * - Answers are decoded without being copied (`Answers`). The client copies every byte twice, one at a time.
- * - Connections that open at the same time share one DNS lookup .
+ * - An undecodable response closes the connection. The original throws an uncaught exception.
+ * - `close` destroys the socket. The original only sends FIN, so a hung node keeps the process alive.
+ * - Responses are decoded without copying (`ResponseDecoder`). The original copies every byte twice.
+ * - Connections that open concurrently share one DNS lookup.
  *
  * Source: basho-riak-client 2.4.0 lib/core/riakconnection.js `_receiveData`, `close`.
  */
@@ -35,9 +34,9 @@ interface ClientConnection extends Connection {
 
 type ClientConnectionClass = new (
   options: ConnectionOptions & {
-    /** Frames in several parts leave in one packet. */
+    /** Sends multi-part frames in one packet. */
     readonly cork: boolean
-    /** Milliseconds of silence on the socket during a request; 0: no limit. */
+    /** The socket inactivity timeout during a request, in ms. 0 disables it. */
     readonly requestTimeout: number
   },
 ) => ClientConnection
@@ -51,11 +50,11 @@ function addLookup(socket: Socket): void {
 }
 
 function repairConnection(ClientConnection: ClientConnectionClass) {
-  return class RepairedConnection extends ClientConnection {
+  return class PatchedConnection extends ClientConnection {
     readonly #options: ConnectionOptions
 
     constructor(options: ConnectionOptions) {
-      // The calls have deadlines of their own: a timer of the socket for each request would only cost time.
+      // Calls have their own deadlines, so a per-request socket timer would be pure overhead.
       super({ ...options, cork: false, requestTimeout: 0 })
       this.#options = options
       const answers = new Answers()
@@ -78,7 +77,7 @@ function repairConnection(ClientConnection: ClientConnectionClass) {
       const { remoteAddress: host, remotePort: port } = this.#options
       try {
         const socket = await signIn(plain, { login, host, port, lookup })
-        // The client calls `connect`, too: it only hears that this is done.
+        // The base class also calls `connect`. The socket is already connected, so just run its callback.
         const connect = (_port: number, _host: string, connected: () => void): void => {
           queueMicrotask(() => {
             connected()
@@ -111,11 +110,11 @@ function repairConnection(ClientConnection: ClientConnectionClass) {
 type LookupCallback = Parameters<LookupFunction>[2]
 
 /**
- * DNS lookups of which each name has only one at a time; further requests share its result.
+ * Single-flight DNS lookups: concurrent requests for one name share a result.
  *
- * If the name server does not answer, a lookup occupies one of libuv's four threads for ten seconds or more, and these
- * threads also read and write files. A lost node is probed every second: its lookups would block the disk. Results are
- * not cached, so that a container that gets a new address is found at once.
+ * If the name server does not respond, a lookup blocks one of libuv's four threads for ten seconds or more. A node that
+ * is down is probed every second, so its lookups would starve file I/O. Results are not cached, so a container's new IP
+ * address is picked up immediately.
  */
 export function sharedLookup(ask: LookupFunction = dnsLookup): LookupFunction {
   const waiting = new Map<string, LookupCallback[]>()
@@ -138,7 +137,7 @@ export function sharedLookup(ask: LookupFunction = dnsLookup): LookupFunction {
 
 const knownVersion = '2.4.0'
 const connectionFile = 'lib/core/riakconnection.js'
-/** What the connection needs for signing in and for decoding answers: the repairs do both. */
+/** The authentication and decoding modules that the patches make unnecessary. */
 const replaced = ['./starttls', './authreq', './utils', '../protobuf/riakprotobuf', 'bytebuffer']
 
 function silentLogger(): Readonly<Record<string, () => void>> {
@@ -147,21 +146,21 @@ function silentLogger(): Readonly<Record<string, () => void>> {
 }
 
 /**
- * Loads a file of basho-riak-client, and only of the version whose inner parts are known here.
+ * Loads an internal file of basho-riak-client, after checking that the supported version is installed.
  *
- * Meanwhile the require cache holds empty stand-ins for modules that are not needed: winston 2 makes Node print a warning
- * and writes to the console, and the client's own commands take half as long as a server's start. An `import` may go
- * through another loader, which ignores that cache.
+ * Unneeded modules are stubbed in the require cache while it loads: winston 2 prints a warning and writes to the
+ * console, and the client's commands would add half to the startup time. `import` is avoided because another loader
+ * might bypass that cache.
  *
- * @param file - of the package.
- * @param unused - what it requires and never uses here.
+ * @param file - a path within the package.
+ * @param unused - its dependencies to stub.
  */
 export function requireQuietly(file: string, unused: readonly string[] = []): unknown {
   const require = createRequire(import.meta.url)
   const manifest = require('basho-riak-client/package.json') as { readonly version: string }
   assert(
     manifest.version === knownVersion,
-    `basho-riak-client ${manifest.version} is installed; its inner parts are known for ${knownVersion} only`,
+    `basho-riak-client ${manifest.version} is installed, but only ${knownVersion} is supported`,
   )
   const path = require.resolve(`basho-riak-client/${file}`)
   const { resolve } = createRequire(path)
@@ -181,7 +180,7 @@ export function requireQuietly(file: string, unused: readonly string[] = []): un
       if (before === undefined) Reflect.deleteProperty(require.cache, name)
       else require.cache[name] = before
     }
-    // Whoever requires the whole client in this process gets a whole one.
+    // Evict the stubbed copy, so that other code in this process can load the complete client.
     if (unused.length > 0) Reflect.deleteProperty(require.cache, path)
   }
 }

@@ -1,16 +1,16 @@
 /**
- * Whether a node still has company: whether its ring names other nodes than itself.
+ * Verifies that a node was still a cluster member when it responded.
  *
- *     put, and right behind it: who owns this key? ──▶ stored ──▶ others: it counts
- *                                                            └──▶ only itself: ask another node
+ *     put + pipelined preflist request ──▶ stored ──▶ preflist has other nodes: accept
+ *                                                └──▶ only this node: retry elsewhere
  *
- * A node that leaves becomes a cluster of its own for about a second before it stops. It acknowledges every write, finds
- * nothing, and nobody gets what it stored. No pause between two checks is short enough to prevent that, but a node
- * never comes back from it without an operator. Therefore one that has company after its answer had it before, too.
+ * A leaving node becomes a single-node cluster for about a second before it stops. It acknowledges every write and
+ * finds nothing, and whatever it stores is lost. Polling cannot catch this reliably. But a node never rejoins without
+ * an operator, so one that has peers after responding also had them before.
  *
- * Riak works on the requests of a connection one after the other. So a write takes the question along, which costs no
- * round trip. After a read it is asked only if nothing was found, and after a list, because a request during a stream
- * ends the connection.
+ * Riak handles a connection's requests in order, so the check is pipelined with a write and costs no round trip. After
+ * a read, it is sent only for "not found" and for list results. It cannot be pipelined with lists, because a request
+ * during a stream closes the connection.
  *
  * Source: basho/riak_core src/riak_core_ring_manager.erl `refresh_my_ring`.
  */
@@ -18,20 +18,20 @@
 import { type CallKind, type PreflistEntry, callKinds } from '../riak-kv.ts'
 import type { Command, Exchange, Ending, PbRequest } from './connection.ts'
 
-/** How to ask a node whether it has company. */
+/** The request that checks whether a node still has peers. */
 export interface Company {
   /** The node's own name. */
   readonly node: string
-  /** Asks for the preflist of a key that others own, too. Sent many times. */
+  /** A reusable preflist request for a key that other nodes also own. */
   readonly question: PbRequest<readonly PreflistEntry[]>
 }
 
-/** A node that merely cannot reach the others stands in for them, and gives them later what it stored. */
+/** Fallback entries count: a partitioned node is still a member, and hands its writes off later. */
 export function hasCompany(node: string, preflist: readonly PreflistEntry[]): boolean {
   return preflist.some((entry) => entry.node !== node || !entry.isPrimary)
 }
 
-/** It answered the first request, so it knows this one, too. */
+/** The node handled the first request, so this error means that it is shutting down. */
 const isEnding = /^Unknown message code/
 
 const lists: ReadonlySet<CallKind> = new Set<CallKind>([
@@ -41,16 +41,16 @@ const lists: ReadonlySet<CallKind> = new Set<CallKind>([
   'mapReduce',
 ])
 
-/** Whether a node that is alone gives such an answer to a read, too, but wrongly: "not found", a short list. */
+/** Whether a departed node could wrongly return this result: "not found", or an incomplete list. */
 function isWrongWhenAlone(call: CallKind, value: unknown): boolean {
   const isMissing = value === undefined && (call === 'get' || call === 'fetchCounter')
   return isMissing || lists.has(call)
 }
 
 /**
- * The exchange; if its answer needs company, it counts only if the node has company after it.
+ * Wraps an exchange so that writes, misses and lists succeed only if the node still has peers afterwards.
  *
- * @param onLeft - the node is alone.
+ * @param onLeft - called if the node has left its cluster.
  */
 export function inCompany(
   exchange: Exchange,
@@ -66,7 +66,7 @@ export function inCompany(
     end: (second) => {
       if (first.kind === 'refused') return exchange.end(first)
       if (second.kind === 'broken' || second.kind === 'rejected') return exchange.end(second)
-      // After any other refusal it may no longer be asked: its first answer is all there is.
+      // Any other error means that the check is unavailable, so accept the original response.
       const hasLeft =
         second.kind === 'done' ? !hasCompany(node, second.value) : isEnding.test(second.text)
       if (!hasLeft) return exchange.end(first)

@@ -4,7 +4,7 @@
  *     call ──check──▶ requests.ts ──▶ Dispatcher ──▶ NodePool ──▶ socket
  *     value or StoreError ◀──requests.ts, to-store-error.ts┘
  *
- * The README lists the faults of the client, and where each is handled.
+ * The README lists that library's known problems and where each is handled.
  */
 
 import { ignoreStoreError, OperationError } from '../../kernel/errors.ts'
@@ -29,15 +29,15 @@ export interface ConnectOptions {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
-  /** Connect although no node answers; calls fail until one does. Default: throw. */
+  /** Succeed even if no node responds. Calls then fail until one does. Defaults to false. */
   readonly mayStartDown?: boolean
-  /** The node runs in this process: it is waited for when the process is busy. */
+  /** The node runs in this process, so a slow response means a busy process rather than a failed node. */
   readonly isInProcess?: boolean
-  /** For a cluster whose security is on. */
+  /** Credentials for a cluster with security enabled. */
   readonly login?: RiakLogin | undefined
   /**
-   * With several nodes, one whose ring differs from the others', or that lacks these bucket types, gets no requests.
-   * Without it, every node that answers is used.
+   * Enables the ring guard: a node whose ring differs from the others', or that lacks these bucket types, gets no
+   * requests. If omitted, every responding node is used.
    */
   readonly home?: Home | undefined
   /** Default: the connections of basho-riak-client. */
@@ -45,10 +45,10 @@ export interface ConnectOptions {
 }
 
 /**
- * Connects to the Riak nodes. Resolves when each was tried once (after about 2 s at most); some may be down.
+ * Connects to the Riak nodes. Resolves once each has been tried (about 2 s at most), even if some are down.
  *
- * @throws OperationError `BLOG_BAD_REQUEST` for an invalid address; `BLOG_UNAVAILABLE` if no node answers, with the
- *   reason of each; `BLOG_SECURITY_ON` if that is one of the reasons.
+ * @throws OperationError `BLOG_BAD_REQUEST` for an invalid address. If no node responds, `BLOG_UNAVAILABLE` with each
+ *   node's reason, or `BLOG_SECURITY_ON` if security is one of them.
  */
 export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
   const dispatcher = new Dispatcher({
@@ -70,7 +70,7 @@ type SendOptions = Partial<
 > & { readonly timeoutMs?: number | undefined }
 
 function callsOn(dispatcher: Dispatcher): kv.RiakKv {
-  /** Unless the options say otherwise, a request is sent again where its connection broke. */
+  /** By default, a request is retried if its connection breaks. */
   const send = <T>(
     kind: kv.CallKind,
     options: SendOptions,
@@ -91,10 +91,10 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
   }
 
   /**
-   * For a write that failed once. A node that does not store the object leaves the write to one that does, and waits for
-   * it for three seconds, also where it is silent.
+   * Finds the replica owners for retrying a write. Any other node would forward the write to an owner and wait three
+   * seconds if that owner is unresponsive.
    *
-   * @returns undefined if the cluster does not say.
+   * @returns undefined if the preflist is unavailable.
    */
   const ownersOf = async (at: Location): Promise<readonly string[] | undefined> => {
     const asked = send('preflist', { timeoutMs: limits.riakElsewhereMs }, () =>
@@ -141,7 +141,7 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
     },
     async queryIndex(query) {
       checkIndexQuery(query)
-      // A node that is about to stop, or cut off from the others, answers that it reaches too few vnodes.
+      // A stopping or partitioned node reports too few vnodes, so try the other nodes too.
       const everywhere = { ...query, everywhere: true }
       return send('queryIndex', everywhere, (ms) => requests.queryIndex(query, ms))
     },
@@ -177,8 +177,8 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
     async updateCounter(at, amount, options = {}) {
       checkLocation(at)
       // Protocol Buffers would round any other number.
-      if (!Number.isSafeInteger(amount)) refuse(`a counter is moved by an integer: ${amount}`)
-      // Sent twice, it would count twice.
+      if (!Number.isSafeInteger(amount)) refuse(`a counter increment must be an integer: ${amount}`)
+      // Increments are not idempotent.
       const once = { ...options, isRepeatable: false }
       return send('updateCounter', once, (ms) => requests.updateCounter(at, amount, ms))
     },
@@ -200,12 +200,12 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
 
 /** The longest timeout of a request. */
 const riakTimeoutMsMax = 60_000
-/** A job for a page of keys. If it takes longer, the page is split in two. */
+/** The timeout of a job over one page of keys. The store splits the page if it expires. */
 const jobTimeoutMsDefault = 20_000
 
 const fieldPattern = /^[^A-Z]+_(bin|int)$/
 const integerPattern = /^-?\d+$/
-/** Half a surrogate pair has no UTF-8 form: two different keys would become one. */
+/** A lone surrogate has no UTF-8 form, so two different keys could collide. */
 const halfCharacter = /\p{Surrogate}/u
 
 function refuse(message: string): never {
@@ -235,7 +235,7 @@ function checkLocation(at: Location): void {
   checkName('the key', at.key)
 }
 
-/** @param name - of the option, for the message: `r`, `dw`, … */
+/** @param name - the option name for the error message, e.g. `r` or `dw`. */
 function checkQuorum(name: string, quorum: kv.Quorum | undefined): void {
   if (typeof quorum !== 'number') return
   if (!Number.isInteger(quorum) || quorum < 0 || quorum > 255) {
@@ -257,11 +257,11 @@ function checkJob({ inputs, query }: kv.MapReduceJob): void {
     if (inputs.field === undefined) checkBucket(inputs)
     else checkIndexQuery(inputs)
   } else {
-    // Riak refuses an empty list as well.
-    if (inputs.length === 0) refuse('a job has at least one input')
+    // Riak also rejects an empty list.
+    if (inputs.length === 0) refuse('a job needs at least one input')
     for (const at of inputs) checkLocation(at)
   }
-  if (query.length === 0) refuse('a job has at least one phase')
+  if (query.length === 0) refuse('a job needs at least one phase')
 }
 
 function checkTerm({ field, value }: kv.IndexEntry): void {
@@ -272,7 +272,7 @@ function checkTerm({ field, value }: kv.IndexEntry): void {
 
 function checkIndexEntry(entry: kv.IndexEntry): void {
   if (!fieldPattern.test(entry.field)) {
-    refuse(`an index field is lower case and ends in _bin or _int: "${entry.field}"`)
+    refuse(`an index field must be lower case and end in _bin or _int: "${entry.field}`)
   }
   checkTerm(entry)
   if (halfCharacter.test(entry.value)) refuse(`index ${entry.field}: not well-formed Unicode`)
@@ -283,7 +283,7 @@ function checkContent(content: kv.Content): void {
   if (content.value.length > limits.objectBytesMax) {
     throw new OperationError(
       'BLOG_TOO_LARGE',
-      `a value of ${content.value.length} bytes; at most ${limits.objectBytesMax} are stored`,
+      `the value is ${content.value.length} bytes; the limit is ${limits.objectBytesMax}`,
     )
   }
   if (content.contentType === '') refuse('the content type is empty')
@@ -295,13 +295,15 @@ function checkIndexQuery(query: kv.IndexQuery): void {
   checkBucket(query)
   const isSpecial = query.field === '$key' || query.field === '$bucket'
   if (!isSpecial && !fieldPattern.test(query.field)) {
-    refuse(`an index is $key, $bucket, or lower case and ends in _bin or _int: "${query.field}"`)
+    refuse(
+      `an index must be $key, $bucket, or a lower-case name ending in _bin or _int: "${query.field}`,
+    )
   }
   const isRange = query.from !== undefined && query.to !== undefined
   const hasRangePart = query.from !== undefined || query.to !== undefined
   if (hasRangePart && !isRange) refuse('an index range needs both ends')
   if (isRange === (query.equals !== undefined)) {
-    refuse('an index query is either equals, or from … to')
+    refuse('an index query needs either equals, or from and to')
   }
   for (const value of [query.equals, query.from, query.to]) {
     if (value !== undefined) checkTerm({ field: query.field, value })

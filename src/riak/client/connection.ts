@@ -1,4 +1,7 @@
-/** A connection to a Riak node, with at most one request at a time (`basho-connection.ts` makes it), and how a request on it ends. */
+/**
+ * The interface of a Riak connection, which carries one request at a time, and response decoding. `basho-connection.ts`
+ * implements it.
+ */
 
 import type { EventEmitter } from 'node:events'
 import { utf8 } from '../../kernel/bytes.ts'
@@ -9,44 +12,44 @@ import { connectFailures, type RiakLogin } from '../riak-kv.ts'
 import type { Clock, Timer } from '../../kernel/ports.ts'
 import { FrameDecoder } from '../../wire/frame.ts'
 
-/** A request, as the client's connection takes it. */
+/** A request in the form that basho-riak-client expects. */
 export interface Command {
-  /** The message code of its answers. */
+  /** The expected response message code. */
   readonly expectedCode: number
   /** For the client's log. */
   readonly name: string
-  /** The whole frame. */
+  /** Returns the complete frame in `header`. */
   getRiakMessage(): { readonly header: Buffer }
 }
 
-/** A command, and the decoding of its answer. */
+/** A command together with its response decoder. */
 export interface PbRequest<T> extends Command {
   /**
-   * Called for each message of the answer.
+   * Called for each response message.
    *
-   * @returns the result, once the answer is complete.
-   * @throws a `StoreError`, which is then the result of the call; any other error for a message that makes no sense.
+   * @returns the result, once the response is complete.
+   * @throws a `StoreError` to fail the call, or any other error for a malformed message.
    */
   receive(message: unknown): { readonly value: T } | undefined
 }
 
 export type Ending<T = unknown> =
   | { readonly kind: 'done'; readonly value: T }
-  /** Riak answered with an error. */
+  /** Riak returned an error response. */
   | { readonly kind: 'refused'; readonly text: string }
-  /** The connection broke before the answer was complete: the node may have done it or not. */
+  /** The connection broke before the response was complete. The request may have been applied. */
   | { readonly kind: 'broken'; readonly reason: string }
-  /** The answer cannot be used, and would be the same again: for example, it is too large. */
+  /** The response is unusable and a retry would not help, e.g. because it is too large. */
   | { readonly kind: 'rejected'; readonly error: StoreError }
 
-/** A request on a connection. It ends with one call of `end`, unless `next` hands the connection on. */
+/** One request and its response. `end` is called exactly once, unless `next` returns a follow-up exchange. */
 export interface Exchange<T = unknown> {
   readonly request: PbRequest<T>
-  /** It left in the packet of the request before. */
+  /** The request was already sent, pipelined with the previous one. */
   readonly isSent?: boolean
-  /** The node has sent nothing for a while, to nobody. */
+  /** Called when the node has sent nothing on any connection for a while. */
   silent?(): void
-  /** Called when the connection is fit for more. @returns the exchange that goes on with it. */
+  /** Called if the connection is reusable. @returns a follow-up exchange to run on it. */
   next?(ending: Ending<T>): Exchange | undefined
   end(ending: Ending<T>): void
 }
@@ -66,24 +69,27 @@ export interface Connection extends EventEmitter {
 export interface ConnectionOptions {
   readonly remoteAddress: string
   readonly remotePort: number
-  /** Milliseconds until the connection must be open. */
+  /** The connect timeout, in ms. */
   readonly connectionTimeout: number
-  /** Signs in before the first request. */
+  /** If set, the connection authenticates before the first request. */
   readonly login: RiakLogin | undefined
 }
 
 export type MakeConnection = (options: ConnectionOptions) => Connection
 
-/** A connection and its state. Maps by connection would slow garbage collection down: they change at each request. */
+/**
+ * A connection and its state. Keeping the state in Maps would slow garbage collection, because it changes on every
+ * request.
+ */
 export interface Link {
   readonly connection: Connection
   state: 'opening' | 'idle' | 'in flight' | 'gone'
   exchange?: Exchange | undefined
-  /** Since when it is in this state, monotonic ms. */
+  /** When it entered this state, in monotonic ms. */
   sinceMs: number
 }
 
-/** What a message means for the request that it answers. @returns undefined if more messages follow. */
+/** Interprets a response message. @returns undefined if more messages follow. */
 export function endingOf(
   request: PbRequest<unknown>,
   code: number,
@@ -93,7 +99,7 @@ export function endingOf(
     return { kind: 'refused', text: utf8((message as Message<'RpbErrorResp'> | null)?.errmsg) }
   }
   if (code !== request.expectedCode)
-    return { kind: 'broken', reason: `an answer with code ${code}` }
+    return { kind: 'broken', reason: `unexpected response code ${code}` }
   try {
     const result = request.receive(message)
     return result && { kind: 'done', value: result.value }
@@ -105,15 +111,15 @@ export function endingOf(
 }
 
 /**
- * Errors after which a connection is of no use: Riak closes it a moment later, or answers every request on it in the
- * same way, because security was on when it was opened.
+ * Errors that make a connection unusable: Riak is about to close it, or rejects all its requests because security was
+ * enabled when it opened.
  */
 export const endsConnection: RegExp =
   /^Error processing (?:incoming|stream) message|^Security is enabled/
 
 /**
- * Errors of a node that is starting or stopping: for about a second it answers pings and nothing else. The second one
- * is of a node that stops because its disk is full: its tables (ets) are gone, and its connections not yet.
+ * Errors from a starting or stopping node, which handles only pings for about a second. The second pattern occurs when
+ * a node stops on a full disk and loses its ETS tables before its connections.
  */
 export const hasNoServices: RegExp =
   /^Unknown message code: (?:9|11|13|25)$|^Error processing incoming message: error:badarg:\[\{ets,/
@@ -130,8 +136,8 @@ export function describe(reason: unknown): string {
 }
 
 /**
- * A timer for an answer that is late. The event loop turns once more before the task runs: if this process paused, the
- * answer may have arrived and wait to be read.
+ * A response timeout. It yields to the event loop once before firing, because after a process pause the response may
+ * already be waiting to be read.
  */
 export function deadline(clock: Clock, delayMs: number, task: () => void): Timer {
   let timer = clock.after(delayMs, () => {
@@ -140,21 +146,21 @@ export function deadline(clock: Clock, delayMs: number, task: () => void): Timer
   return { cancel: () => timer.cancel() }
 }
 
-/** One message of a node. */
+/** A decoded response message. */
 export interface PbResponse {
   readonly code: number
-  /** Null if the answer is only a code. */
+  /** Null if the response has no body. */
   readonly message: unknown
 }
 
-/** More than any answer has. The text of another protocol, such as `HTTP`, reads as the length of a longer frame. */
+/** Larger than any real response, but smaller than ASCII text such as `HTTP` read as a frame length. */
 const frameBytesMax = 0x4000_0000
 
-/** Splits the bytes of a connection into answers, and decodes them without a copy. */
+/** Splits a byte stream into responses and decodes them without copying. */
 export class Answers {
   readonly #frames = new FrameDecoder(frameBytesMax)
 
-  /** @throws if an answer cannot be decoded: the connection is of no use after that. */
+  /** @throws if a response cannot be decoded. The connection is then unusable. */
   take(chunk: Uint8Array): readonly PbResponse[] {
     this.#frames.push(chunk)
     const answers: PbResponse[] = []
@@ -162,7 +168,7 @@ export class Answers {
       const event = this.#frames.next()
       if (event.kind === 'more') return answers
       if (event.kind === 'too-long') throw new Error(connectFailures.otherProtocol)
-      if (event.kind === 'empty') throw new Error('an answer without a code')
+      if (event.kind === 'empty') throw new Error('response without a message code')
       answers.push({ code: event.code, message: decoded(event.code, event.body) })
     }
   }
@@ -171,6 +177,6 @@ export class Answers {
 function decoded(code: number, body: Uint8Array): unknown {
   if (body.length === 0) return null
   const name = nameOfCode(code)
-  if (name === undefined) throw new Error(`an answer with the unknown code ${code}`)
+  if (name === undefined) throw new Error(`response with unknown code ${code}`)
   return decodeMessage(name, body)
 }

@@ -1,20 +1,20 @@
 /**
- * Sends each request to a node with a free connection, and repeats it at another node if that is safe.
+ * Load-balances requests across nodes, with retries and hedged reads.
  *
- *     submit ──▶ queue ──▶ the nodes with a free connection in turn ──▶ answer
- *                  ▲                                    │    │
- *                  └─ connection broke, safe to repeat ─┘    └─ late, a read: a second node is asked as well
+ *     submit ──▶ queue ──▶ next node with a free connection ──▶ response
+ *                  ▲                                   │    │
+ *                  └─ connection broke, safe to retry ─┘    └─ slow read: hedge to a second node
  *
- * Requests wait in one queue, not for a connection that is still opening: a node that does not answer delays no other
- * request. A request that is repeated goes to the front of the queue, and to another node if there is one.
+ * Requests wait in one shared queue rather than for a particular connection, so an unresponsive node delays no other
+ * request. A retry goes to the front of the queue, and to another node if possible.
  *
- * If two nodes were asked, the first value is the result ("not found" is a value), and an error only if both fail. The
- * connection to the slower node is kept until the request's deadline, so that its answer can be read and dropped. A node
- * with late answers gets new requests only if the others are busy.
+ * A hedged request returns the first value ("not found" counts as one), and fails only if both attempts fail. The
+ * slower connection stays open until the deadline, so that its response can be read and discarded. A node with overdue
+ * responses gets new requests only if the others are busy.
  *
- * Invariants: a request ends once, at most `riakGraceMs` after its timeout; the queue is limited in length and bytes; a
- * write that was never sent fails with the outcome `definite`. A write is sent to two nodes at the same time only if it is
- * repeatable, and the first one is silent.
+ * Invariants: a request settles exactly once, at most `riakGraceMs` after its timeout. The queue is bounded in length
+ * and bytes. A write that was never sent fails with the outcome `definite`. A write is hedged only if it is repeatable
+ * and its node is unresponsive.
  *
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013.
  */
@@ -32,22 +32,22 @@ import { LateAnswers } from './late-answers.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
 import { RingGuard, type Home } from './ring-guard.ts'
 
-/** How often a request is sent if repeating it is safe. */
+/** The maximum number of attempts for a repeatable request. */
 const riakAttemptsMax = 3
-/** With so many requests in flight at each other node, one that is slow gets some, too. */
+/** A slow node gets requests only once every other node has this many in flight. */
 const riakBusy = 16
-/** When the last node is lost, requests wait for this long. */
+/** How long requests wait for a reconnection after the last node goes down. */
 const riakReconnectMs = 1_000
-/** A call ends this long after its timeout, so that Riak's answer "timeout" can arrive. */
+/** Extra time after a call's timeout, so that Riak's own timeout error can arrive. */
 export const riakGraceMs = 500
-/** Requests that may wait for a connection, and their size; further ones are refused as overload. */
+/** Queue limits. Further requests are rejected with BLOG_OVERLOADED. */
 const riakQueueMax = 4_096
 const riakQueueBytesMax = 67_108_864
 
 interface DispatcherOptions extends Omit<NodePoolOptions, 'address' | 'onReady' | 'onChange'> {
   readonly addresses: readonly NodeAddress[]
   readonly log: Log
-  /** Without it, every node that answers is used. */
+  /** If omitted, every responding node is used. */
   readonly home?: Home | undefined
 }
 
@@ -60,13 +60,13 @@ export class Dispatcher {
   readonly #late: LateAnswers
   /** Requests sent so far. */
   readonly counts: Record<CallKind, number> = { ...noCalls }
-  /** Jobs that wait, in order.  */
+  /** Waiting jobs, in FIFO order. */
   readonly #queue = new Set<Job>()
-  /** Jobs that are repeated: they go first. */
+  /** Jobs to retry, which take priority. */
   readonly #again = new Set<Job>()
-  /** Jobs for which only the node to avoid is free: they wait for another one. */
+  /** Jobs that are waiting because the only free node is one they should avoid. */
   readonly #parked = new Set<Job>()
-  /** Late reads that wait for a free connection to a second node. */
+  /** Slow attempts that need a free connection to a second node. */
   readonly #lateAndWaiting = new Set<Try>()
 
   #waitingBytes = 0
@@ -74,7 +74,7 @@ export class Dispatcher {
   #up: number
   #changedAtMs: number
   #lostTimer: Timer | undefined
-  /** No node has answered for a while: requests do not wait long. */
+  /** All nodes have been down for a while, so requests fail fast. */
   #isLost = false
   #isStopped = false
   #disk: Pick<RiakHealth, 'refusal'> = {}
@@ -94,7 +94,7 @@ export class Dispatcher {
     this.#changedAtMs = this.#clock.monotonicMs()
   }
 
-  /** Resolves when each node has been tried once. @throws OperationError if none answers. */
+  /** Resolves once each node has been tried. @throws OperationError if none responds. */
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
     if (this.#up === 0 && !options.mayBeDown) throw this.#nobodyAnswers()
@@ -125,7 +125,7 @@ export class Dispatcher {
     })
   }
 
-  /** Requests without an answer fail as unavailable. Idempotent. */
+  /** Fails all pending requests as unavailable. Idempotent. */
   stop(): void {
     if (this.#isStopped) return
     this.#isStopped = true
@@ -145,17 +145,17 @@ export class Dispatcher {
       waiting >= riakQueueMax ||
       (waiting > 0 && this.#waitingBytes + bytes > riakQueueBytesMax)
     ) {
-      const message = `too many requests wait for a connection to Riak: ${waiting}`
+      const message = `too many requests are waiting for a Riak connection: ${waiting}`
       throw new OperationError('BLOG_OVERLOADED', message)
     }
   }
 
-  /** If security is on at one node, the code says so: nothing works before it is switched off. */
+  /** Uses BLOG_SECURITY_ON if any node reported it, because retrying cannot fix that. */
   #nobodyAnswers(): OperationError {
     const reasons = this.#pools.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
     const isSecured = this.#pools.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
     const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'
-    return new OperationError(code, `no Riak node answers: ${reasons.join('; ')}`)
+    return new OperationError(code, `no Riak node is reachable: ${reasons.join('; ')}`)
   }
 
   get #waiting(): number {
@@ -171,7 +171,7 @@ export class Dispatcher {
     else this.#pump()
   }
 
-  /** A node may be back without our knowing: all are asked before the request is refused. */
+  /** Probes all nodes before rejecting a request, in case one has recovered. */
   #askAgain(job: Job): void {
     const refuse = (): void => {
       if (!this.#isLost || job.state !== 'waiting') return
@@ -198,7 +198,7 @@ export class Dispatcher {
 
   /** Sends waiting requests while connections are free, then opens more connections. */
   readonly #pump = (): void => {
-    // An answer may come at once, which calls this method again.
+    // A synchronous response can re-enter this method.
     if (this.#isPumping || this.#isStopped) return
     this.#isPumping = true
     try {
@@ -262,7 +262,7 @@ export class Dispatcher {
     job.pool = pool
     const one: Try = { job, pool, sentMs, isLate: false }
     job.tries = [...job.tries, one]
-    // With one node there is no second one to ask.
+    // Hedging needs a second node.
     if (this.#pools.length > 1 && isWatched(kind)) {
       one.watch = this.#late.watch(kind, () => {
         one.isLate = true
@@ -288,8 +288,8 @@ export class Dispatcher {
   }
 
   /**
-   * The next free node in turn. One that is slow or has late answers is chosen only where the others are busy: else a
-   * connection there is free in a moment. The one that this job avoids comes last.
+   * Picks the next free node, round robin. A slow node is chosen only if the others are busy, since otherwise one of
+   * their connections will soon be free. A node that the job avoids comes last.
    */
   #choose(job: Job): NodePool | undefined {
     let best: NodePool | undefined
@@ -325,7 +325,7 @@ export class Dispatcher {
       this.#disk = diskRefusal(ending.text) ?? this.#disk
       const mayBeStored = job.attempts > 1 && callKinds[kind] === 'write'
       const error = toStoreError(ending.text, kind, { node: pool.name, mayBeStored })
-      // A node that joins is in the ring before it has the bucket types; one may be cut off from the others.
+      // Another node may succeed: this one may be partitioned, or may have joined without the bucket types yet.
       const mayOthers =
         error.code === 'BLOG_NO_BUCKET_TYPE' || (error.code === 'BLOG_QUORUM_UNMET' && everywhere)
       if (!mayOthers || !this.#askNext(one)) this.#failed(job, error)
@@ -333,14 +333,14 @@ export class Dispatcher {
     }
     const isMissing = ending.value === undefined
     if (kind === 'put') this.#disk = {}
-    // Where an object is not found, all vnodes may have been waited for.
+    // Do not record misses, which may have waited for all vnodes.
     if (isWatched(kind) && !(isMissing && kind === 'get')) {
       this.#late.answered(kind, this.#pools.indexOf(pool), this.#clock.monotonicMs() - one.sentMs)
     }
     if (!(isMissing && everywhere && this.#askNext(one))) this.#settle(job, ending)
   }
 
-  /** The node has answered this try, or its connection is gone. */
+  /** Cleans up after a response or a lost connection. */
   #end(one: Try): void {
     const { job } = one
     if (!job.tries.includes(one)) return
@@ -361,7 +361,7 @@ export class Dispatcher {
     for (const pool of this.#pools) if (pool !== one.pool && pool.grow()) return
   }
 
-  /** Sends a late read to a second node, if one is free. */
+  /** Sends the hedged request if a second node is free and the budget allows it. */
   #askTwice(one: Try): void {
     const other = this.#choose(one.job)
     if (other === undefined || other === one.pool) return
@@ -369,14 +369,14 @@ export class Dispatcher {
     if (one.job.state === 'in flight' && this.#late.mayAsk()) this.#try(one.job, other)
   }
 
-  /** This node cannot answer it, and has stored nothing. @returns false: each one was asked. */
+  /** Retries on another node after a miss that stored nothing. @returns false if all nodes have been tried. */
   #askNext({ job, pool }: Try): boolean {
     if (job.state === 'settled' || !job.noteMiss(pool, this.#pools)) return false
     if (job.tries.length === 0) this.#wait(job, this.#again)
     return true
   }
 
-  /** A node answered with an error: it is the result, unless a second node may still have a value. */
+  /** Fails the job, unless a hedged attempt may still succeed. */
   #failed(job: Job, error: StoreError): void {
     if (job.state === 'settled') return
     job.error ??= error
@@ -395,7 +395,7 @@ export class Dispatcher {
   #expire(job: Job): void {
     const { tries } = job
     if (job.state === 'in flight') {
-      if (job.error === undefined) this.#fail(job, 'BLOG_TIMEOUT', 'no answer from Riak in time')
+      if (job.error === undefined) this.#fail(job, 'BLOG_TIMEOUT', 'timed out waiting for Riak')
       else this.#settle(job, { error: job.error })
     } else if (job.state === 'waiting') {
       if (this.#up > 0) {
@@ -416,12 +416,12 @@ export class Dispatcher {
     if (job.state === 'settled') return
     this.#endWait(job)
     job.state = 'settled'
-    // The deadline also closes connections on which an answer is still missing.
+    // Keep the deadline while attempts are pending, because it also closes their connections.
     if (job.tries.length === 0) job.deadline?.cancel()
     job.settle(result)
   }
 
-  /** Opens a connection for each waiting request, at the nodes in turn. */
+  /** Opens a connection for each waiting request, round robin. */
   #grow(): void {
     const opening = this.#pools.reduce((sum, pool) => sum + pool.count('opening'), 0)
     let missing = this.#waiting - opening
@@ -440,9 +440,9 @@ export class Dispatcher {
 
   readonly #poolChanged = (pool: NodePool, reason: string): void => {
     const node = pool.name
-    const trouble = pool.isStranger ? 'a Riak node gets no requests' : 'a Riak node does not answer'
+    const trouble = pool.isStranger ? 'a Riak node was excluded' : 'a Riak node is unreachable'
     if (pool.isDown) this.#log.write('warn', trouble, { node, reason })
-    else this.#log.write('info', 'a Riak node answers', { node })
+    else this.#log.write('info', 'a Riak node is reachable', { node })
     this.#changedAtMs = this.#clock.monotonicMs()
     this.#up = this.#pools.filter((other) => !other.isDown).length
     this.#lostTimer?.cancel()
@@ -455,7 +455,7 @@ export class Dispatcher {
   }
 }
 
-/** Kinds whose answers take similar times, so that a late one means a slow node. */
+/** Whether this kind of call has uniform latency, so that a slow response indicates a slow node. */
 function isWatched(kind: CallKind): boolean {
   return kind === 'put' || callKinds[kind] === 'short read'
 }

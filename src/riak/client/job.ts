@@ -1,4 +1,4 @@
-/** The dispatcher's record of a call and of its tries: each try sends it to one node. */
+/** The dispatcher's state for a call and its attempts. */
 
 import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import type { Timer } from '../../kernel/ports.ts'
@@ -10,55 +10,55 @@ export interface Call<T = unknown> {
   readonly kind: CallKind
   /** The timeout for Riak, ms; the call ends at most `riakGraceMs` later. */
   readonly timeoutMs: number
-  /** It may be sent twice without harm. */
+  /** Whether the call is idempotent. */
   readonly isRepeatable: boolean
-  /** Memory that it needs while it waits, roughly. */
+  /** The approximate memory it holds while queued. */
   readonly bytes: number
-  /** Address of a node that is asked only if no other is free. */
+  /** The address of a node to use only if no other is free. */
   readonly avoid?: string | undefined
-  /** A read that finds nothing, or too few vnodes, goes on to the next node, until each has been asked. */
+  /** On "not found" or an unmet quorum, try each remaining node in turn. */
   readonly everywhere?: boolean | undefined
-  /** Names of the nodes that store the object, if one of them should be asked. */
+  /** The names of the preferred nodes, which own the object's replicas. */
   readonly owners?: readonly string[] | undefined
-  /** Made anew for each try. @param timeoutMs - the time that is left. @throws for options that cannot be sent. */
+  /** Builds the request for one attempt. @param timeoutMs - the remaining time. @throws for unsupported options. */
   readonly request: (timeoutMs: number) => PbRequest<T>
 }
 
-/** A call at one node. */
+/** One attempt at a call, on one node. */
 export interface Try {
   readonly job: Job
   readonly pool: NodePool
   readonly sentMs: number
   link?: Link
-  /** Runs until its answer is late. */
+  /** Fires when the response is overdue. */
   watch?: Timer
   isLate: boolean
 }
 
 export type Result = { readonly value: unknown } | { readonly error: StoreError }
 
-/** The rank of a node that a job should avoid: behind all nodes with late answers. */
+/** The rank of a node to avoid, after all slow nodes. */
 export const lastRank: number = Number.MAX_SAFE_INTEGER
 
-/** A call that was submitted, and how far it is. */
+/** A submitted call and its progress. */
 export class Job {
   readonly call: Call
   readonly deadlineMs: number
   readonly settle: (result: Result) => void
   deadline: Timer | undefined
   state: 'waiting' | 'in flight' | 'settled' = 'waiting'
-  /** Limits the wait for another node than the one to avoid; set once. */
+  /** Limits the wait for an alternative to the avoided node. Set only once. */
   parking: Timer | undefined
-  /** Limits the wait for a node while none answers. */
+  /** Limits the wait while all nodes are down. */
   lastChance: Timer | undefined
   attempts = 0
-  /** Tries without an answer yet, at most two; also after the call is settled. */
+  /** Attempts still awaiting a response (at most two), even after the call has settled. */
   tries: readonly Try[] = []
-  /** The error of one of two nodes, while the other may still have a value. */
+  /** The first error, held while a hedged attempt may still succeed. */
   error: StoreError | undefined
-  /** The node of its last try. */
+  /** The node of the latest attempt. */
   pool: NodePool | undefined
-  /** Nodes that cannot answer it. */
+  /** Nodes that could not serve the call. */
   readonly #missedBy: NodePool[] = []
 
   constructor(call: Call, deadlineMs: number, settle: Job['settle']) {
@@ -67,7 +67,7 @@ export class Job {
     this.settle = settle
   }
 
-  /** 0: the node may be asked; the higher, the later. */
+  /** Ranks a node for this job. Lower is better, and 0 is ideal. */
   rank(pool: NodePool, isSlow: boolean): number {
     const { owners, avoid } = this.call
     const late = pool.lateCount + (isSlow ? 1 : 0)
@@ -76,13 +76,14 @@ export class Job {
     if (pool === this.pool || this.#missedBy.includes(pool) || (isAvoided && !isOwner))
       return lastRank
     if (owners === undefined) return late
-    // One that waits for silent owners is late, too, and yet the only one that can store the write at once.
+    // Prefer an owner even if it is slow: it may just be waiting for other owners, and only it can store the write
+    // immediately.
     return (isOwner ? Number(isAvoided) : 2) + late / (late + 1)
   }
 
-  /** Notes that this node cannot answer it. @returns whether another one should be asked. */
+  /** Records that a node could not serve the call. @returns whether to try another. */
   noteMiss(pool: NodePool, pools: readonly NodePool[]): boolean {
-    // A node is asked again only where no other had time.
+    // A node is tried twice only if all others were busy.
     if (this.#missedBy.includes(pool)) return false
     this.#missedBy.push(pool)
     this.attempts--

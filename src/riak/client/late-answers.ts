@@ -1,14 +1,13 @@
 /**
- * Finds requests whose answers are late, and limits how many of them are sent to a second node. Pages stay quick in this
- * way although one node is slow or hangs.
+ * Decides when to hedge a request, so that pages stay fast while one node is slow or hung.
  *
- * An answer is late after the usual time of its kind: the time in which `riakLatePercent` of the answers arrive, for the
- * median node. A single slow node does not change it.
+ * A response is late once it exceeds the median node's `riakLatePercent` latency percentile for that kind of call. A
+ * single slow node does not move this threshold.
  *
- * At most `riakHedgePercent` of the requests are sent twice, with a reserve of `riakHedgesMax`. The reserve is enough
- * for a node that hangs, and a cluster that is slow as a whole gets only a few per cent more requests.
+ * A token bucket limits hedging to `riakHedgePercent` of requests, with bursts of `riakHedgesMax`. The burst covers a
+ * hung node, while a uniformly slow cluster gets only a few percent more load.
  *
- 
+ *
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013, "Hedged requests".
  */
 
@@ -16,30 +15,30 @@ import type { Clock, Timer } from '../../kernel/ports.ts'
 import type { CallKind, AnswerTimes, NodeTimes } from '../riak-kv.ts'
 import { deadline } from './connection.ts'
 
-/** An answer is late after the time in which this share of the answers arrives … */
+/** The latency percentile after which a response is late. */
 const riakLatePercent = 90
-/** … but not before this, because this process may pause for as long … */
+/** The lower bound of the threshold, because this process may itself pause that long. */
 export const riakLateMsMin = 25
-/** … and always after this. */
+/** The upper bound of the threshold. */
 export const riakLateMsMax = 200
-/** A node whose answers are late again and again gets requests of that kind only after this pause. */
+/** How long a repeatedly late node is deprioritised for that kind of call. */
 export const riakSlowMs = 5_000
-/** Share of the reads that may be sent to a second node because the first is late … */
+/** The percentage of reads that may be hedged. */
 const riakHedgePercent = 5
-/** … and a reserve, for all requests at a node that stops answering. */
+/** The burst size, enough for all requests in flight at a node that hangs. */
 const riakHedgesMax = 64
 
-/** The usual time is calculated anew after so many answers. */
+/** The threshold is recalculated after this many responses. */
 const newsMax = 16
-/** A node is slow after so many late answers without a prompt one between them. */
+/** A node counts as slow after this many consecutive late responses. */
 const slowAfter = 3
 
-/** For one kind of request. */
+/** Latency statistics for one kind of call. */
 interface Line {
   readonly latencies: readonly Latency[]
-  /** For each node: how many of its latest answers were late, one after the other, and when the last one came. */
+  /** Per node: the number of consecutive late responses, and the time of the last response. */
   readonly latest: readonly { late: number; atMs: number }[]
-  /** Answers since the usual time was last calculated. */
+  /** Responses since the threshold was last calculated. */
   news: number
   usualMs: number
 }
@@ -55,12 +54,12 @@ export class LateAnswers {
     this.#nodeCount = nodeCount
   }
 
-  /** Call it when a request is sent, and cancel the timer when it is answered. */
+  /** Call this when sending a request, and cancel the timer when the response arrives. */
   watch(kind: CallKind, onLate: () => void): Timer {
     return deadline(this.#clock, this.#line(kind).usualMs, onLate)
   }
 
-  /** Node `node` (its number) answered after `ms`. */
+  /** @param node - the node's index. */
   answered(kind: CallKind, node: number, ms: number): void {
     const line = this.#line(kind)
     line.latencies[node]?.add(ms)
@@ -74,14 +73,14 @@ export class LateAnswers {
     line.usualMs = usual(line.latencies)
   }
 
-  /** Whether a node was late again and again with this kind; after `riakSlowMs` it may show that it no longer is. */
+  /** Whether a node has been repeatedly late with this kind of call. Expires after `riakSlowMs`. */
   isSlow(kind: CallKind, node: number): boolean {
     const latest = this.#lines.get(kind)?.latest[node]
     if (latest === undefined || latest.late < slowAfter) return false
     return this.#clock.monotonicMs() - latest.atMs < riakSlowMs
   }
 
-  /** @param addresses - of the nodes, by their numbers. */
+  /** @param addresses - node addresses, by index. */
   times(addresses: readonly string[]): readonly NodeTimes[] {
     const of = (kind: CallKind, node: number): AnswerTimes | undefined => {
       const latency = this.#lines.get(kind)?.latencies[node]
@@ -94,12 +93,12 @@ export class LateAnswers {
     })
   }
 
-  /** Call this for each request that could be sent twice: the allowance grows by its share. */
+  /** Refills the token bucket. Call it for every request that could be hedged. */
   earn(): void {
     this.#saved = Math.min(riakHedgesMax, this.#saved + riakHedgePercent / 100)
   }
 
-  /** Whether one more request may be sent twice; reduces the allowance if so. */
+  /** Takes a token for one hedged request. Returns false if none is left. */
   mayAsk(): boolean {
     if (this.#saved < 1) return false
     this.#saved--
@@ -121,7 +120,7 @@ export class LateAnswers {
   }
 }
 
-/** @returns the usual time, ms, of the median node (of two, the quicker one). */
+/** The median node's latency percentile, in ms. With two nodes, the faster one counts. */
 function usual(latencies: readonly Latency[]): number {
   const known = latencies
     .map((latency) => latency.within(riakLatePercent / 100))
@@ -131,17 +130,17 @@ function usual(latencies: readonly Latency[]): number {
   return Math.min(riakLateMsMax, Math.max(riakLateMsMin, middle))
 }
 
-/** Steps for each doubling of the time. */
+/** Histogram buckets per doubling of the latency. */
 const stepsPerDoubling = 4
-/** Shorter times are counted as this one, ms. */
+/** The upper bound of the first bucket. */
 const shortestMs = 0.25
 /** Up to 0.25 ms · 2^(72/4), a minute. */
 const stepCount = 73
 const keptMax = 1_024
-/** `within` needs so many answers. */
+/** The minimum number of samples for `quantile`. */
 const keptMin = 16
 
-/** How long recent answers took, in steps of 19 %. After `keptMax` answers all counts are halved. */
+/** A log-scale histogram with buckets 19% apart. Counts are halved after `samplesMax` samples, so old data decays. */
 export class Latency {
   readonly #counts = new Float64Array(stepCount)
   #total = 0
@@ -156,7 +155,7 @@ export class Latency {
     this.#total /= 2
   }
 
-  /** @param share - between 0 and 1. @returns ms in which that share of the answers came; undefined: too few yet. */
+  /** @param share - between 0 and 1. @returns the latency in ms, or undefined if there are too few samples. */
   within(share: number): number | undefined {
     if (this.#total < keptMin) return undefined
     let sum = 0

@@ -1,25 +1,25 @@
 /**
- * The connections to one Riak node, and whether the node gets requests.
+ * The connection pool and health state of one Riak node.
  *
- *              probe answered                    a connection broke, or silence
+ *              probe succeeds         connection lost, or unresponsive
  *     checking ──────────────▶ up ─────────────────────────────────▶ checking
- *        └── no answer ──▶ down ── pause 50 ms … 2 s ──▶ probe ──▶ up
+ *        └── probe fails ──▶ down ── exponential backoff ──▶ probe ──▶ up
  *
- * A probe is a ping on a new connection. One timeout covers connecting and the answer, so that the node cannot stay in
- * `checking` because a socket event is missing. Meanwhile the node gets no new requests, and those in flight go on. Only a
- * failed probe makes it `down`: a load balancer may close idle connections, or refuse further ones, while the node works.
+ * A probe is a ping. One timeout covers both connecting and the response, so a missing socket event cannot leave the
+ * node in `checking`. During a probe, in-flight requests continue but no new ones are sent. Only a failed probe marks
+ * the node `down`, because a load balancer may close or refuse connections to a healthy node.
  *
- * If requests are in flight and the node is silent for `riakWatchMs`, it is probed. If the ping is answered, the node is
- * only slow. If not, it hangs, and all its requests end at once instead of each at its own deadline.
+ * A node that sends nothing for `riakWatchMs` with requests in flight is probed. If it responds, it is merely slow.
+ * Otherwise it is hung, and all its requests end immediately instead of at their deadlines.
  *
- * The client's RiakNode is not used: its health check can stop for ever when a socket closes, it drops commands while a
- * connection opens, and its timers go on after `stop()`.
+ * basho-riak-client's RiakNode is not used: its health check can stall permanently when a socket closes, it drops
+ * commands while connecting, and its timers outlive `stop()`.
  *
- * A node that lost a connection may come back with an empty disk or as part of another cluster. Before it is `up` again,
- * `ring-guard.ts` examines it, and calls `admit` or `reject`.
+ * After losing a connection, a node may return with an empty disk or in another cluster. `ring-guard.ts` therefore
+ * verifies it and calls `admit` or `reject`.
  *
- * Invariants: each request given to `send` or `ask` ends once, unless it is abandoned; a connection is opening,
- * idle, in flight or gone; `#idle` has the idle ones, `#links` all that are not gone.
+ * Invariants: each request passed to `send` or `sendInAnyState` ends exactly once, unless it is abandoned. `#idle`
+ * holds the idle connections, and `#links` all that are not closed.
  */
 
 import type { Clock, Random, Timer } from '../../kernel/ports.ts'
@@ -44,26 +44,26 @@ import * as requests from './requests.ts'
 
 /** A connection carries one request at a time; more of them do not make a node faster. */
 export const riakConnectionsPerNodeMax = 64
-/** Time for connecting to a node and a ping. */
+/** The timeout for connecting and pinging. */
 export const riakProbeMs = 2_000
-/** The same with a sign-in: Riak computes up to a second for a password, and refuses a wrong one after five. */
+/** The timeout with authentication. Riak takes up to a second to check a password, and five to reject one. */
 const riakSignInMs = 10_000
-/** How many connections may sign in to one node at a time. */
+/** Concurrent authentications per node. */
 const riakSignInsMax = 2
-/** A node that does not answer its requests for this long is pinged. */
+/** A node that sends no response for this long is pinged. */
 export const riakWatchMs = 500
 /** How often an idle node is pinged. */
 export const riakKeepAliveMs = 5_000
 /** Unused connections are closed after this, except one. */
 export const riakIdleMs = 30_000
-/** Pause between pings of a lost node: doubles from the first to the second. */
+/** The bounds of the exponential backoff between probes. */
 export const riakBackoffMsMin = 50
 export const riakBackoffMsMax = 1_000
-/** The shortest pause for a node that is starting: it needs its processor itself. */
+/** The minimum backoff for a starting node, which needs its CPU. */
 const riakStartingMs = 250
-/** A node of another cluster is asked again after this, because it may have joined. */
+/** The interval for rechecking a node of another cluster, in case it has joined. */
 const ringStrangerMs = 3_000
-/** A node in this process that does not answer a ping is not away: the process is busy. */
+/** An in-process node that misses a ping is not down; the process is just busy. */
 const inProcessProbeMs = 60_000
 
 export interface NodePoolOptions {
@@ -77,7 +77,7 @@ export interface NodePoolOptions {
   readonly onReady: () => void
   /** `isDown` changed. */
   readonly onChange: (pool: NodePool, reason: string) => void
-  /** Calls `admit` or `reject` later. Without it, a node that answers is admitted. */
+  /** Verifies cluster membership, then calls `admit` or `reject`. If omitted, any responding node is admitted. */
   readonly examine?: ((pool: NodePool) => void) | undefined
 }
 
@@ -103,11 +103,11 @@ export class NodePool {
   #receivedMs = 0
   #growAfterMs = 0
   #isNew = true
-  /** Those who wait to hear whether it answers. */
+  /** Callbacks waiting for the probe result. */
   readonly #awaiting: (() => void)[] = []
   /** Its last probe failed. */
   isDown = false
-  /** It answers, but belongs to another cluster than the other nodes. */
+  /** The node responds but belongs to a different cluster. */
   isStranger = false
   /** Undefined as long as no other node is known to share its ring. */
   company: Company | undefined
@@ -116,7 +116,7 @@ export class NodePool {
     reason: '',
     code: 'BLOG_UNAVAILABLE',
   }
-  /** Requests at this node whose answers are late; the dispatcher keeps this count. */
+  /** The number of overdue responses, maintained by the dispatcher. */
   lateCount = 0
 
   constructor(options: NodePoolOptions) {
@@ -150,10 +150,10 @@ export class NodePool {
     })
   }
 
-  /** Probes a node that is down, unless that was done a moment ago. Resolves when it has answered or failed. */
+  /** Probes a node that is down, unless it was just probed. Resolves when the result is known. */
   askAgain(): Promise<void> {
     const isAsked = this.#probe !== undefined || this.#examination === 'running'
-    // A request does not wait for a node that failed just now, or has been silent for a while.
+    // Do not make a request wait for a node that has just failed or whose probe is already overdue.
     const sinceMs = this.#clock.monotonicMs() - this.#probedMs
     const mayHelp = isAsked ? sinceMs < limits.riakAskAgainMs : sinceMs >= riakBackoffMsMin
     if (this.#state !== 'down' || this.isStranger || !mayHelp) return Promise.resolve()
@@ -168,7 +168,7 @@ export class NodePool {
   /** Sends a request on an idle connection. Call it only if `hasFree()`. @returns the connection, for `abandon`. */
   send(exchange: Exchange): Link {
     const link = this.#idle.pop()
-    assert(link !== undefined, 'a request is sent only where a connection is free')
+    assert(link !== undefined, 'send() requires a free connection')
     this.#execute(link, exchange)
     return link
   }
@@ -182,7 +182,7 @@ export class NodePool {
     else opened(idle)
   }
 
-  /** It was examined, and belongs to the cluster. */
+  /** Marks the node as a verified cluster member. */
   admit(company?: Company): void {
     if (this.#examination !== 'running') return
     this.company = company
@@ -192,7 +192,7 @@ export class NodePool {
     this.#enter('up', '')
   }
 
-  /** It was examined, and gets no requests. @param isStranger - false if it only did not answer in time. */
+  /** Excludes the node after verification. @param isForeign - false if verification merely timed out. */
   reject(reason: string, isStranger: boolean): void {
     if (this.#examination === 'needed' || this.#state === 'stopped') return
     const isNews = this.isDown && isStranger && !this.isStranger
@@ -203,7 +203,7 @@ export class NodePool {
     if (isNews) this.#options.onChange(this, reason)
   }
 
-  /** It gets no new requests until it was examined again. */
+  /** Suspends new requests until the node is verified again. */
   recheck(): void {
     if (this.#examination === 'passed') this.#examination = 'needed'
     this.#suspect()
@@ -218,7 +218,7 @@ export class NodePool {
     return true
   }
 
-  /** The deadline of the request on it is over: closes the connection, and probes the node. */
+  /** Closes a connection whose request has passed its deadline, and probes the node. */
   abandon(link: Link): void {
     if (link.state === 'gone') return
     this.#close(link)
@@ -244,7 +244,7 @@ export class NodePool {
     link.connection.execute(exchange.request)
   }
 
-  /** It listens from the start: a socket may close immediately after it connected. */
+  /** Attaches listeners before connecting, because a socket may close immediately. */
   #open(opened: (link: Link) => void): Link {
     const { address, login, makeConnection } = this.#options
     const connection = makeConnection({
@@ -257,7 +257,7 @@ export class NodePool {
     const lost = (_connection: unknown, reason: unknown): void => this.#lost(link, describe(reason))
     connection.on('connectFailed', lost).on('connectionClosed', lost)
     connection.on('connected', () => {
-      // This does not count as an answer: the kernel also accepts connections for a process that hangs.
+      // Connecting proves nothing, because the kernel also accepts connections for a hung process.
       if (link.state === 'opening') opened(link)
     })
     connection.on('responseReceived', (_connection, _command, code: number, message: unknown) => {
@@ -294,7 +294,7 @@ export class NodePool {
   #receive(link: Link, code: number, message: unknown): void {
     this.#receivedMs = this.#clock.monotonicMs()
     const { exchange } = link
-    // A message without a request: the next one could be taken for the answer to another request.
+    // After an unsolicited message, responses could be matched to the wrong requests.
     if (exchange === undefined) return this.#lost(link, 'an unexpected message')
     const ending = endingOf(exchange.request, code, message)
     if (ending === undefined) return
@@ -322,14 +322,14 @@ export class NodePool {
     if (this.#state === 'up') this.#options.onReady()
   }
 
-  /** A connection broke: no new requests until a probe was answered. */
+  /** Suspends new requests until a probe succeeds. */
   #suspect(): void {
     if (this.#state !== 'up') return
     this.#state = 'checking'
     this.#startProbe(undefined)
   }
 
-  /** @param spare - an idle connection to ping on; undefined: open a fresh one. */
+  /** @param spare - an idle connection to ping on. If undefined, a new one is opened. */
   #startProbe(spare: Link | undefined): void {
     this.#probedMs = this.#clock.monotonicMs()
     const patienceMs = spare === undefined ? this.#openingMs : this.#probeMs
@@ -364,11 +364,11 @@ export class NodePool {
   /** The probe timed out: the node hangs, and its other connections are closed as well. */
   #probeSilent(): void {
     const isOpening = this.#probe?.link?.state === 'opening'
-    const reason = isOpening ? 'no connection in time' : 'no answer to a ping'
+    const reason = isOpening ? 'connection timed out' : 'ping timed out'
     if (this.#endProbe(reason)) this.#giveUp(reason)
   }
 
-  /** It is starting or stopping: its requests go to other nodes. */
+  /** Backs off from a starting or stopping node. Its requests go to other nodes. */
   #waitUntilReady(reason: string): void {
     const isGivenUp = this.#state === 'down' && this.#examination !== 'running'
     if (isGivenUp || this.#state === 'stopped') return
@@ -398,8 +398,8 @@ export class NodePool {
   #probeFailed(reason: string, code?: StoreErrorCode): void {
     if (!this.#endProbe(reason, code)) return
     if (this.#links.size === 0) return this.#giveUp(reason)
-    // It takes no new connections (a limit of its own?), or is dying and the other sockets will tell
-    // in a moment. What is in flight may still be answered; the next ping goes over one of them.
+    // The node refuses new connections: it has hit a limit, or is about to drop the others too. In-flight requests may
+    // still succeed, and the next ping uses an existing connection.
     this.#growAfterMs = this.#clock.monotonicMs() + riakWatchMs
     this.#probeLater()
   }
@@ -437,7 +437,7 @@ export class NodePool {
     if (isWaiting && this.#probe === undefined) this.#startProbe(this.#idle.pop())
   }
 
-  /** Every `riakWatchMs` while the node is up: probes it if it is silent, and closes connections that are not used. */
+  /** Runs every `riakWatchMs` while the node is up, to probe it if it is unresponsive and to close idle connections. */
   readonly #watch = (): void => {
     if (this.#state !== 'up') return
     this.#timer = this.#clock.after(riakWatchMs, this.#watch)
@@ -453,7 +453,7 @@ export class NodePool {
   }
 
   #expireIdle(nowMs: number): void {
-    // Each sign-in with a password costs the node up to a second of its processor.
+    // Keep authenticated connections, because each password check costs the node up to a second of CPU time.
     if (this.#options.login !== undefined) return
     while (this.#idle.length > 1) {
       const oldest = this.#idle[0]

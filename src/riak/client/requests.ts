@@ -1,5 +1,5 @@
 /**
- * The request of each call as one frame, and what its answer means. An answer that makes no sense throws.
+ * Encodes each call as a frame and decodes its response. Malformed responses throw.
  *
  * `notfound_ok` and the timeout are always sent: without them, Riak waits for a minute.
  */
@@ -25,7 +25,7 @@ type Bucket = Pick<Location, 'type' | 'bucket'>
 /** Results of a job, as JSON; 1,000 posts with a hundred tags take some 15 MB. */
 export const jobAnswerBytesMax = 33_554_432
 
-/** A request that is answered by one message, which may be empty. */
+/** A request with a single, possibly empty, response message. */
 function single<N extends MessageName, A extends MessageName, T>(
   name: N,
   message: Messages[N],
@@ -41,7 +41,9 @@ function single<N extends MessageName, A extends MessageName, T>(
   }
 }
 
-/** A request that is answered in parts, the last of which says `done`. @param take - returns the items of a part. */
+/**
+ * A request with a streamed response, whose last message has `done` set. @param extract - returns one message's items.
+ */
 function streamed<N extends MessageName, A extends MessageName, T>(
   name: N,
   message: Messages[N],
@@ -52,7 +54,7 @@ function streamed<N extends MessageName, A extends MessageName, T>(
   return {
     ...single(name, message, answer, nothing),
     receive: (part) => {
-      if (part === null) throw new Error('a part of a stream without content')
+      if (part === null) throw new Error('empty message in a streamed response')
       for (const item of take(part as Messages[A])) items.push(item)
       return (part as { done?: boolean }).done === true ? { value: items } : undefined
     },
@@ -67,7 +69,7 @@ function optional(quorum: kv.Quorum | undefined): number | undefined {
   return quorum === undefined ? undefined : encodeQuorum(quorum)
 }
 
-/** A get and a put name these fields themselves: a message that begins with a copy takes ten times as long to write. */
+/** `get` and `put` inline these fields, because a message built with a spread is ten times slower to encode. */
 function bucketOf(of: Bucket): { readonly type: Uint8Array; readonly bucket: Uint8Array } {
   return { type: bytes(of.type), bucket: bytes(of.bucket) }
 }
@@ -246,7 +248,7 @@ export function fetchCounter(at: Location, timeout: number): PbRequest<number | 
   const message = { ...bucketOf(at), key: bytes(at.key), timeout }
   return single('DtFetchReq', message, 'DtFetchResp', ({ value }) => {
     if (value === undefined) return undefined
-    if (value.counter_value === undefined) throw new Error('a counter without a number')
+    if (value.counter_value === undefined) throw new Error('counter response without a value')
     return Number(value.counter_value)
   })
 }
@@ -316,12 +318,12 @@ function propsMessage(props: kv.BucketProps): Message<'RpbBucketProps'> {
   ])
 }
 
-/** Marks bytes that came from Riak. */
+/** Brands a vector clock received from Riak. */
 export function causalContext(vclock: Uint8Array): kv.CausalContext {
   return vclock as kv.CausalContext
 }
 
-/** The same bytes, but no Buffer, whose `slice` does not copy. */
+/** Views the bytes as a plain Uint8Array, because `Buffer.slice` does not copy. */
 function plain({ buffer, byteOffset, byteLength }: Uint8Array): Uint8Array {
   return new Uint8Array(buffer, byteOffset, byteLength)
 }
@@ -352,10 +354,10 @@ const bareTombstone: kv.Sibling = {
   lastModifiedMs: 0,
 }
 
-/** An answer without a context means that nothing was found. */
+/** A response without a vector clock means "not found". */
 function decodeFetched({ vclock, content = [] }: Message<'RpbPutResp'>): kv.Fetched | undefined {
   if (vclock === undefined) {
-    if (content.length > 0) throw new Error('an object without a context')
+    if (content.length > 0) throw new Error('object without a vector clock')
     return undefined
   }
   // A copy: a view would keep the whole message in memory.
@@ -364,7 +366,7 @@ function decodeFetched({ vclock, content = [] }: Message<'RpbPutResp'>): kv.Fetc
 }
 
 function decodeProps({ props }: Message<'RpbGetBucketResp'>): kv.BucketProps {
-  if (props === undefined) throw new Error('bucket properties without properties')
+  if (props === undefined) throw new Error('bucket response without properties')
   const decoded: Record<string, unknown> = {}
   for (const name of plainProps) if (props[name] !== undefined) decoded[name] = props[name]
   for (const name of quorumProps) {
@@ -376,7 +378,7 @@ function decodeProps({ props }: Message<'RpbGetBucketResp'>): kv.BucketProps {
 }
 
 /**
- * The rows in one part of a job's answer.
+ * Decodes the rows in one message of a MapReduce response.
  *
  * @throws OperationError `BLOG_UNREADABLE_VALUE` if they are not a list. Riak turns a list of pairs into an object with
  *   repeated names, of which JSON.parse would keep only one, and an error into `{"error":"notfound"}`.
@@ -385,7 +387,7 @@ function decodeRows(response: Uint8Array): readonly JsonValue[] {
   const json = utf8(response)
   const rows = parsedJson(json)
   if (Array.isArray(rows)) return rows as readonly JsonValue[]
-  const what = rows === undefined ? 'no JSON' : 'no list'
+  const what = rows === undefined ? 'not valid JSON' : 'not a list'
   const excerpt = json.length > 100 ? `${json.slice(0, 100)}…` : json
   throw new OperationError(
     'BLOG_UNREADABLE_VALUE',

@@ -1,19 +1,19 @@
 /**
- * Checks that all nodes belong to one cluster: before a node gets its first request, after it lost a connection, and
- * every few seconds. A node of another cluster, a stranger, gets no requests.
+ * Verifies that all nodes belong to one cluster: before a node's first request, after it loses a connection, and every
+ * few seconds. A foreign node (one in a different cluster) gets no requests.
  *
- *     a node answers a ping ──▶ ask it and all others: who owns these keys? do you know our bucket types?
- *                                    │ one cluster (`one-cluster.ts`)      │ a stranger
- *                                    ▼                                     ▼
- *                                 admitted                            rejected, asked again soon
+ *     ping succeeds ──▶ query all nodes for preflists and bucket types
+ *                           │ same cluster (`cluster-identity.ts`)   │ foreign
+ *                           ▼                                        ▼
+ *                        admitted                         rejected, rechecked soon
  *
- * All nodes are asked at the same time, because rings change while nodes join and leave. If no other node can be reached,
- * there is nothing to compare with, and a stranger remains one: what it stores is lost when it is replaced. Where others are
- * in use and merely late, a node waits for them.
+ * All nodes are queried concurrently, because rings change as nodes join and leave. A foreign node stays excluded even
+ * if no other node is reachable, because its writes would be lost when it is replaced. If active nodes are merely slow,
+ * a new node waits for them.
  *
- * A node may leave its cluster between two checks. `company.ts` finds that out with the next write.
+ * A node may leave between two checks. `membership-check.ts` detects that on the next write.
  *
- * Invariant: each node that waits is judged once, at most `ringGuardMs` after its check begins.
+ * Invariant: each waiting node gets one verdict, at most `ringGuardMs` after its check begins.
  */
 
 import { assert } from '../../kernel/errors.ts'
@@ -27,15 +27,15 @@ import { sleep } from '../../kernel/async.ts'
 import type { Ending, PbRequest } from './connection.ts'
 import * as requests from './requests.ts'
 
-/** Keys for comparing rings: some ten partitions, others each time. */
+/** Keys sampled per check. They cover about ten partitions, different ones each time. */
 const ringGuardKeys = 4
-/** Bucket types that a node is asked about: if it lost one, it lost all. */
+/** Bucket types sampled per check. A node that has lost one has lost them all. */
 const ringGuardTypes = 2
 /** Time for a change of the ring to reach all nodes. */
 const ringGossipMs = 250
-/** A node that left its cluster has stopped by then. One that still answers is what is left of the cluster. */
+/** A node that left its cluster stops within this time. One that still responds is the last remaining member. */
 const ringLeftMs = 60_000
-/** Time to compare the ring of a node with those of the others. */
+/** The timeout for collecting a node's report. */
 const ringGuardMs = 2_000
 
 /** What every node of the cluster must know. */
@@ -53,12 +53,12 @@ interface PoolReport extends RingReport {
 
 interface Stranger {
   readonly reason: string
-  /** Checks in a row that found it to be one. */
+  /** The number of consecutive checks that found it foreign. */
   readonly times: number
   readonly members: ReadonlySet<string>
 }
 
-/** A single check may have come while the ring changed. */
+/** A single check could coincide with a ring change. */
 const timesUntilSure = 2
 
 export class RingGuard {
@@ -81,7 +81,7 @@ export class RingGuard {
     this.#lookLater()
   }
 
-  /** For a node that answers again: soon it is admitted or rejected. */
+  /** Queues a recovered node to be admitted or rejected. */
   examine(pool: NodePool): void {
     this.#waiting.add(pool)
     this.#lookNow()
@@ -103,7 +103,7 @@ export class RingGuard {
   #lookNow(): void {
     if (this.#isLooking || this.#isStopped) return
     this.#isLooking = true
-    // An error of this program is not caught: it ends the process.
+    // Programming errors are deliberately left unhandled and crash the process.
     void this.#look().finally(() => {
       this.#isLooking = false
       if (this.#waiting.size > 0) this.#lookNow()
@@ -119,18 +119,18 @@ export class RingGuard {
     if (asked.length < 2 && examined.size === 0) return
     let answers = await this.#askAll(asked)
     if (isUsed.some((pool) => answers.verdicts.has(pool))) {
-      // While a node leaves, rings differ for a moment: ask again once the members have told each other.
+      // Rings differ briefly while a node leaves, so check again after gossip has spread.
       await sleep(this.#clock, ringGossipMs)
       answers = await this.#askAll(asked)
     }
     if (this.#isStopped) return
     const { reports, verdicts } = answers
     const isAnyUp = asked.some((pool) => pool.isUp && !verdicts.has(pool))
-    // If all nodes in use are too busy to answer, a node with an empty disk would be taken for one of them.
+    // If all active nodes time out, a node with an empty disk must not be admitted unverified.
     const areCompared = reports.filter((report) => typeof report === 'object').length > 1
-    const isAlone = isAnyUp && asked.every((pool, at) => !pool.isUp || reports[at] === 'silent')
+    const isAlone = isAnyUp && asked.every((pool, at) => !pool.isUp || reports[at] === 'timeout')
     for (const [index, pool] of asked.entries()) {
-      // It was lost meanwhile and is back: the next check is for it.
+      // The node reconnected during this check, so the next check decides.
       if (this.#waiting.has(pool)) continue
       const reason = verdicts.get(pool)
       const report = reports[index]
@@ -138,14 +138,15 @@ export class RingGuard {
       if (reason !== undefined) pool.reject(reason, true)
       else if (!examined.has(pool)) {
         if (areCompared && typeof report === 'object') pool.company = company
-      } else if (report === 'silent' && isAnyUp) pool.reject('it does not say who it is', false)
-      else if (isAlone) pool.reject('no other node says whether it is one of them', false)
+      } else if (report === 'timeout' && isAnyUp)
+        pool.reject('its membership check timed out', false)
+      else if (isAlone) pool.reject('no other node responded to confirm its membership', false)
       else pool.admit(company)
     }
   }
 
   async #askAll(pools: readonly NodePool[]): Promise<{
-    readonly reports: readonly (PoolReport | 'silent' | undefined)[]
+    readonly reports: readonly (PoolReport | 'timeout' | undefined)[]
     readonly verdicts: ReadonlyMap<NodePool, string>
   }> {
     const { keys, types } = this.#nextQuestions()
@@ -162,7 +163,7 @@ export class RingGuard {
       return new Map(reports.map(({ pool }) => [pool, this.#strangers.get(pool)?.reason ?? '']))
     }
     if (reports.length > 0 && reports.every((report) => this.#hasJustLeft(report))) {
-      return new Map(reports.map(({ pool }) => [pool, 'it is alone, and was not a moment ago']))
+      return new Map(reports.map(({ pool }) => [pool, 'it has just become a single-node cluster']))
     }
     const isOne = clustersOf(reports).length < 2
     const whole = isOne
@@ -173,7 +174,7 @@ export class RingGuard {
     const verdicts = new Map<NodePool, string>()
     for (const [index, reason] of judgeNodes(whole).entries()) {
       const report = whole[index]
-      assert(report !== undefined, 'a verdict for each report')
+      assert(report !== undefined, 'each verdict must have a report')
       const before = this.#strangers.get(report.pool)
       if (reason === undefined) {
         this.#strangers.delete(report.pool)
@@ -186,14 +187,14 @@ export class RingGuard {
     return verdicts
   }
 
-  /** It was a stranger when others answered, and its ring has no new members since. */
+  /** Whether the node was confirmed as foreign and has gained no ring members since. */
   #isStillStrange(report: PoolReport): boolean {
     const before = this.#strangers.get(report.pool)
     if (before === undefined || before.times < timesUntilSure) return false
     return membersOf(report).every((member) => before.members.has(member))
   }
 
-  /** It had company, and has none now: soon it stops, if it has left its cluster. */
+  /** Whether the node recently lost all its peers. If it has left the cluster, it will stop soon. */
   #hasJustLeft({ pool, company, owners }: PoolReport): boolean {
     if (pool.company === undefined || company !== undefined || owners.size === 0) {
       this.#aloneSinceMs.delete(pool)
@@ -205,7 +206,7 @@ export class RingGuard {
     return nowMs - sinceMs < ringLeftMs
   }
 
-  /** Other keys and types each time: after some checks the whole ring was compared. */
+  /** Rotates the sampled keys and types, so that repeated checks cover the whole ring. */
   #nextQuestions(): { readonly keys: readonly string[]; readonly types: readonly string[] } {
     const { types } = this.#home
     const turn = this.#turn++
@@ -217,21 +218,21 @@ export class RingGuard {
     }
   }
 
-  /** @returns undefined if it refuses to answer; `silent`: no answer in time. */
+  /** @returns undefined if the node rejects the request, or `timeout` if it does not respond. */
   async #reportOf(
     pool: NodePool,
     keys: readonly string[],
     types: readonly string[],
-  ): Promise<PoolReport | 'silent' | undefined> {
+  ): Promise<PoolReport | 'timeout' | undefined> {
     return this.#inTime(async () => {
       const info = await ask(pool, requests.serverInfo())
-      if (info.kind !== 'done') return isLost(info) ? 'silent' : undefined
+      if (info.kind !== 'done') return isLost(info) ? 'timeout' : undefined
       const { node } = info.value
       const [ring, lacks] = await Promise.all([
         this.#ringOf(pool, node, keys),
         this.#lackingOf(pool, types),
       ])
-      return ring === undefined || lacks === undefined ? 'silent' : { pool, node, ...ring, lacks }
+      return ring === undefined || lacks === undefined ? 'timeout' : { pool, node, ...ring, lacks }
     })
   }
 
@@ -247,7 +248,7 @@ export class RingGuard {
       const told = await ask(pool, requests.preflist(at))
 
       if (told.kind === 'refused') {
-        // Riak 2.0 has no preflists. A node that is starting has no reads either, and is given up because of it.
+        // Riak 2.0 has no preflist API. A starting node also fails reads, which tells the two apart.
         const read = await ask(pool, requests.get(at, {}, ringGuardMs))
         return isLost(read) ? undefined : { owners, company }
       }
@@ -281,12 +282,12 @@ export class RingGuard {
     const [type = 'default'] = types
     const query = { type, bucket, field: '$bucket', equals: bucket, maxResults: 1 }
     const page = await this.#inTime(() => ask(pool, requests.queryIndex(query, ringGuardMs)))
-    return page !== 'silent' && page.kind === 'done' ? page.value.entries.length > 0 : undefined
+    return page !== 'timeout' && page.kind === 'done' ? page.value.entries.length > 0 : undefined
   }
 
-  #inTime<T>(work: () => Promise<T>): Promise<T | 'silent'> {
+  #inTime<T>(work: () => Promise<T>): Promise<T | 'timeout'> {
     return new Promise((resolve, reject) => {
-      const timer = this.#clock.after(ringGuardMs, () => resolve('silent'))
+      const timer = this.#clock.after(ringGuardMs, () => resolve('timeout'))
       work().then((value) => {
         timer.cancel()
         resolve(value)

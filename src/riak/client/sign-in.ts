@@ -1,9 +1,9 @@
 /**
- * Opens a connection to a node whose security is on.
+ * Opens an authenticated connection to a node with security enabled.
  *
  *     TCP ─▶ RpbStartTls ─▶ TLS, the certificate checked ─▶ RpbAuthReq ─▶ ready for requests
  *
- * The client could do this, too, but it never checks the certificate before it sends the password.
+ * basho-riak-client's own implementation sends the password without verifying the certificate.
  *
  * Source: riak_api src/riak_api_pb_server.erl, `wait_for_tls` and `wait_for_auth`.
  */
@@ -25,15 +25,15 @@ export interface SignIn {
 }
 
 /**
- * Takes a second and more: that long Riak computes to check a password. A wrong one is refused after five seconds.
+ * Riak takes a second or more to check a password, and five seconds to reject a wrong one.
  *
- * @param plain - not connected yet.
- * @returns the socket for requests, paused.
- * @throws Error that says what the node, or its certificate, does not allow.
+ * @param plain - a socket that is not connected yet.
+ * @returns the paused socket to send requests on.
+ * @throws Error if the node or its certificate is not acceptable.
  */
 export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
   const { login, host, port, lookup } = options
-  // An error without a listener ends the program, and between the steps nobody else listens. `close` follows it.
+  // An error between the steps would have no listener and crash the process. `close` always follows it.
   plain.on('error', () => undefined)
   plain.connect({ port, host, lookup })
   await once(plain, 'connect')
@@ -45,7 +45,7 @@ export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
   }
 
   const { user, password, ca, certificate } = login
-  // A name is also sent to the node; an address must not be. Both are compared with the certificate.
+  // SNI allows host names but not IP addresses. Either is checked against the certificate.
   const servername = isIP(host) === 0 ? host : ''
   const secured = startTls({ socket: plain, host, servername, ...(ca && { ca }), ...certificate })
   secured.on('error', () => undefined)
@@ -60,7 +60,7 @@ export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
   return secured
 }
 
-/** Sends a request and reads the answer; the socket is paused then. @returns the text of the error, if any. */
+/** Sends a request, reads the response and pauses the socket. @returns Riak's error text, if any. */
 function refusal(socket: Socket, frame: Buffer, expected: number): Promise<string | undefined> {
   const answers = new Answers()
   return new Promise((resolve, reject) => {
@@ -71,7 +71,7 @@ function refusal(socket: Socket, frame: Buffer, expected: number): Promise<strin
       end()
       reject(error instanceof Error ? error : new Error(String(error)))
     }
-    const closed = (): void => failed(new Error('it closed the connection during the sign-in'))
+    const closed = (): void => failed(new Error('it closed the connection during authentication'))
     const take = (data: Buffer): void => {
       try {
         const [answer] = answers.take(data)

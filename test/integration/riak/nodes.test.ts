@@ -36,7 +36,7 @@ describe('which node', () => {
     expect(kv.health()).toMatchObject({ up: 1, of: 2 })
     const { ms } = await timed(() => Promise.all(Array.from({ length: 200 }, () => kv.get(at))))
     expect(ms).toBeLessThan(1_500)
-    expect(lines.map((line) => line.event)).toContain('a Riak node does not answer')
+    expect(lines.map((line) => line.event)).toContain('a Riak node is unreachable')
   })
 
   test('where no node answers connecting fails, and the message names each', async () => {

@@ -73,7 +73,7 @@ describe('a node whose ring is not that of the others', () => {
     })
     expect(lines).toContainEqual({
       level: 'warn',
-      event: 'a Riak node gets no requests',
+      event: 'a Riak node was excluded',
       fields: { node: two.address, reason },
     })
   })
@@ -297,7 +297,7 @@ describe('a node that is of the cluster', () => {
       await riak.put(at, content)
       return puts(back) > 0
     })
-    expect(lines.filter(({ event }) => event === 'a Riak node gets no requests')).toEqual([])
+    expect(lines.filter(({ event }) => event === 'a Riak node was excluded')).toEqual([])
   })
 
   test('and has not heard yet that the other leaves is no reason to do without either', async () => {

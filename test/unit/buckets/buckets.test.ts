@@ -100,7 +100,7 @@ describe('what cannot be read is named, never dropped', () => {
     ['no UTF-8', Uint8Array.of(0xff, 0xfe, 0x7b), /post: /],
     ['no JSON', utf8.encode('{"schema":1,'), /post: /],
     ['no object', utf8.encode('[1]'), /post: /],
-    ['a newer schema', utf8.encode('{"schema":2}'), /schema 2 was written by a newer program/],
+    ['a newer schema', utf8.encode('{"schema":2}'), /schema 2 was written by a newer version/],
     ['a missing field', utf8.encode('{"schema":1,"id":"p"}'), /heads/],
     [
       'no head',

@@ -26,7 +26,7 @@ const ownersAre = (...nodes: readonly string[]): Ending => ({
 function asked(kind: CallKind, request: PbRequest<unknown>) {
   const events: string[] = []
   const end = (ending: Ending) => events.push(Object.values(ending).join(': '))
-  const company = { node: 'riak1', question: requests.preflist(at) }
+  const company = { node: 'riak1', preflistRequest: requests.preflist(at) }
   return {
     events,
     exchange: inCompany({ request, end }, kind, company, () => events.push('doubt')),

@@ -154,7 +154,7 @@ describe('a file of the public internet', () => {
   )
 
   test('is not asked for with a password', async () => {
-    expect(await get('http://u:p@old.example/a')).toBe('not: it has a password in it')
+    expect(await get('http://u:p@old.example/a')).toBe('not: the URL contains credentials')
   })
 
   test('is not read beyond its bound, whether its length is told or not', async () => {

@@ -61,5 +61,5 @@ test('where sharp cannot be loaded this is said once, and no picture is made sma
   )
   expect(await Promise.all([without.canScale(), without.canScale()])).toEqual([false, false])
   await expect(without.scale(new Uint8Array(9), 100)).rejects.toThrow('sharp is not loaded')
-  expect(said).toEqual(['warn pictures are sent as they were uploaded: sharp cannot be loaded'])
+  expect(said).toEqual(['warn images are served without resizing: sharp cannot be loaded'])
 })

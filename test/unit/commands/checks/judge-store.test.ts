@@ -281,7 +281,7 @@ describe('what is stored', () => {
     const findings = judge(
       seen({
         unreadable: [
-          { key: 'new', reason: 'post: schema 9 was written by a newer program; …' },
+          { key: 'new', reason: 'post: schema 9 was written by a newer version; …' },
           { key: 'bad', reason: 'post: no JSON' },
         ],
       }),

@@ -55,7 +55,7 @@ describe('files that are fetched from the old site', () => {
     let asked = 0
     const fetchFile = await open(() => {
       asked += 1
-      return Promise.resolve({ reason: 'its server does not answer', isUnreachable: true })
+      return Promise.resolve({ reason: 'the connection was refused', isUnreachable: true })
     })
     for (let n = 0; n < 20; n++) await fetchFile(`https://gone.example/${n}.png`)
     expect(asked).toBe(5)
